@@ -29,7 +29,7 @@ class SingleFailure:
 verdicts_of = memoize(same=is_same_to_rules)(first_verdicts)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def rows_of(design: Design) -> Callable[[str], Row]:
     return remembered_rows(design, verdicts_of(design))
 

@@ -4,8 +4,8 @@ import pytest
 from PySide6.QtCore import QMargins
 from PySide6.QtWidgets import QDialog, QLabel, QLineEdit, QWidget
 
+from designer.app.layouts import STRETCH, TOP, aligned, column, container, form, gap, grid, grows, row
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import STRETCH, TOP, aligned, column, container, form, gap, grid, grows, row
 from designer.app.widgets.parts import push_button, secondary_button
 from designer.base.texts import msg
 

@@ -160,5 +160,10 @@ def _meanings(project):
 
 def _command_names(module: ModuleType) -> Iterator[str]:
     for name, kind in inspect.getmembers(module, inspect.isclass):
-        if kind.__module__ == module.__name__ and hasattr(kind, "apply") and name != "Command":
+        if (
+            kind.__module__ == module.__name__
+            and hasattr(kind, "apply")
+            and not inspect.isabstract(kind)
+            and name != "Command"
+        ):
             yield name

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, row
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg_in
 

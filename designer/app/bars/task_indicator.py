@@ -3,8 +3,8 @@
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QLabel, QProgressBar, QToolButton, QWidget
 
+from designer.app.layouts import STRETCH, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, row
 from designer.base.texts import Message, msg
 
 _POLL_MS = 400

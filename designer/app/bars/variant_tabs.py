@@ -5,8 +5,8 @@ from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QSizePolicy, QTabBar, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, aligned, container, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, aligned, container, row
 from designer.app.widgets.parts import icon_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role

@@ -23,9 +23,9 @@ from designer.app.canvas.tools.tool import Tool
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import Change, DocumentController
+from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of
-from designer.app.widgets.layouts import column
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point

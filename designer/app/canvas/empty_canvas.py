@@ -7,9 +7,8 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 from designer.app.canvas.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import FROM_STYLE, STRETCH, aligned, column, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import FROM_STYLE, STRETCH, aligned, column, row
-from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -25,7 +24,9 @@ class EmptyCanvas(QWidget):
         self._actions = actions
         picture = QLabel()
         picture.setPixmap(context.icons.pixmap("sitemap", Role.FAINT, 40))
-        self.title, self._hint = styled_label(role="title"), styled_label(role="dim")
+        self.title, self._hint = QLabel(), QLabel()
+        self.title.setProperty("role", "title")
+        self._hint.setProperty("role", "dim")
         self._buttons: dict[str, QPushButton] = {}
         for action_id in ("insert.site", "variant.new", "file.import"):
             button = self._buttons[action_id] = QPushButton(actions.action(action_id).iconText())

@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QFrame, QLabel
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.count_field import CountField
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import row
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.quick_fixes import missing_parts

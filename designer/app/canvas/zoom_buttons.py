@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QToolButton, QWidget
 
 from designer.app.canvas.picture_view import PictureView
 from designer.app.commands.actions import ActionSet
-from designer.app.widgets.layouts import row
+from designer.app.layouts import row
 
 _ACTIONS = "view.zoom_out", "view.zoom_in", "view.fit"
 _GAP, _BUTTON = 8, 28

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
 
-from designer.app.widgets.layouts import row
+from designer.app.layouts import row
 
 
 class ActionSegments(QFrame):

@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QPlainTextEdit, QTabWidget, QWidget
 
 from designer import __version__
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, plain_area, plain_label
 from designer.assets.loader import resource_bytes
 from designer.base.texts import msg

@@ -6,11 +6,11 @@ from PySide6.QtWidgets import QDialogButtonBox, QLineEdit, QTreeWidget, QTreeWid
 from designer.app.bars.tool_bar import ALIGN, tools_of
 from designer.app.commands.actions import with_custom_shortcuts
 from designer.app.commands.key_lists import key_groups
+from designer.app.layouts import column, grows
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, grows
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 

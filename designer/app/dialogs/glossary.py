@@ -4,10 +4,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from designer.analysis.sources import titled
+from designer.app.layouts import STRETCH, column, container, scroll_area
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import STRETCH, column, container, scroll_area
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg
 from designer.help.glossary import TERMS, Term

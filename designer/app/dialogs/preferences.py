@@ -3,11 +3,11 @@
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QComboBox, QFormLayout, QLabel, QLineEdit, QVBoxLayout, QWidget
 
+from designer.app.layouts import column, extend, form, gap, grows, row
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.services.context import AppContext
 from designer.app.services.preferences import SIZES, Band, Theme
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, extend, form, gap, grows, row
 from designer.app.widgets.parts import PADDING, hint_label, label_for, plain_label, section_head
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role

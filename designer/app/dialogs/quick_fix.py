@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QListWidget, QVBoxLayout, QWidget
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import analyse
 from designer.app.dialogs.recovering.change_list import changes_in
+from designer.app.layouts import column, extend, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, extend, grows
 from designer.app.widgets.parts import ROW, section_head, styled_label
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.editing.quick_fixes.trade_offs import TRADE_OFFS

@@ -17,10 +17,10 @@ from designer.app.commands.actions import with_custom_shortcuts
 from designer.app.commands.key_conflicts import default_shortcut_refusal, key_refusal
 from designer.app.commands.key_lists import KeyGroup, key_groups
 from designer.app.dialogs.key_files import KeyFiles
+from designer.app.layouts import column, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import secondary_button, styled_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role

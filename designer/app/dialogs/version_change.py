@@ -10,12 +10,12 @@ from designer.analysis.finding import Finding
 from designer.analysis.lookups import oldest_era
 from designer.analysis.version_change import VersionChange, pack_of, version_change_effects
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row, stack
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import STRETCH, column, grows, row, stack
 from designer.app.widgets.parts import EmptyState, plain_label, secondary_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role

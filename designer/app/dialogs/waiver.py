@@ -4,9 +4,9 @@ from PySide6.QtCore import QDate, Qt
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QPlainTextEdit, QWidget
 
 from designer.analysis.finding import Finding
+from designer.app.layouts import column, form
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, form
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg, msg_in
 from designer.model.note import Waiver

@@ -22,10 +22,10 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
+from designer.app.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.design_card import DesignCard
-from designer.app.widgets.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
 from designer.app.widgets.parts import (
     PADDING,
     Panel,

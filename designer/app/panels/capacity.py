@@ -10,12 +10,12 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
+from designer.app import layouts
 from designer.app.document.document_controller import Change, CheckResult, DocumentController
+from designer.app.layouts import STRETCH, container, scroll_area
 from designer.app.panels.sizing_table import SizingTable
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import STRETCH, container, scroll_area
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg, msg_in
 from designer.base.units import memory_text, percent_text

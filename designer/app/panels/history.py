@@ -5,8 +5,8 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column
 from designer.app.widgets.parts import ROW, named
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role

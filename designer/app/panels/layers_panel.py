@@ -6,9 +6,9 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, gap, grows, row
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
-from designer.app.widgets.layouts import STRETCH, column, gap, grows, row
 from designer.app.widgets.parts import push_button, styled_label
 from designer.app.widgets.theme import PADDING, ROW
 from designer.base.texts import Message, msg

@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QAbstractItemView, QTreeWidget, QTreeWidgetItem, Q
 from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import Change, DocumentController
 from designer.app.formatting.descriptions import SITE_ROLES, icon_of, spoken, tip_of, title_of
+from designer.app.layouts import column
 from designer.app.panels.tree_drop import drop_of
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
-from designer.app.widgets.layouts import column
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role

@@ -5,10 +5,10 @@ from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import LEFT, aligned, column, grows
 from designer.app.panels.fields.commit_fields import CommitArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.layouts import LEFT, aligned, column, grows
 from designer.app.widgets.parts import named, plain_label, push_button, section_head
 from designer.app.widgets.theme import PADDING
 from designer.base.texts import msg

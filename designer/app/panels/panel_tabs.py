@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QPaintEvent, QResizeEvent, QShowEvent, QWindow
 from PySide6.QtWidgets import QSizePolicy, QTabWidget, QWidget
 
-from designer.app.widgets.layouts import column
+from designer.app.layouts import column
 from designer.app.widgets.theme import TABS
 
 

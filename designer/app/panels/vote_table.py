@@ -8,10 +8,10 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.document.document_controller import CheckResult, DocumentController
+from designer.app.layouts import column, grows, row
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, hint_label, separator
 from designer.app.widgets.verdicts import verdict_cell

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QDialog, QFileDialog, QProgressBar, QWidget
 
 from designer.app.canvas.screenshots import ImageExport, Subject
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import FROM_STYLE, STRETCH, column, container, form, grows, row, stack
 from designer.app.modes.document.document_job import ReadyDocument, exported, generate_pdf
 from designer.app.modes.document.page_preview import PagePreview
 from designer.app.printing.print_job import PrintJob, preselect_paper
@@ -23,7 +24,6 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import FROM_STYLE, STRETCH, column, container, form, grows, row, stack
 from designer.app.widgets.parts import EmptyState, plain_label, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n

@@ -10,9 +10,9 @@ from PySide6.QtGui import QIcon, QKeyEvent
 from PySide6.QtWidgets import QApplication, QFrame, QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 from shiboken6 import isValid
 
+from designer.app.layouts import column
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column
 from designer.app.widgets.parts import named, styled_label
 from designer.base.record import record
 from designer.base.texts import msg

@@ -4,8 +4,8 @@ from PySide6.QtCore import QPoint, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QKeySequence, QPainter, QPaintEvent, QPen, QShortcut
 from PySide6.QtWidgets import QLabel, QWidget
 
+from designer.app.layouts import STRETCH, column, gap, grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column, gap, grows, row
 from designer.app.widgets.parts import icon_button, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role

@@ -17,9 +17,9 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.commands.mnemonics import chosen_letters, marked, read
+from designer.app.layouts import STRETCH, column, row
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column, row
 from designer.app.widgets.parts import Slot
 from designer.base.texts import Message, msg, msg_in
 

@@ -8,10 +8,10 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
+from designer.app.layouts import FROM_STYLE, row
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets.layouts import FROM_STYLE, row
 from designer.app.widgets.parts import icon_button, styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role

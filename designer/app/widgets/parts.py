@@ -19,8 +19,8 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import STRETCH, column, container, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column, container, row
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 

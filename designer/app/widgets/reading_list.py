@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from PySide6.QtWidgets import QListWidget, QWidget
 
+from designer.app.layouts import column, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, grows
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import Message
 

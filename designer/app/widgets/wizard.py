@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtWidgets import QHBoxLayout, QListWidget, QSizePolicy, QStackedWidget, QVBoxLayout, QWidget
 
+from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import ICON, PADDING, plain_label, push_button, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role

@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QFrame, QToolButton, QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu
+from designer.app.layouts import row
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
-from designer.app.widgets.layouts import row
 from designer.base.texts import msg
 
 _BUTTONS = (

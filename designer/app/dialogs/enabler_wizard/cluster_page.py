@@ -5,10 +5,10 @@ from functools import partial
 
 from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.app.dialogs.enabler_wizard.page import Page
+from designer.app.layouts import extend, grid, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import extend, grid, grows
 from designer.app.widgets.parts import PADDING, plain_label
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg

@@ -9,12 +9,12 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
 
 from designer.app.dialogs.enabler_wizard.page import Page, names
+from designer.app.layouts import column, container, gap, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Row
-from designer.app.widgets.layouts import column, container, gap, grows, row
 from designer.app.widgets.parts import PADDING, filter_field, separator
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role

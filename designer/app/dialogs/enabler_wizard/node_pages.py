@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.app.dialogs.enabler_wizard.page import Page, names
+from designer.app.layouts import extend, gap, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import extend, gap, grows
 from designer.app.widgets.parts import section_head
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text

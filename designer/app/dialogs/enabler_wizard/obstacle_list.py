@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QPushButton, QScrollA
 
 from designer.analysis.finding import Severity, source_text
 from designer.app.commands.mnemonics import shown
+from designer.app.layouts import TOP, aligned, column, extend, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import TOP, aligned, column, extend, row
 from designer.app.widgets.parts import ICON, PADDING, Scrolled, clear, plain_label
 from designer.app.widgets.severities import severity_name, severity_pixmap
 from designer.base.texts import Message, msg

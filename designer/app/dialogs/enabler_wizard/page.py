@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLabel, QPushButton, QWidget
 
+from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable
-from designer.app.widgets.layouts import column
 from designer.app.widgets.parts import label_for, secondary_button
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role

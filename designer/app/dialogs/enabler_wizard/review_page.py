@@ -3,10 +3,10 @@
 from PySide6.QtWidgets import QSizePolicy
 
 from designer.app.dialogs.enabler_wizard.page import Page
+from designer.app.layouts import Part, column, extend, grows, row, scroll_area
 from designer.app.panels.dependencies.tree_view import DependencyTreeView
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Row
-from designer.app.widgets.layouts import Part, column, extend, grows, row, scroll_area
 from designer.app.widgets.parts import plain_label, section_head, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.tree import dependency_tree

@@ -7,8 +7,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem
 
 from designer.app.dialogs.enabler_wizard.page import ColumnShares, Page, names
+from designer.app.layouts import STRETCH, extend, grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, extend, grows, row
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role

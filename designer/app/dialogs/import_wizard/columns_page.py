@@ -8,16 +8,16 @@ from itertools import product, starmap
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
+from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.dialogs.import_wizard.jobs import Source
 from designer.app.dialogs.import_wizard.question_list import QuestionList
 from designer.app.dialogs.import_wizard.selection_page import totals_text
+from designer.app.layouts import grows
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import grows
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role

@@ -20,9 +20,9 @@ from designer.app.dialogs.import_wizard.host_rows import (
 )
 from designer.app.dialogs.import_wizard.jobs import Proposal
 from designer.app.dialogs.import_wizard.shape_list import ShapeList
+from designer.app.layouts import STRETCH, column, container, grows, row, splitter
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.layouts import STRETCH, column, container, grows, row, splitter
 from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import msg, msg_n, sentences

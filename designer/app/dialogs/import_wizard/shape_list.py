@@ -6,10 +6,10 @@ from functools import partial
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
+from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import STRETCH, column, grows, row
 from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role

@@ -9,10 +9,10 @@ from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.form import Form, choose
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
 from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
+from designer.app.layouts import TOP, aligned, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import TOP, aligned, column, grows, row
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n

@@ -12,10 +12,10 @@ from designer.app.dialogs.import_wizard.jobs import Proposal, Source, propose_ho
 from designer.app.dialogs.import_wizard.selection_page import SelectionPage
 from designer.app.dialogs.import_wizard.target_page import TargetPage
 from designer.app.dialogs.variants.name_fields import NameFields
+from designer.app.layouts import STRETCH, container, extend, grows, row
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import assign_mnemonics
-from designer.app.widgets.layouts import STRETCH, container, extend, grows, row
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, plain_label
 from designer.app.widgets.wizard import Wizard
 from designer.assets.translations import others_than

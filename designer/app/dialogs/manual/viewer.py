@@ -10,10 +10,10 @@ from PySide6.QtGui import QDesktopServices, QKeySequence, QShortcut
 from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QToolButton, QWidget
 
 from designer.app.dialogs.manual.page_view import PageView
+from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import secondary_button, styled_label
 from designer.assets.manual import INDEX, WEB_SCHEMES, page_html, sections_with
 from designer.base.texts import Message, msg, msg_in

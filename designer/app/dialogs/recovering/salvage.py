@@ -5,9 +5,9 @@ from pathlib import Path
 from PySide6.QtCore import QDateTime, Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QListWidget, QListWidgetItem, QWidget
 
+from designer.app.layouts import STRETCH, column, extend, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import STRETCH, column, extend, grows, row
 from designer.app.widgets.parts import push_button, section_head, styled_label
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.salvage import Salvaged

@@ -5,10 +5,10 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
+from designer.app.layouts import STRETCH, column, container, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import STRETCH, column, container, row, scroll_area
 from designer.app.widgets.parts import push_button, styled_label
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n

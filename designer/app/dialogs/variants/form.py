@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QSpinBox, QWidget
 
+from designer.app.layouts import column, form, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, form, grows, row
 from designer.app.widgets.parts import PADDING, label_for, pad_spin_box, plain_label, section_head
 from designer.app.widgets.preview import ScenePreview
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox, UnitSpinBox

@@ -3,8 +3,8 @@
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLabel, QLineEdit, QWidget
 
+from designer.app.layouts import extend, grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import extend, grows, row
 from designer.app.widgets.parts import PADDING, label_for
 from designer.base.texts import Message, msg
 from designer.model.design import Design

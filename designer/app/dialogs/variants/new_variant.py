@@ -7,8 +7,8 @@ from designer.analysis.lookups import oldest_era
 from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, extend
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, extend
 from designer.app.widgets.parts import secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in, msg_n

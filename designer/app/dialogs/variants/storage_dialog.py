@@ -6,8 +6,8 @@ from designer.analysis.lookups import oldest_era
 from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, extend, gap
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, extend, gap
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController, Mode
+from designer.app.layouts import column, grows, row, splitter, stack
 from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
 from designer.app.modes.compare.parts.panel_tabs import PanelTabs
@@ -27,7 +28,6 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.layouts import column, grows, row, splitter, stack
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, page_style, plain_area, push_button, separator
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison

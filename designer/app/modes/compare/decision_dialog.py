@@ -17,10 +17,10 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.layouts import column, form, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, form, grows
 from designer.app.widgets.parts import hint_label, named, pad_spin_box
 from designer.base.texts import Message, msg
 from designer.comparison.decision import decision_text

@@ -6,6 +6,7 @@ from functools import partial
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from designer.app.layouts import FROM_STYLE, column, extend, gap, grows, row
 from designer.app.modes.compare.variant_pictures import RunCaption, VariantPictures
 from designer.app.modes.simulate.playback import Cursor, Playback, Track
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
@@ -18,7 +19,6 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import FROM_STYLE, column, extend, gap, grows, row
 from designer.app.widgets.parts import PADDING, Panel, plain_label, push_button
 from designer.base.texts import msg
 from designer.base.units import duration_text

@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, sentences

@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, extend, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, extend, grows, row
 from designer.app.widgets.parts import PADDING, Panel, clear, hint_label
 from designer.app.widgets.preview import scene_of
 from designer.base.record import record

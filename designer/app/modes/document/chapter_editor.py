@@ -5,12 +5,12 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column, grows, row
 from designer.app.modes.document.chapter_list import ChapterList
 from designer.app.modes.document.file_choice import ask_file
 from designer.app.modes.document.markdown_area import MarkdownArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, hint_label, plain_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg

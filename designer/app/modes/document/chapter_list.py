@@ -7,9 +7,9 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.layouts import STRETCH, column, grows, row
 from designer.app.widgets.parts import PADDING, ROW, hint_label, icon_button, named
 from designer.base.texts import Message, msg
 from designer.editing.commands.authoring import ArrangeChapters

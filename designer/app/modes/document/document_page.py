@@ -9,6 +9,7 @@ from PySide6.QtCore import QSignalBlocker, Qt, QTimer
 from PySide6.QtWidgets import QHBoxLayout, QHeaderView, QTabWidget, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.layouts import STRETCH, column, gap, grows, row, splitter, stack
 from designer.app.modes.document.chapter_list import ChapterList
 from designer.app.modes.document.document_job import (
     DocumentOrder,
@@ -25,7 +26,6 @@ from designer.app.modes.document.page_preview import Bookmark, PagePreview
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity, export_notice, notice_of
-from designer.app.widgets.layouts import STRETCH, column, gap, grows, row, splitter, stack
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,

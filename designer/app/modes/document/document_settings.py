@@ -8,6 +8,7 @@ from PySide6.QtCore import QDate, Qt, Signal
 from PySide6.QtWidgets import QComboBox, QFormLayout, QLabel, QLineEdit, QTabWidget, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import FROM_STYLE, column, container, extend, form, grows, row, scroll_area
 from designer.app.modes.document.chapter_editor import ChapterEditor
 from designer.app.modes.document.chapter_list import ChapterList
 from designer.app.modes.document.document_job import DocumentOrder
@@ -20,7 +21,6 @@ from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of, open_file
-from designer.app.widgets.layouts import FROM_STYLE, column, container, extend, form, grows, row, scroll_area
 from designer.app.widgets.parts import PADDING, hint_label, label_for, push_button, section_head, separator
 from designer.base.errors import DesignerError
 from designer.base.texts import LANGUAGES, Language, Message, msg, msg_in

@@ -5,8 +5,8 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFileDialog, QPushButton, QSizePolicy, QWidget
 
+from designer.app.layouts import grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import grows, row
 from designer.app.widgets.parts import icon_button
 from designer.base.texts import Message, msg
 

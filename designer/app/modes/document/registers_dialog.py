@@ -12,13 +12,13 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app import layouts
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, grows
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets import layouts
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import STRETCH, grows
 from designer.app.widgets.parts import hint_label, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in

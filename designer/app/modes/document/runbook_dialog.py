@@ -20,13 +20,13 @@ from PySide6.QtWidgets import QComboBox, QFileDialog, QHBoxLayout, QPlainTextEdi
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import plain_stem
+from designer.app.layouts import column, extend, gap, grows, row, stack
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.modes.document.runbook_job import RunbookOrder, generate_runbook
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import column, extend, gap, grows, row, stack
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role

@@ -3,10 +3,10 @@
 from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column, extend
 from designer.app.modes.document.text_area import TextArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.layouts import column, extend
 from designer.app.widgets.parts import plain_label
 from designer.editing.commands.authoring import ExplainRecommendation
 from designer.editing.commands.properties import SetDocumentDetail

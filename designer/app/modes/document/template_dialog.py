@@ -8,10 +8,10 @@ from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
 from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import container, form
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import container, form
 from designer.app.widgets.parts import hint_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg

@@ -4,10 +4,10 @@ from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, grows
 from designer.app.widgets.parts import hint_label
 from designer.base.texts import Language, msg
 from designer.drawing.graphics.ink import Role

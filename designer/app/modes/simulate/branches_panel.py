@@ -4,12 +4,12 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.forking import Branch, Branches, instant_text
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, named, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text

@@ -4,6 +4,7 @@ from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QAction, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
+from designer.app.layouts import column, gap, grows, row, scroll_area, splitter
 from designer.app.modes.simulate.branches_panel import BranchesPanel
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Cursor
@@ -18,7 +19,6 @@ from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.modes.simulate.views.step_card import StepCard
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column, gap, grows, row, scroll_area, splitter
 from designer.app.widgets.parts import PADDING, plain_area, push_button, section_head, separator, tool_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role

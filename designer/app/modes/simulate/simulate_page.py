@@ -6,6 +6,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.layouts import column, grows, row, stack
 from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.run_view import RunView
@@ -18,7 +19,6 @@ from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column, grows, row, stack
 from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
 from designer.base.errors import DesignerError
 from designer.base.record import record

@@ -8,9 +8,9 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QComboBox, QSlider, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import gap, row
 from designer.app.modes.simulate.playback import FASTEST, SLOWEST, Clock, Cursor, Playback
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import gap, row
 from designer.app.widgets.parts import PADDING, named, plain_label, tool_button
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role

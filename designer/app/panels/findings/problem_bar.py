@@ -7,10 +7,10 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QComboBox, QMenu, QPushButton, QWidget
 
 from designer.analysis.finding import Finding, Severity
+from designer.app.layouts import STRETCH, row
 from designer.app.panels.findings.problem_groups import GROUPING_NAMES, Grouping
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, row
 from designer.app.widgets.parts import filter_field, push_button
 from designer.base.texts import Message, msg
 

@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
 )
 
 from designer.analysis.finding import Finding, Severity
+from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import titles_of
@@ -28,7 +29,6 @@ from designer.app.panels.findings.problem_groups import Grouping, ProblemRow, ro
 from designer.app.panels.findings.variant_findings import VariantFindings
 from designer.app.panels.properties.field_help import FieldCard, FieldHelp
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import EmptyState, named
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name, severity_pixmap

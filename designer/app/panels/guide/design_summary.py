@@ -6,10 +6,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import FROM_STYLE, column, form
 from designer.app.panels.guide.distance_field import DistanceField
 from designer.app.panels.guide.replica_summary import ReplicaRows
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import FROM_STYLE, column, form
 from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds, milliseconds_text, percent_text

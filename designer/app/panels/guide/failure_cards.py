@@ -8,10 +8,10 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QStackedWidget
 from designer.app.commands.actions import ActionSet
 from designer.app.document.applying_fixes import apply_fix
 from designer.app.document.document_controller import Change, DocumentController
+from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.panels.guide.design_summary import DesignSummary
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.panels.guide.step_list import StepList
@@ -15,7 +16,6 @@ from designer.app.panels.guide.verdict_lines import VerdictLines
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
 from designer.base.texts import msg

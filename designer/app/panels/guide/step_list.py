@@ -6,9 +6,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.count_field import CountField
+from designer.app.layouts import column, gap, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, gap, grows, row
 from designer.app.widgets.parts import UNIT, section_head
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role

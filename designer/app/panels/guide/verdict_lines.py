@@ -7,10 +7,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import grid
 from designer.app.panels.guide.failure_cards import SIGNS
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import grid
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face

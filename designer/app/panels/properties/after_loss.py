@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
 from designer.app.document.document_controller import CheckResult, DocumentController
+from designer.app.layouts import column
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column
 from designer.app.widgets.parts import section_head, styled_label
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n

@@ -7,12 +7,12 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
 
 from designer.analysis.sources import titled
+from designer.app.layouts import column, grid
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import default_at, holder_of
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset
-from designer.app.widgets.layouts import column, grid
 from designer.app.widgets.parts import styled_label
 from designer.app.widgets.theme import PADDING, TABS
 from designer.base.frozen import Frozen

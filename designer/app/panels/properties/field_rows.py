@@ -15,13 +15,13 @@ from PySide6.QtGui import QFontMetrics, QMouseEvent
 from PySide6.QtWidgets import QCheckBox, QLabel, QMenu, QPushButton, QSizePolicy, QToolButton, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.layouts import column, grows, row
 from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element

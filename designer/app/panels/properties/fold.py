@@ -5,8 +5,8 @@ from collections.abc import Callable
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QToolButton, QVBoxLayout, QWidget
 
+from designer.app.layouts import column
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column
 from designer.base.texts import Message
 
 

@@ -22,6 +22,7 @@ from PySide6.QtWidgets import (
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import count_of, kind_of, place_of, title_of, titles_of
+from designer.app.layouts import LEFT, aligned, column, container, extend
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.app.panels.fields.field_table import (
     cluster_sections,
@@ -40,7 +41,6 @@ from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.presets import Preset, is_same
-from designer.app.widgets.layouts import LEFT, aligned, column, container, extend
 from designer.app.widgets.parts import push_button, styled_label
 from designer.app.widgets.theme import PADDING
 from designer.base.errors import DesignerError

@@ -6,8 +6,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from designer.app.formatting.descriptions import count_of, icon_of
+from designer.app.layouts import LEFT, aligned, column
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import LEFT, aligned, column
 from designer.app.widgets.parts import hint_label
 from designer.base.texts import msg
 from designer.model.design import Element

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.layouts import column
 from designer.app.widgets.parts import hint_label
 from designer.base.texts import Message
 from designer.editing.commands.network import SetNetworkLayout, SetSan

@@ -6,11 +6,11 @@ from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.presets import kind_of
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import icon_button, label_for, styled_label
 from designer.base.texts import msg
 from designer.editing.commands.properties import SetProperty

@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QComboBox, QLabel, QLineEdit, QMenu, QPushButton, 
 
 from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import aligned, column, container, extend, gap, grows, row, scroll_area
 from designer.app.panels.dependencies.tree_canvas import DependencyCanvas
 from designer.app.panels.dependencies.tree_edits import Choice, TreeEdits, fill_menu
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import aligned, column, container, extend, gap, grows, row, scroll_area
 from designer.app.widgets.parts import secondary_button, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg

@@ -3,13 +3,13 @@
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import container, grid
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import cluster_sections, value_at
 from designer.app.panels.properties.field_help import meaning_of
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import container, grid
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, separator
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg

@@ -6,6 +6,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, container, grid, grows, scroll_area
 from designer.app.panels.tables.sheet_columns import Columns, SheetColumn, has_numbers, named_columns
 from designer.app.panels.tables.sheet_paste import Sheet, letters
 from designer.app.panels.tables.table_cells import Rows, columns_of, heading
@@ -13,7 +14,6 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, container, grid, grows, scroll_area
 from designer.app.widgets.parts import hint_label
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Face

@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QAbstractItemView, QComboBox, QHeaderView, QLabel,
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController
+from designer.app.layouts import STRETCH, column, extend, grows, row
 from designer.app.panels.tables.connection_rows import ConnectionModel
 from designer.app.panels.tables.end_choice import EndChoice
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column, extend, grows, row
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import label_for, push_button
 from designer.base.texts import Message, msg, msg_in

@@ -14,9 +14,11 @@ from PySide6.QtCore import (
 from PySide6.QtGui import QGuiApplication, QKeySequence
 from PySide6.QtWidgets import QHeaderView, QMenu, QSizePolicy, QTabBar, QWidget
 
+from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import Change, DocumentController
+from designer.app.layouts import grows
 from designer.app.panels.tables.cell_errors import CellErrorsDialog
 from designer.app.panels.tables.cell_grid import CellGrid
 from designer.app.panels.tables.cell_model import CellModel
@@ -34,9 +36,7 @@ from designer.app.panels.tables.sheet_paste import (
 from designer.app.panels.tables.table_cells import Rows, clipboard_text, elements_of, heading, used_columns
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets import layouts
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import grows
 from designer.app.widgets.parts import named, push_button
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.commands.elements import AddElement, RemoveElements

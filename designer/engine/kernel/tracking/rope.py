@@ -41,6 +41,12 @@ class Rope(Sequence[_Part]):
         index = bisect_right(self.starts, place) - 1
         return self.chunks[index][place - self.starts[index]]
 
+    def __add__(self, other: Sequence[_Part]) -> tuple[_Part, ...]:
+        return (*self, *other)
+
+    def __radd__(self, other: Sequence[_Part]) -> tuple[_Part, ...]:
+        return (*other, *self)
+
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Rope) and other.starts == self.starts:
             return other.chunks == self.chunks

@@ -7,10 +7,10 @@ from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import STRETCH, column, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import STRETCH, column, grows, row, scroll_area
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
 from designer.app.widgets.verdicts import outcome_cell
 from designer.assessment.outcome_words import Judgement

@@ -5,8 +5,8 @@ from math import exp, log
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QDoubleSpinBox, QSlider, QWidget
 
+from designer.app.layouts import grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import grows, row
 from designer.app.widgets.parts import pad_spin_box, plain_label
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Decimal, Message, msg

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 
 from PySide6.QtWidgets import QButtonGroup, QStackedWidget, QTabBar, QWidget
 
+from designer.app.layouts import container, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import container, row
 from designer.app.widgets.parts import PADDING, UNIT, push_button
 from designer.base.texts import Message, msg, msg_in
 

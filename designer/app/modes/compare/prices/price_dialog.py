@@ -7,10 +7,10 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QSpinBox, QWidg
 from designer.analysis.bom.costs import cost_terms
 from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, container, gap, row
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.layouts import STRETCH, container, gap, row
 from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in

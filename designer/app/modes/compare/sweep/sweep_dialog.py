@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QMenu, QProgressBar, QSpin
 
 from designer.analysis.lookups import oldest_era
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, container, gap, grows, row, splitter, stack
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.sweep.sweep_job import SweepJob
 from designer.app.modes.compare.sweep.sweep_rows import OWN, headings, rows_of, summary, sweep_chart, varies_storage
@@ -16,7 +17,6 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.layouts import STRETCH, column, container, gap, grows, row, splitter, stack
 from designer.app.widgets.parts import PADDING, EmptyState, pad_spin_box, plain_label, push_button, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n

@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QWidget
 
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.bom.costs import CostFigure, money_text
+from designer.app.layouts import column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences

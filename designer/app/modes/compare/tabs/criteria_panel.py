@@ -2,11 +2,11 @@
 
 from PySide6.QtWidgets import QWidget
 
+from designer.app.layouts import column, grows
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane, criterion_cell
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import column, grows
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion

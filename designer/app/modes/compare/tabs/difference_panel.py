@@ -12,6 +12,7 @@ from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column, grows, row, stack
 from designer.app.modes.compare.baseline_menu import BaselineMenu, Side
 from designer.app.modes.compare.parts.compare_parts import cell_table
 from designer.app.modes.compare.tabs.difference_rows import consequence_rows, headings, rows_of
@@ -19,7 +20,6 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import column, grows, row, stack
 from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n

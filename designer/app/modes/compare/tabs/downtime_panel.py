@@ -7,12 +7,12 @@ from PySide6.QtWidgets import QScrollArea
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import CLASSES, minutes_text, nines_text
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.tabs.tornado_panel import TornadoPanel
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import STRETCH, column, grows, row
 from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.comparison.annual_downtime import AnnualDowntime

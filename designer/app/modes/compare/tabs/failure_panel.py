@@ -3,11 +3,11 @@
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtWidgets import QWidget
 
+from designer.app.layouts import column, extend, grows
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import column, extend, grows
 from designer.app.widgets.parts import push_button
 from designer.app.widgets.verdicts import verdict_cell, verdict_facts
 from designer.assessment.effects import effect_of

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory
+from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.layouts import STRETCH, column, grows, row
 from designer.app.widgets.parts import PADDING, Scrolled, clear, hint_label, plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.charts.memory_bars import memory_bars

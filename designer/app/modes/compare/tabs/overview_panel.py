@@ -6,11 +6,11 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences

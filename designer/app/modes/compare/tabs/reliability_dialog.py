@@ -6,12 +6,12 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.analysis.availability.logic.components import wire
 from designer.analysis.availability.texts import ASSUMED, PARTS, common_cause_meaning, plausibility_warnings
+from designer.app import layouts
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, grows
 from designer.app.modes.compare.parts.figure_table import HOURS, SHARE, FigureRow, FigureTable
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import STRETCH, grows
 from designer.app.widgets.parts import hint_label, plain_label, secondary_button, section_head
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError

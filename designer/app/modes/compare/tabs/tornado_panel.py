@@ -11,13 +11,13 @@ from designer.analysis.availability.sensitivity import Parameter, Trial, base_tr
 from designer.analysis.availability.texts import common_cause_meaning, minutes_text, origin_text
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, container, grid, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.figure_slider import FigureSlider
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import STRETCH, column, container, grid, grows, row
 from designer.app.widgets.parts import PADDING, clear, hint_label, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.sensitivity import Sensitivity, sensitivities

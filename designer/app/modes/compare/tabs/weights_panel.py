@@ -4,10 +4,10 @@ from functools import partial
 
 from PySide6.QtWidgets import QLabel, QScrollArea, QSpinBox
 
+from designer.app import layouts
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, container, grid, grows
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
-from designer.app.widgets.layouts import STRETCH, container, grid, grows
 from designer.app.widgets.parts import PADDING, clear, hint_label, pad_spin_box, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import Comparison

@@ -5,6 +5,7 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QComboBox, QDoubleSpinBox, QHBoxLayout, QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import STRETCH, column, container, grows, row
 from designer.app.modes.simulate.scenarios.event_catalogue import (
     EventCategory,
     InjectableEvent,
@@ -13,7 +14,6 @@ from designer.app.modes.simulate.scenarios.event_catalogue import (
     kind_name,
 )
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column, container, grows, row
 from designer.app.widgets.parts import filter_field, hint_label, named, pad_spin_box, plain_label
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Message, msg, msg_n

@@ -5,12 +5,12 @@ from functools import partial
 from PySide6.QtCore import QObject, QPoint, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
+from designer.app.layouts import column, grows
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.modes.simulate.scenarios.forking import events_for_element, failed_by, instant_text
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, grows
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role

@@ -5,6 +5,7 @@ from functools import partial
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import row
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import (
@@ -14,7 +15,6 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
 )
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets.layouts import row
 from designer.app.widgets.parts import PADDING, push_button
 from designer.base.texts import msg, msg_in
 from designer.editing.commands.variants import AddScenario, RemoveScenario, ReplaceScenario

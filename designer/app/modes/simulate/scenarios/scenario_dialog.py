@@ -5,11 +5,11 @@ from collections.abc import Iterable
 from PySide6.QtCore import QTime
 from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QPlainTextEdit, QTimeEdit, QWidget
 
+from designer.app.layouts import column, form, grows
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
 from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, scenario_title
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.layouts import column, form, grows
 from designer.app.widgets.parts import pad_spin_box, styled_label
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design

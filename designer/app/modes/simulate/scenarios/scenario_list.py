@@ -5,6 +5,7 @@ from functools import partial
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QComboBox, QListWidget, QListWidgetItem, QWidget
 
+from designer.app.layouts import column, form, grows
 from designer.app.modes.simulate.scenarios.event_chooser import heading_item
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.standard_scenarios import (
@@ -17,7 +18,6 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     standard_moves,
 )
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import column, form, grows
 from designer.app.widgets.parts import RADIUS, ROW, UNIT
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role

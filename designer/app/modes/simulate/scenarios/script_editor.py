@@ -14,11 +14,11 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app import layouts
+from designer.app.layouts import STRETCH, grows
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
-from designer.app.widgets.layouts import STRETCH, grows
 from designer.app.widgets.parts import hint_label, named, pad_spin_box, secondary_button
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import msg

@@ -8,11 +8,11 @@ from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QCheckBox, QWidget
 
+from designer.app import layouts
+from designer.app.layouts import grows
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
-from designer.app.widgets import layouts
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import grows
 from designer.app.widgets.parts import PADDING, ROW, filter_field
 from designer.base.texts import Decimal, msg, msg_in
 from designer.base.units import US_PER_S

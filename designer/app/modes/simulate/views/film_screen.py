@@ -6,11 +6,11 @@ from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.views.count_bar import CountBar
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text

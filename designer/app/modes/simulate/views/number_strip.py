@@ -6,8 +6,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import FROM_STYLE, grid
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import FROM_STYLE, grid
 from designer.app.widgets.parts import PADDING
 from designer.base.record import record
 from designer.base.texts import Message

@@ -4,6 +4,7 @@ from PySide6.QtWidgets import QWidget
 
 from designer.analysis.caveats import Result, caveats
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.layouts import column
 from designer.app.modes.simulate.views.run_facts import (
     KIB_PER_MIB,
     RunFacts,
@@ -15,7 +16,6 @@ from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.layouts import column
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role

@@ -3,8 +3,8 @@
 from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.analysis.sources import cited
+from designer.app.layouts import STRETCH, column
 from designer.app.services.context import AppContext
-from designer.app.widgets.layouts import STRETCH, column
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
