@@ -130,7 +130,7 @@ def nodes_with_pool(design: Design, down: Down) -> frozenset[str]:
     return frozenset(node_id for node_id, pool in design.pool_by_node.items() if pools[pool.id][node_id])
 
 
-def is_pool_split(design: Design, down: Down, store: str) -> bool:
+def is_pool_split(design: Design, down: Down, store: str | None) -> bool:
     """Whether the store is a pool whose current nodes run in several partitions.
 
     Its writes then wait until the cluster has dropped the nodes that they cannot reach.

@@ -39,10 +39,10 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
             )
         )
         marks += _nodes(design.nodes_in(site.id), lettering, frame, role)
-        pools = [pool for pool in design.pools if pool.site in {None, site.id}]
-        for store in (*pools, *design.arrays_in(site.id))[:1]:
+        pools = [pool.id for pool in design.pools if pool.site in {None, site.id}]
+        for store in (*pools, *(array.id for array in design.arrays_in(site.id)))[:1]:
             box = Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT)
-            boxes[store.id] = boxes[store.id].united(box) if store.id in boxes else box
+            boxes[store] = boxes[store].united(box) if store in boxes else box
     storage = list(boxes.values())
     if len(storage) > 1 and design.replication_links:
         marks.append(line(polyline([box.centre for box in storage]), Role.REPLICATION, 2.0))

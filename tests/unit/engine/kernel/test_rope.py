@@ -26,6 +26,12 @@ def test_edits_give_what_they_give_on_a_list_while_it_grows_and_shrinks():
         assert all(parts[at] is listed[at] for at in (0, len(listed) // 2, -1) if listed)
 
 
+def test_adding_gives_a_tuple():
+    rope, end = rope_of(200), ("end",)
+
+    assert (rope + end, end + rope) == ((*rope, "end"), ("end", *rope))
+
+
 def test_a_rope_is_a_value_like_its_tuple():
     rope = rope_of(200)
     same, other = tuple(rope), spliced(rope, 150, 1, "other")
