@@ -27,6 +27,7 @@ from designer.engine.migration import precopy
 from designer.engine.run import run
 from designer.engine.verify.explore import explore_task, tasks
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
@@ -235,6 +236,15 @@ def curve_of_elements(tries: int) -> Iterator[tuple[int, int, int, float]]:
         )
 
 
+def curve_of_vms() -> Iterator[tuple[int, int, float]]:
+    """VMs, steps and microseconds a step for the loss of a site of 16+16 nodes, from 250 to 4,000 VMs."""
+    for vms in (250, 1000, 4000):
+        design = build(Blueprint(16, 16, vms=vms, era=Era.W2022, witness=WitnessPlace.THIRD))
+        began = time.process_time()
+        steps = len(run(design, scenario(None, "site:site-p")).steps)
+        yield vms, steps, (time.process_time() - began) * 1e6 / steps
+
+
 def verdict(row: Row) -> str:
     if row.goal_ms is None and (row.goal_ratio is None or row.ratio is None):
         return ""
@@ -263,6 +273,7 @@ def main() -> int:
         "drain": memory_per_step(DRAIN, drained()),
     }
     by_steps, by_elements = list(curve_of_steps(arguments.tries)), list(curve_of_elements(arguments.tries))
+    by_vms = list(curve_of_vms())
     floor = heap_ms(10_000, arguments.tries)
     load = os.getloadavg()[0] if hasattr(os, "getloadavg") else None
     if arguments.json:
@@ -272,6 +283,7 @@ def main() -> int:
             "rows": [asdict(row) | {"ratio": row.ratio, "met": row.is_met} for row in rows],
             "bytes_per_step": memory,
             "us_per_step": by_steps,
+            "us_per_step_by_vms": by_vms,
             "ms_by_elements": by_elements,
         }
         print(json.dumps(document, indent=2))
@@ -284,6 +296,7 @@ def main() -> int:
     for name, (steps, size) in memory.items():
         print(f"memory a step, {name}: {size:,.0f} bytes over {steps} steps (goal below 4,096)")
     print("µs a step as a run grows: " + ", ".join(f"{steps:,} steps {us:.0f}" for steps, us in by_steps))
+    print("µs a step in the loss of a site: " + ", ".join(f"{vms:,} VMs {us:.0f}" for vms, _, us in by_vms))
     print("loss of a node:")
     for nodes, vms, elements, ms in by_elements:
         share = 1000 * ms / elements

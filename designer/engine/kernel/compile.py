@@ -116,6 +116,10 @@ class Plan:
         return {lun.id: kind_of(self.design, lun) for lun in self.design.luns}
 
     @cached_property
+    def has_dynamic_memory(self) -> bool:
+        return any(vm.memory.is_dynamic for vm in self.design.vms)
+
+    @cached_property
     def has_site_pools(self) -> bool:
         return any(pool.site is not None for pool in self.design.pools)
 

@@ -1,5 +1,9 @@
 """State queries shared across the engine. Votes, R1/R2 roles and memory are delegated to ``resilience``."""
 
+from collections.abc import Callable
+from functools import partial
+from typing import TypeVar
+
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import (
@@ -25,6 +29,8 @@ from designer.storage.access import is_pool_split, reachable_arrays, replication
 from designer.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
 from designer.storage.volumes import leaves_volumes_behind
 from designer.topology.down import Down
+
+_Answer = TypeVar("_Answer")
 
 
 def is_up(state: ClusterState, node_id: str) -> bool:
@@ -63,36 +69,44 @@ def has_storage(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> bo
     )
 
 
+def survey(
+    plan: Plan, state: ClusterState, question: Callable[[Plan, ClusterState, VmState], _Answer | None]
+) -> dict[str, _Answer]:
+    """Return the answers other than None about each VM's storage, asking again only where they may have changed."""
+    return plan.storage.survey(state, question, partial(question, plan, state))
+
+
 def without_storage(plan: Plan, state: ClusterState) -> tuple[str, ...]:
     """Return the running VMs that do not reach the writable side of all their LUNs."""
-    return tuple(plan.storage.survey(state, _lacks_storage))
+    return tuple(survey(plan, state, _lacks_storage))
 
 
-def _lacks_storage(case: Case, now: VmState) -> bool | None:
+def _lacks_storage(plan: Plan, state: ClusterState, now: VmState) -> bool | None:
     runs = now.condition is VmCondition.RUNNING
-    return (runs and not keeps_storage(case, case.design.vm(now.id), case.design.node(now.node))) or None
+    return (runs and not keeps_storage(storage_case(plan, state), plan.vms[now.id], plan.nodes[now.node])) or None
 
 
 def carriers(plan: Plan, state: ClusterState) -> dict[str, str]:
     """Map each running VM in CSV redirected access to the node that carries its disk I/O."""
-    return plan.storage.survey(state, _carrier) if plan.on_shared_volumes else {}
+    return survey(plan, state, _carrier) if plan.on_shared_volumes else {}
 
 
 def new_carriers(plan: Plan, state: ClusterState) -> dict[str, str]:
     """Map each VM on CSVs whose ``through`` is out of date to its new value."""
-    return plan.storage.survey(state, _new_carrier) if plan.on_shared_volumes else {}
+    return survey(plan, state, _new_carrier) if plan.on_shared_volumes else {}
 
 
-def _carrier(case: Case, now: VmState) -> str | None:
-    vm = case.design.vm(now.id)
-    if now.condition is not VmCondition.RUNNING or not on_shared_volumes(case.design, vm):
+def _carrier(plan: Plan, state: ClusterState, now: VmState) -> str | None:
+    vm = plan.vms[now.id]
+    if now.condition is not VmCondition.RUNNING or not on_shared_volumes(plan.design, vm):
         return None
+    case = storage_case(plan, state)
     return None if case.reaches_disks(vm, now.node) else case.carrier_of(vm, now.node) or ""
 
 
-def _new_carrier(case: Case, now: VmState) -> str | None:
-    through = _carrier(case, now) or ""
-    return None if through == now.through or not on_shared_volumes(case.design, case.design.vm(now.id)) else through
+def _new_carrier(plan: Plan, state: ClusterState, now: VmState) -> str | None:
+    through = _carrier(plan, state, now) or ""
+    return None if through == now.through or not on_shared_volumes(plan.design, plan.vms[now.id]) else through
 
 
 def replicates(plan: Plan, down: Down, pair_id: str) -> bool:
@@ -285,26 +299,26 @@ def planned_decision(plan: Plan, state: ClusterState, down: Down, lun: str) -> R
 
 def destination_of(plan: Plan, state: ClusterState, vm_id: str) -> str | None:
     """Return the node to which the VM is being migrated or on which it is being started, or None."""
-    return plan.procedures.destination_of(state, vm_id)
+    destinations = plan.procedures.destinations_of(state, vm_id)
+    return destinations[-1] if destinations else None
 
 
 def vms_on(plan: Plan, state: ClusterState, node_id: str, *, without: str = "") -> tuple[VirtualMachine, ...]:
     """Return the VMs that use a node's memory: those running on it and those about to arrive."""
-    vms = plan.residents.load(state, node_id).vms
-    return tuple(vm for vm in vms if vm.id != without) if without else vms
+    places = plan.residents.load(state).places[node_id] - {plan.vm_index.get(without, -1)}
+    return tuple(map(plan.design.vms.__getitem__, sorted(places)))
 
 
 def can_start_on(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> bool:
     """Whether the VM can start beside the other VMs that use the node's memory."""
-    vms, held_mib = plan.residents.load(state, node_id)
-    vm, node, count = plan.vms[vm_id], plan.nodes[node_id], len(vms)
-    now = state.vms[plan.vm_index[vm_id]]
-    is_there = now.node == node_id and now.condition in ON_A_NODE
-    if is_there or destination_of(plan, state, vm_id) == node_id:
+    load, vm, node = plan.residents.load(state), plan.vms[vm_id], plan.nodes[node_id]
+    held_mib, count = load.held_mib[node_id], len(load.places[node_id])
+    if plan.vm_index[vm_id] in load.places[node_id]:
         held_mib, count = held_mib - held_at_least_mib((vm,), node.os), count - 1
     return held_mib + needed_mib(vm) <= node.available_mib and count < facts(node.os).max_vms_per_host
 
 
 def most_free_mib(plan: Plan, state: ClusterState, node_ids: tuple[str, ...]) -> int:
     """Return the most memory that any of these nodes could give to one more VM."""
-    return max(plan.nodes[node_id].available_mib - plan.residents.load(state, node_id).held_mib for node_id in node_ids)
+    held_mib = plan.residents.load(state).held_mib
+    return max(plan.nodes[node_id].available_mib - held_mib[node_id] for node_id in node_ids)

@@ -233,9 +233,8 @@ def memory_is_not_overcommitted(change: Change) -> Iterator[tuple[str, str]]:
         if vm.condition in ON_A_NODE and (old.condition not in ON_A_NODE or old.node != vm.node)
     }
     for node_id in sorted(arrived):
-        here = tuple(change.plan.vms[vm.id] for vm in change.plan.residents.on(change.after, node_id))
         node = change.plan.nodes[node_id]
-        held = held_at_least_mib(here, node.os)
+        held = change.plan.residents.held_mib(change.after, node_id)
         if held > node.available_mib and held > held_at_least_mib(change.plan.design.vms_on(node_id), node.os):
             yield "memory-is-not-overcommitted", node_id
 

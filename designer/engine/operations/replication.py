@@ -10,6 +10,7 @@ from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.redirection import redirect
 from designer.engine.cluster.waits import continue_if_updated
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
@@ -19,12 +20,14 @@ from designer.engine.kernel.queries import (
     lacks_enabler,
     replicates,
     storage_case,
+    survey,
     without_storage,
 )
 from designer.engine.kernel.restart_limits import failovers_left, restarts_left
 from designer.engine.kernel.stages import disk_lost, enabler_lost
 from designer.engine.kernel.state import (
     Act,
+    ClusterState,
     PairCondition,
     Phase,
     Procedure,
@@ -50,7 +53,6 @@ from designer.engine.operations.movement import reevaluate_procedures
 from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
 from designer.model.array import PairState
-from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
 from designer.storage.access import replicates_until_regroup
 from designer.storage.failover_table import CopyAge
@@ -187,17 +189,17 @@ def _is_limbo(procedure: Procedure) -> bool:
 def _suspend_stale_pairs(context: EventContext) -> None:
     """Suspend a partitioned pair that a VM still writes to after regroup, because its other copy becomes stale."""
     plan = context.plan
-    partitioned = plan.storage.survey(context.state, _partitioned_luns).values()
+    partitioned = survey(plan, context.state, _partitioned_luns).values()
     in_use = {lun for luns in partitioned for lun in luns} - plan.storage.replicating(context.state)
     for pair in map(context.pair, sorted(in_use, key=plan.pair_index.__getitem__)):
         if _is_written(context, pair):
             change_pair(context, pair.id, PairTrigger.SUSPEND, Phase.DETECT)
 
 
-def _partitioned_luns(case: Case, vm: VmState) -> list[str] | None:
+def _partitioned_luns(plan: Plan, state: ClusterState, vm: VmState) -> list[str] | None:
     """Return the Partitioned LUNs of a running VM, or None."""
-    luns = case.design.vm(vm.id).luns if vm.condition is VmCondition.RUNNING else ()
-    return [lun for lun in luns if case.before.pair(lun).state is PairState.PARTITIONED] or None
+    luns = plan.vms[vm.id].luns if vm.condition is VmCondition.RUNNING else ()
+    return [lun for lun in luns if state.pairs[plan.pair_index[lun]].state is PairState.PARTITIONED] or None
 
 
 def _suspend_consistency_groups(context: EventContext) -> None:

@@ -236,7 +236,7 @@ class Failovers:
             told, before = explain_boot(name, node, is_vm=plan.is_vm(vm_id)), vm.condition.value
             context.record(told, phase=phase, subject=vm_id, before=before, after="starting", duration_us=boot_us)
         yield boot_us
-        if side.vm(vm_id).condition is not VmCondition.STARTING or side.state.procedure_of(vm_id) is not None:
+        if side.vm(vm_id).condition is not VmCondition.STARTING or plan.procedures.of(side.state, vm_id) is not None:
             return
         with run.acting(side) as context:
             booted = context.vm(vm_id)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from heapq import heappush
-from itertools import count
+from itertools import chain, count
 from operator import attrgetter
 
 from designer.base.errors import SimulationRefused
@@ -69,6 +69,17 @@ class Side:
         return not is_single_host(self.plan.design) and bool(self.running_nodes)
 
     @property
+    def procedures(self) -> Sequence[Procedure]:
+        """The procedures as the joined state lists them: a regroup names its cluster, and a single host has none."""
+        if self.plan.procedures.of(self.state, CLUSTER) is None:
+            return self.state.procedures
+        return tuple(
+            evolve(procedure, subject=self.subject) if procedure.subject == CLUSTER else procedure
+            for procedure in self.state.procedures
+            if procedure.subject != CLUSTER or self.counts_votes
+        )
+
+    @property
     def quorum(self) -> QuorumState:
         if self.counts_votes:
             return self.state.quorum
@@ -104,13 +115,16 @@ class _Collection:
 
 
 class JoinedRun:
-    """The mutable state of one run. ``failed_over`` names the VMs whose copy at the standby is the one that counts."""
+    """The mutable state of one run. ``failed_over`` names the VMs whose copy at the standby is the one that counts.
+
+    ``replicated`` numbers the replicated VMs in design order.
+    """
 
     def __init__(self, design: Design, begins_at_min: int) -> None:
         self.design, self.clusters = design, clusters_of(design)
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
-        self.replicated = replicated = {vm.id for vm in self.clusters.replicated}
+        self.replicated = replicated = {vm.id: rank for rank, vm in enumerate(self.clusters.replicated)}
         self._replicated_by_condition: Grouping[VmState] = Grouping(lambda vm: vm.id in replicated and vm.condition)
         standby = self.clusters.standby
         self._at_standby = standby.by_id.keys() - self.clusters.primary.by_id.keys() | {standby.nodes[0].site}
@@ -236,13 +250,9 @@ class JoinedRun:
         nodes |= {key: evolve(nodes[key], condition=NodeCondition.UP) for key in hosts}
         return tuple(nodes[node.id] for node in self.design.nodes)
 
-    def _procedures(self) -> tuple[Procedure, ...]:
-        return self.transfer + tuple(
-            evolve(procedure, subject=side.subject) if procedure.subject == CLUSTER else procedure
-            for side in self.sides
-            for procedure in side.state.procedures
-            if procedure.subject != CLUSTER or side.counts_votes
-        )
+    def _procedures(self) -> Sequence[Procedure]:
+        sources = list(filter(None, (self.transfer, self.primary.procedures, self.standby.procedures)))
+        return sources[0] if len(sources) == 1 else tuple(chain(*sources))
 
     def _quorum(self) -> QuorumState:
         quorum = self.primary.quorum

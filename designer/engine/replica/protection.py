@@ -183,4 +183,4 @@ class Protection:
         self._run.replica = evolve(replica, status=status, behind=self._in_order(self._logging), resync_due=due)
 
     def _in_order(self, vm_ids: Collection[str]) -> tuple[str, ...]:
-        return tuple(vm.id for vm in self._run.clusters.replicated if vm.id in vm_ids)
+        return tuple(sorted(vm_ids, key=self._run.replicated.__getitem__))

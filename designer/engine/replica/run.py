@@ -79,7 +79,7 @@ class TwoClusters:
         if step.kind is StepKind.GUEST_CRASHED:
             self._protection.spare_log(step.subject)
         elif step.kind is StepKind.VM_BOOTING and step.phase is Phase.RESTART:
-            self._protection.break_log(step.state.vm(step.subject))
+            self._protection.break_log(step.state.vms[self.plan.vm_index[step.subject]])
         elif step.kind is StepKind.VM_RUNNING and not self._run.primary.counts_votes:
             self._followed = ()  # a single host has no procedures whose end would show
 

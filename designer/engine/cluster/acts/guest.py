@@ -180,10 +180,10 @@ def _power_on(context: EventContext, vm_id: str) -> None:
 
 def _balance(context: EventContext, node_id: str) -> None:
     """Rebalance a node's Dynamic Memory among its running VMs that are not migrating."""
-    plan, moving = (
-        context.plan,
-        {procedure.subject for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS)},
-    )
+    plan = context.plan
+    if not plan.has_dynamic_memory:
+        return
+    moving = {procedure.subject for procedure in plan.procedures.of_kind(context.state, *MOVEMENTS)}
     residents = plan.residents.on(context.state, node_id)
     here = tuple(plan.vms[vm.id] for vm in residents if vm.condition is VmCondition.RUNNING)
     if node_id not in plan.nodes or not any(vm.memory.is_dynamic for vm in here):

@@ -1,7 +1,7 @@
-"""The procedures of a state by subject, kind and target."""
+"""The procedures of a state by subject, kind, pair and trigger."""
 
-from bisect import bisect_left
-from collections import Counter, defaultdict
+from bisect import bisect_left, insort
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 from operator import attrgetter
 
@@ -29,14 +29,13 @@ class ProcedureIndex:
 
     def __init__(self) -> None:
         self._procedures: Sequence[Procedure] = ()
+        self._serials: list[int] = []
         self._by_serial: _Table = {}
         self._by_subject: dict[str, _Table] = {}
         self._by_kind: defaultdict[ProcedureKind, _Table] = defaultdict(dict)
-        self._by_target: defaultdict[str, _Table] = defaultdict(dict)
         self._by_pair: defaultdict[str, _Table] = defaultdict(dict)
         self._by_trigger: defaultdict[str, _Table] = defaultdict(dict)
         self._transfers: _Table = {}
-        self._revisions: Counter[str] = Counter()
 
     def numbered(self, state: ClusterState, serial: int) -> Procedure | None:
         self._follow(state)
@@ -63,23 +62,11 @@ class ProcedureIndex:
         self._follow(state)
         return sorted((self._by_pair[pair_id] | self._by_subject.get(pair_id, {})).values(), key=serial_of)
 
-    def destination_of(self, state: ClusterState, vm_id: str) -> str | None:
-        """Return the node to which the VM is being migrated or on which it is being started, or None."""
+    def destinations_of(self, state: ClusterState, vm_id: str) -> list[str]:
+        """Return the nodes to which the VM is being migrated or on which it is being started, the latest last."""
         self._follow(state)
         running = self._by_subject.get(vm_id, {})
-        serials = [serial for serial, procedure in running.items() if procedure.kind not in MOVING_NO_VM]
-        return running[max(serials)].target if serials else None
-
-    def arriving_at(self, state: ClusterState, node_id: str) -> list[str]:
-        """Return the subjects that are being migrated to the node or started on it."""
-        self._follow(state)
-        coming = self._by_target[node_id].values()
-        return [procedure.subject for procedure in coming if procedure.kind not in MOVING_NO_VM]
-
-    def revision_of(self, state: ClusterState, node_id: str) -> int:
-        """Return a number that stays the same only while the procedures that lead to the node do."""
-        self._follow(state)
-        return self._revisions[node_id]
+        return [running[serial].target for serial in sorted(running) if running[serial].kind not in MOVING_NO_VM]
 
     def has_transfers(self, state: ClusterState) -> bool:
         """Whether any procedure may be using bandwidth."""
@@ -95,7 +82,7 @@ class ProcedureIndex:
         """Return the state's procedures after adding, replacing or removing the one with this serial number."""
         old = self.numbered(state, serial)
         gone, come = [old] if old else [], [new] if new else []
-        place = bisect_left(state.procedures, serial, key=serial_of)
+        place = bisect_left(self._serials, serial)
         self._apply(spliced(state.procedures, place, len(gone), *come), gone, come)
         return self._procedures
 
@@ -105,13 +92,14 @@ class ProcedureIndex:
 
     def _apply(self, procedures: Sequence[Procedure], gone: list[Procedure], come: list[Procedure]) -> None:
         self._procedures = procedures
-        self._revisions.update(procedure.target for procedure in (*gone, *come))
         for procedure in gone:
+            del self._serials[bisect_left(self._serials, procedure.serial)]
             for table in self._tables(procedure):
                 table.pop(procedure.serial, None)
             if not self._by_subject[procedure.subject]:
                 del self._by_subject[procedure.subject]
         for procedure in come:
+            insort(self._serials, procedure.serial)
             for table in self._tables(procedure):
                 table[procedure.serial] = procedure
 
@@ -121,7 +109,6 @@ class ProcedureIndex:
             self._by_serial,
             self._by_subject.setdefault(procedure.subject, {}),
             self._by_kind[procedure.kind],
-            self._by_target[procedure.target],
         )
         stage = procedure.stage
         if stage is not None and stage.trigger is not None:

@@ -14,7 +14,6 @@ from designer.storage.pair import PairCondition as JudgedPair
 from designer.topology.down import Down
 
 _Answer = TypeVar("_Answer")
-Question = Callable[[Case, VmState], _Answer | None]
 
 
 def judged(pair: PairCondition) -> JudgedPair:
@@ -46,7 +45,7 @@ class StorageAnswers:
         self._placed: Case | None = None
         self._replicating: frozenset[str] | None = None
         self._answers: dict[int, dict[Hashable, Any]] = {}
-        self._surveys: dict[Question[Any], tuple[set[int], dict[int, Any]]] = {}
+        self._surveys: dict[Hashable, tuple[set[int], dict[int, Any]]] = {}
 
     def case(self, state: ClusterState) -> Case:
         """Return the case without the placement of the VMs. It outlasts their moves, and so do its caches."""
@@ -81,14 +80,16 @@ class StorageAnswers:
         found: _Answer = known[question]
         return found
 
-    def survey(self, state: ClusterState, question: Question[_Answer]) -> dict[str, _Answer]:
+    def survey(
+        self, state: ClusterState, question: Hashable, ask: Callable[[VmState], _Answer | None]
+    ) -> dict[str, _Answer]:
         """Ask about every VM, and return the answers other than None by VM id, in design order."""
         self._follow(state)
         if question not in self._surveys:
             self._surveys[question] = (set(range(len(state.vms))), {})
         stale, found = self._surveys[question]
         for place in stale:
-            answer = question(self.case(state), state.vms[place])
+            answer = ask(state.vms[place])
             if answer is None:
                 found.pop(place, None)
             else:

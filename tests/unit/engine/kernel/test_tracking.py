@@ -12,13 +12,14 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
 from designer.engine.kernel.safety import INVARIANTS, Change, violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind, VmCondition
+from designer.engine.kernel.tracking import rope
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.engine.kernel.tracking.rope import spliced
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
-from designer.resilience.cluster.admission import can_start
+from designer.resilience.cluster.admission import can_start, held_at_least_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import keeps_storage
 from tests.support.scripts import fails, ran, repairs
@@ -31,7 +32,9 @@ def estate(product, vms=4):
 @pytest.fixture(scope="module", params=OFFERED)
 def history(request) -> tuple[Plan, list[ClusterState]]:
     design = estate(request.param)
-    timeline = ran(design, None, fails("site:site-p"), repairs("site:site-p", 900), fails("node:s1", 2000))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(rope, "CHUNK_LENGTH", 2)  # so that a small estate has ropes
+        timeline = ran(design, None, fails("site:site-p"), repairs("site:site-p", 900), fails("node:s1", 2000))
     return Plan(design), [timeline.start, *(step.state for step in timeline.steps)]
 
 
@@ -46,6 +49,9 @@ def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
         assert queries.case_of(plan, state) == case
         assert index.of_kind(state, *ProcedureKind) == list(state.procedures)
         assert plan.down(state) == condition.down
+        assert plan.residents.unattended(state) == [
+            vm for vm in state.vms if vm.condition not in ON_A_NODE and state.procedure_of(vm.id) is None
+        ]
         assert all(index.of(state, vm.id) is state.procedure_of(vm.id) for vm in state.vms)
         assert queries.without_storage(plan, state) == tuple(
             vm.id for vm in running if not keeps_storage(case, plan.vms[vm.id], plan.nodes[vm.node])
@@ -58,6 +64,8 @@ def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
             ]
             first = plan.design.vms[0]
             others = [vm for vm in there if vm is not first]
+            residents = [plan.vms[vm.id] for vm in state.vms if vm.node == node.id and vm.condition in ON_A_NODE]
+            assert plan.residents.held_mib(state, node.id) == held_at_least_mib(residents, node.os)
             assert list(queries.vms_on(plan, state, node.id)) == there
             assert queries.can_start_on(plan, state, first.id, node.id) == can_start(node, others, first)
             assert queries.has_storage(plan, state, first.id, node.id) == keeps_storage(case, first, node)
