@@ -33,12 +33,12 @@ _LISTEN_AFTER_MS = 200
 _OFFER_AFTER_MS = 900
 
 
-class UsageError(DesignerError):
+class ArgumentError(DesignerError):
     """An invalid command-line argument."""
 
 
 @record
-class Start:
+class StartArguments:
     """Parsed command-line arguments. The options exist for screenshots in documentation and tests."""
 
     paths: tuple[Path, ...] = ()
@@ -48,13 +48,13 @@ class Start:
 
 
 def main(words: Sequence[str], *, language: str | None = None) -> int:
-    """Run the GUI with these arguments until it is closed, and return the exit code. Raises ``UsageError``."""
+    """Run the GUI with these arguments until it is closed, and return the exit code. Raises ``ArgumentError``."""
     start = parse(words)
     with logging_qt_messages():
         return _run(start, language)
 
 
-def _run(start: Start, language: str | None) -> int:
+def _run(start: StartArguments, language: str | None) -> int:
     preferences = Preferences(_settings())
     is_sized = _set_scale_factor(preferences.size_percent)
     application = _application()
@@ -105,10 +105,10 @@ def _restart(words: Sequence[str], *, was_sized: bool) -> None:
         raise DesignerError("restart-failed", msg("The program could not restart itself. Start it again."))
 
 
-def parse(words: Sequence[str]) -> Start:
+def parse(words: Sequence[str]) -> StartArguments:
     """Parse ``--theme=``, ``--mode=``, ``--reset-ui`` and file paths.
 
-    Raises ``UsageError`` for an unknown option or value.
+    Raises ``ArgumentError`` for an unknown option or value.
     """
     paths: list[Path] = []
     theme: ThemeChoice | None = None
@@ -123,17 +123,17 @@ def parse(words: Sequence[str]) -> Start:
         elif word == "--reset-ui":
             resets = True
         elif word.startswith("--"):
-            raise UsageError("option-unknown", msg("Unknown option {option}.", option=name))
+            raise ArgumentError("option-unknown", msg("Unknown option {option}.", option=name))
         else:
             paths.append(Path(word).absolute())  # open files are remembered for starts from other folders
-    return Start(tuple(paths), theme, mode, resets)
+    return StartArguments(tuple(paths), theme, mode, resets)
 
 
 def _one_of(option: str, value: str, known: tuple[str, ...]) -> str:
     if value in known:
         return value
     message = msg("{option} must be one of {known}, not “{value}”.", option=option, known=known, value=value)
-    raise UsageError("option-value", message)
+    raise ArgumentError("option-value", message)
 
 
 def _set_scale_factor(percent: int) -> bool:
@@ -172,7 +172,7 @@ def _detect_system_language(preferences: Preferences) -> None:
     preferences.set_system_language(QLocale.system().name())
 
 
-def _apply(start: Start, preferences: Preferences, language: str | None) -> None:
+def _apply(start: StartArguments, preferences: Preferences, language: str | None) -> None:
     if start.resets_layout:
         preferences.reset_layout()
     chosen: Language | None = next((code for code in LANGUAGES if code == language), None)

@@ -9,7 +9,7 @@ from designer.base.errors import SimulationRefused
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import seconds
-from designer.engine.kernel.timeline import Outcome as RunOutcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario

@@ -9,7 +9,7 @@ from designer.analysis.outage_causes import Cause, cause_of
 from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import Evaluation, evaluation_of, single_evaluations
-from designer.assessment.failure_names import Event, Part, Parts, class_name, parts_of
+from designer.assessment.failure_names import Event, PartClass, Parts, class_name, parts_of
 from designer.assessment.node_pairs import can_pairs_add_harm
 from designer.assessment.sequences import failure_then_site_evaluations, site_then_node_evaluations
 from designer.base.record import record
@@ -22,7 +22,9 @@ from designer.resilience.evaluation.single_failures import does_harm, left_down,
 from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 
-_ALWAYS_ASKED: frozenset[Parts] = frozenset({((Part.SITE,), (Part.SERVER,)), ((Part.ROUTES,),), ((Part.ALL_LINKS,),)})
+_ALWAYS_ASKED: frozenset[Parts] = frozenset(
+    {((PartClass.SITE,), (PartClass.SERVER,)), ((PartClass.ROUTES,),), ((PartClass.ALL_LINKS,),)}
+)
 
 
 @record

@@ -8,7 +8,7 @@ from designer.analysis.outage_causes import Cause, remedy_for
 from designer.analysis.rule import eras_before
 from designer.assessment.effect import Effect, Recovery, WorstCase
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_names import Part
+from designer.assessment.failure_names import PartClass
 from designer.assessment.outcome_words import left_out_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
@@ -140,7 +140,7 @@ def remedy(design: Design, failure: FailureClass) -> Message:
 def _unstretched_remedy(design: Design, failure: FailureClass, cause: Cause) -> Message:
     """Votes and routes between sites are no remedy for one site or for two clusters."""
     effect = failure.worst.gravest
-    if failure.parts == ((Part.SWITCHES,),):
+    if failure.parts == ((PartClass.SWITCHES,),):
         return msg("Keep a spare switch, and update one switch at a time.")
     if effect.outcome is Outcome.O and failure.worst.rpo_s:
         return msg("Keep backups at another location, and test the restore.")

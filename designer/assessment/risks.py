@@ -7,7 +7,7 @@ from designer.assessment import risk_texts
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_names import Part, happening
+from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences
@@ -74,7 +74,7 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         (likelihood.per_year(event) or 0.0) * effect.harmed_count * (_REPAIR_S if effect.rto_s == inf else effect.rto_s)
         for event, effect in failure.risky
     )
-    rank = 4 if failure.is_single else 1 if failure.parts == ((Part.ARRAYS,),) else 2
+    rank = 4 if failure.is_single else 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
     return Risk(
         failure.name,
         happening(design, events),

@@ -80,7 +80,7 @@ class NodePreset:
 
 
 @record
-class Catalogue:
+class PresetCatalogue:
     """All presets, each kind in the order in which it is offered."""
 
     arrays: tuple[ArrayPreset, ...]
@@ -102,9 +102,9 @@ class Catalogue:
 
 
 @cache
-def catalogue() -> Catalogue:
+def catalogue() -> PresetCatalogue:
     """The presets that ship with the program, read once."""
-    return Catalogue(
+    return PresetCatalogue(
         arrays=tuple(_array(row) for row in cast(_ArraysFile, _read("arrays"))["presets"]),
         nodes=tuple(_node(row) for row in cast(_NodesFile, _read("nodes"))["presets"]),
     )

@@ -20,7 +20,7 @@ DONE, UNFAVOURABLE, CANNOT_BE_DONE = 0, 1, 2
 _TRACEBACK = "GEOCLUSTER_TRACEBACK"
 
 
-class Command(Protocol):
+class CommandModule(Protocol):
     """The interface of a command module."""
 
     def add_options(self, options: Options) -> None:
@@ -118,7 +118,7 @@ def _command_first(words: Sequence[str]) -> list[str]:
     return list(words)
 
 
-def _load(name: str) -> Command:  # noqa: C901, PLR0911, PLR0912 - one return a command
+def _load(name: str) -> CommandModule:  # noqa: C901, PLR0911, PLR0912 - one return a command
     """Import a command's module on demand, to keep start-up fast."""
     # ruff: noqa: PLC0415
     match name:

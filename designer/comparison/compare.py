@@ -20,7 +20,7 @@ from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 
 __all__ = [
-    "Column",
+    "ComparedDesign",
     "Comparison",
     "FailureLine",
     "Ranking",
@@ -36,7 +36,7 @@ __all__ = [
 
 
 @record
-class Column:
+class ComparedDesign:
     """A compared design with its failure matrix and the user's MTTF and MTTR overrides."""
 
     design: Design
@@ -73,7 +73,7 @@ class Ranking:
 class Comparison:
     """One or more designs evaluated by the same criteria. The ``suggestion`` has no column."""
 
-    columns: tuple[Column, ...]
+    columns: tuple[ComparedDesign, ...]
     criteria: tuple[Criterion, ...]
     failures: tuple[FailureLine, ...]
     recommendation: Recommendation | None
@@ -155,7 +155,9 @@ def tabulate(
     columns = []
     for place, variant in enumerate(variants):
         part = None if progress is None else _ProgressSlice(progress, sum(sizes[:place]), sizes[place], sum(sizes)).tell
-        columns.append(Column(variant.design, variant.matrix(part), variant.reliability, variant, variant.prices))
+        columns.append(
+            ComparedDesign(variant.design, variant.matrix(part), variant.reliability, variant, variant.prices)
+        )
     return Comparison(tuple(columns), criteria_of(variants, progress=counting), _failures(columns), None)
 
 
@@ -192,7 +194,7 @@ def _with_ranking(table: Comparison, ranking: Ranking | Comparison) -> Compariso
     return replace(table, recommendation=ranking.recommendation, suggestion=ranking.suggestion)
 
 
-def _failures(columns: Sequence[Column]) -> tuple[FailureLine, ...]:
+def _failures(columns: Sequence[ComparedDesign]) -> tuple[FailureLine, ...]:
     """Merge the events of all designs in matrix order, starting with the design that has the most."""
     order: list[str] = []
     for column in sorted(columns, key=lambda compared: -len(compared.rows)):

@@ -6,10 +6,10 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg
 from designer.comparison import metrics
-from designer.comparison.criterion import HEADROOM, Cell, Criterion
+from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
 from designer.storage.racks import SiteText, worded_for
 
-_CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Cell]]] = {
+_CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], CriterionValue]]] = {
     "node-loss": (
         msg("Single-node failure (worst case)"),
         "",
@@ -118,5 +118,5 @@ def criterion_title(criterion_id: str) -> Message:
     return worded_for(_CRITERIA[criterion_id][0]) if criterion_id in _CRITERIA else msg("{id}", id=criterion_id)
 
 
-def _cell(variant: Assessment, criterion_id: str) -> Cell:
+def _cell(variant: Assessment, criterion_id: str) -> CriterionValue:
     return _CRITERIA[criterion_id][2](variant)

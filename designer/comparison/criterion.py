@@ -17,7 +17,7 @@ HEADROOM = "memory-headroom"
 
 
 @record
-class Cell:
+class CriterionValue:
     """One design's value for a criterion, or None, with its explanation.
 
     ``target`` is the design's limit, None if unset. ``told`` is displayed where the bare value would mislead, and
@@ -70,7 +70,7 @@ class Criterion:
     title: Message
     unit: str
     better: Better
-    cells: tuple[Cell, ...]
+    cells: tuple[CriterionValue, ...]
 
     @property
     def best(self) -> tuple[int, ...]:
@@ -88,7 +88,7 @@ class Criterion:
         return inf if weight is None else {"lower": weight, "higher": -weight, "none": 0.0}[self.better]
 
 
-def figure_text(criterion: Criterion, cell: Cell) -> Message:
+def figure_text(criterion: Criterion, cell: CriterionValue) -> Message:
     """Format a value with its unit; a dash if there is none. Not for outcomes."""
     if cell.told is not None:
         return cell.told

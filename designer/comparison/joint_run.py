@@ -6,7 +6,7 @@ from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
 from designer.help.role_texts import has_only_vms
@@ -76,19 +76,19 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
 
 def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
     match timeline.outcome:
-        case Outcome.COMPLETED if timeline.is_idle:
+        case RunOutcome.COMPLETED if timeline.is_idle:
             return msg("There was nothing to move.")
-        case Outcome.COMPLETED:
+        case RunOutcome.COMPLETED:
             return msg(
                 "Completed in {time}; blackout {blackout}",
                 time=duration_text(timeline.total_us),
                 blackout=duration_text(timeline.blackout_us),
             )
-        case Outcome.CANCELLED:
+        case RunOutcome.CANCELLED:
             return msg("Cancelled; no VM was interrupted") if only_vms else msg("Cancelled; no role was interrupted")
-        case Outcome.REFUSED:
+        case RunOutcome.REFUSED:
             return msg("Refused; the move did not start")
-        case Outcome.UNAFFECTED:
+        case RunOutcome.UNAFFECTED:
             return msg("No VM is interrupted") if only_vms else msg("No role is interrupted")
     if runs_again_us is not None:
         time = duration_text(runs_again_us)

@@ -22,7 +22,7 @@ from designer.assessment.targets import exceeds_rto
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text
 from designer.comparison.automatic_failover import failover_advice
-from designer.comparison.criterion import Cell
+from designer.comparison.criterion import CriterionValue
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
@@ -32,10 +32,10 @@ from designer.model.site import SiteRole
 from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.resilience.evaluation.name_lists import named
 
-NOT_APPLICABLE = Cell(None, msg("This event does not apply to the design."))
+NOT_APPLICABLE = CriterionValue(None, msg("This event does not apply to the design."))
 
 
-def worst_outcome(effects: Sequence[Effect]) -> Cell:
+def worst_outcome(effects: Sequence[Effect]) -> CriterionValue:
     """Return the worst outcome code, in words and rated."""
     effect = max(effects, key=lambda effect: (RANK[effect.outcome], effect.is_race, effect.gravity), default=None)
     if effect is None:
@@ -43,11 +43,11 @@ def worst_outcome(effects: Sequence[Effect]) -> Cell:
     if effect.is_race:
         race = OUTCOME_WORDS[Outcome.R]
         tone = Judgement.BAD if effect.impact.tone is Judgement.BAD else race.tone
-        return Cell(Outcome.R.value, effect.explanation, told=race.label, judged=tone)
-    return Cell(effect.outcome.value, effect.explanation, told=effect.impact.label, judged=effect.impact.tone)
+        return CriterionValue(Outcome.R.value, effect.explanation, told=race.label, judged=tone)
+    return CriterionValue(effect.outcome.value, effect.explanation, told=effect.impact.label, judged=effect.impact.tone)
 
 
-def site_outcome(variant: Assessment) -> Cell:
+def site_outcome(variant: Assessment) -> CriterionValue:
     """Add the change that would make failover automatic to the worst outcome of a site's loss."""
     sites = variant.singles.of(FailureKind.SITE)
     cell = worst_outcome(sites)
@@ -55,13 +55,13 @@ def site_outcome(variant: Assessment) -> Cell:
     return cell if advice is None else replace(cell, reason=sentences(cell.reason, advice.sentence))
 
 
-def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) -> Cell:
+def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) -> CriterionValue:
     """Check the longest outage against the RTO target; a VM that stays off also misses it."""
     design, effects = variant.design, variant.singles.of(kind)
     if not effects:
         return NOT_APPLICABLE
     slowest = max(effects, key=lambda effect: (effect.outage_s, effect.gravity))
-    cell = Cell(None if slowest.outage_s == inf else slowest.outage_s, slowest.explanation)
+    cell = CriterionValue(None if slowest.outage_s == inf else slowest.outage_s, slowest.explanation)
     if cell.value:
         cell = replace(cell, reason=sentences(cell.reason, coverage, caveats_note(design, Result.RECOVERY)))
     short = max(effects, key=lambda effect: len(effect.not_started))
@@ -74,7 +74,7 @@ def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) ->
     return with_target(replace(cell, met=not any(exceeds_rto(design, effect) for effect in effects)), target)
 
 
-def with_target(cell: Cell, target: float | None) -> Cell:
+def with_target(cell: CriterionValue, target: float | None) -> CriterionValue:
     """Attach the target to the cell, and say whether it is met."""
     if target is None:
         return cell
@@ -90,7 +90,7 @@ def blackout_target_s(design: Design) -> float | None:
     return None if target is None else target / 1000
 
 
-def fewest_votes(design: Design, losses: Sequence[Survivors]) -> Cell:
+def fewest_votes(design: Design, losses: Sequence[Survivors]) -> CriterionValue:
     """Return the votes of the strongest partition, after the failure that leaves it furthest from quorum.
 
     Weights consider only whether they are enough.
@@ -100,7 +100,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> Cell:
     loss = min(losses, key=lambda loss: (loss.votes.left - loss.votes.need, loss.votes.left))
     votes, event = loss.votes, loss.effect.title
     if not votes.nodes:
-        return Cell(0, msg("Failure: {event}. No node is left.", event=event), counted=0)
+        return CriterionValue(0, msg("Failure: {event}. No node is left.", event=event), counted=0)
     voters = [msg("{node}", node=design.name_of(node_id)) for node_id in votes.nodes]
     if votes.reaches_witness:
         voters.append(msg("the witness"))
@@ -115,7 +115,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> Cell:
         need=votes.need,
     )
     suffices = votes.left >= votes.need
-    return Cell(
+    return CriterionValue(
         votes.left,
         text,
         told=msg("{left} left, {need} needed", left=votes.left, need=votes.need),
@@ -124,7 +124,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> Cell:
     )
 
 
-def highest_pressure(design: Design, losses: Sequence[Survivors]) -> Cell:
+def highest_pressure(design: Design, losses: Sequence[Survivors]) -> CriterionValue:
     """Return the highest memory pressure in per cent after any of these failures, explained by the tightest one.
 
     The cell displays the total need against the surviving memory. All values up to 100 % weigh equally.
@@ -135,13 +135,13 @@ def highest_pressure(design: Design, losses: Sequence[Survivors]) -> Cell:
     left, event, highest = tightest.memory, tightest.effect.title, max(loss.memory.pressure_percent for loss in losses)
     pool = left.pool
     if not left.nodes or pool is None:
-        return Cell(None, msg("Failure: {event}. No VM is running.", event=event))
+        return CriterionValue(None, msg("Failure: {event}. No VM is running.", event=event))
     use, node = use_text(pool.needed_mib, pool.available_mib), fullest(left)
     text = msg("Failure: {event}. The VMs on {node} need {use}.", event=event, node=named(design, pool.nodes), use=use)
     most = msg("The fullest node is {node}, with {use}.", node=design.name_of(node.node), use=node.use)
     target = design.cluster.targets.headroom_percent
     is_tight = left.fit is Fit.ENOUGH and target is not None and pool.free_percent < target
-    return Cell(
+    return CriterionValue(
         highest,
         sentences(
             text,
@@ -162,14 +162,14 @@ def highest_pressure(design: Design, losses: Sequence[Survivors]) -> Cell:
     )
 
 
-def headroom(variant: Assessment) -> Cell:
+def headroom(variant: Assessment) -> CriterionValue:
     """Return the free memory in per cent after the worst failure; weights consider only the target."""
     design, room = variant.design, variant.headroom
     if room is None:
-        return Cell(None, msg("No VM runs after a node or site failure."))
+        return CriterionValue(None, msg("No VM runs after a node or site failure."))
     target = design.cluster.targets.headroom_percent
     is_met = room.meets(target)
-    return Cell(
+    return CriterionValue(
         room.percent,
         verdict_text(design, room),
         target=target,
@@ -194,17 +194,19 @@ _FIT_RATINGS = {
 }
 
 
-def without_memory(design: Design, effect: Effect | None) -> Cell:
+def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
     """Count the VMs that stay off for lack of memory."""
     if effect is None:
         return NOT_APPLICABLE
     if effect.is_idle or (design.is_single_site and effect.outcome is Outcome.O):
-        return Cell(None, effect.reason)
+        return CriterionValue(None, effect.reason)
     off = effect.not_started
     if not off:
-        return Cell(0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=effect.title))
+        return CriterionValue(
+            0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=effect.title)
+        )
     names = tuple(design.name_of(vm_id) for vm_id in off)
-    return Cell(
+    return CriterionValue(
         len(off),
         msg_n(
             "Failure: {event}. {n} VM stays off: {vms}.",
@@ -224,74 +226,80 @@ def without_memory(design: Design, effect: Effect | None) -> Cell:
     )
 
 
-def left_off(effect: Effect | None) -> Cell:
+def left_off(effect: Effect | None) -> CriterionValue:
     """Count the VMs that no administrator can start after the event, for lack of memory, nodes or storage."""
     if effect is None:
         return NOT_APPLICABLE
-    return Cell(None, effect.reason) if effect.is_idle else Cell(len(effect.left_off), effect.explanation)
+    return (
+        CriterionValue(None, effect.reason)
+        if effect.is_idle
+        else CriterionValue(len(effect.left_off), effect.explanation)
+    )
 
 
-def blackout(design: Design) -> Cell:
+def blackout(design: Design) -> CriterionValue:
     """Return the blackout of the worst cross-site live migration in seconds."""
     found = worst_blackout(design)
-    return Cell(found.time_s, found.reason)
+    return CriterionValue(found.time_s, found.reason)
 
 
-def downtime_cell(variant: Assessment) -> Cell:
+def downtime_cell(variant: Assessment) -> CriterionValue:
     return minutes_per_year(variant.design, variant.reliability)
 
 
-def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Cell:
+def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> CriterionValue:
     """Return the mean annual downtime per VM, with its causes."""
     if not design.vms:
-        return Cell(None, msg("The design has no VM."))
+        return CriterionValue(None, msg("The design has no VM."))
     found = downtime_of(design, typed)
     if not found.study.structure.judge.vms:
-        return Cell(None, minutes_reason(found))
-    return Cell(
+        return CriterionValue(None, minutes_reason(found))
+    return CriterionValue(
         found.solution.minutes.total,
         sentences(minutes_reason(found), patching_warning(found.solution.minutes)),
     )
 
 
-def single_points(design: Design, typed: TypedReliability = SHIPPED) -> Cell:
+def single_points(design: Design, typed: TypedReliability = SHIPPED) -> CriterionValue:
     """Count the single points of failure, including whole sites."""
     known = downtime_of(design, typed)
-    return Cell(None if known.study.nothing_runs else len(known.single_points), single_points_text(known))
+    return CriterionValue(None if known.study.nothing_runs else len(known.single_points), single_points_text(known))
 
 
-def node_count(design: Design) -> Cell:
+def node_count(design: Design) -> CriterionValue:
     by_site = tuple(
         msg_n("{n} in {site}", "{n} in {site}", len(design.nodes_in(site.id)), site=site.name)
         for site in design.sites
         if site.role is not SiteRole.THIRD
     )
-    return Cell(len(design.nodes), msg("Servers: {sites}.", sites=by_site or ("–",)))
+    return CriterionValue(len(design.nodes), msg("Servers: {sites}.", sites=by_site or ("–",)))
 
 
-def cores(variant: Assessment) -> Cell:
-    return Cell(variant.hardware.cores, msg("{what}.", what=variant.hardware.size_text))
+def cores(variant: Assessment) -> CriterionValue:
+    return CriterionValue(variant.hardware.cores, msg("{what}.", what=variant.hardware.size_text))
 
 
-def memory_gib(variant: Assessment) -> Cell:
-    return Cell(round(variant.hardware.memory_mib / MIB_PER_GIB), msg("{what}.", what=variant.hardware.size_text))
+def memory_gib(variant: Assessment) -> CriterionValue:
+    return CriterionValue(
+        round(variant.hardware.memory_mib / MIB_PER_GIB), msg("{what}.", what=variant.hardware.size_text)
+    )
 
 
-def licences(design: Design) -> Cell:
+def licences(design: Design) -> CriterionValue:
     """Count the Windows Server licences in the units that they are sold in. Hyper-V Server needs none."""
     hardware = hardware_of(design)
     products = (msg("{product}. {why}", product=item.product, why=item.reason) for item in hardware.windows)
-    return Cell(
+    return CriterionValue(
         hardware.licences,
         sentences(*products, msg("Licences of guests other than Windows Server are not included.")),
         told=hardware.quantity_text,
     )
 
 
-def cost(design: Design, prices: PriceList = NO_PRICES) -> Cell:
+def cost(design: Design, prices: PriceList = NO_PRICES) -> CriterionValue:
     """Return the sum of the entered prices; None if there are none. An incomplete sum does not rank."""
     figure = costs(design, prices)
     reason = cost_reason(design, figure)
     if figure is None:
-        return Cell(None, reason)
-    return Cell(figure.total, reason, told=figure.text, is_partial=not figure.is_complete)
+        return CriterionValue(None, reason)
+    return CriterionValue(figure.total, reason, told=figure.text, is_partial=not figure.is_complete)

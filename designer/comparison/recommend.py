@@ -11,7 +11,7 @@ from designer.base.record import record
 from designer.base.texts import Message, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
 from designer.comparison.ranking import wording
-from designer.comparison.ranking.measures import Topic
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import (
     has_better_outcomes,
     missed_counts,
@@ -26,7 +26,7 @@ _CLOSE_PRICE_RATIO = 1.05
 """Up to this ratio, a difference is within what another quotation changes. It is an assumption."""
 
 
-class Question(StrEnum):
+class ReasonTopic(StrEnum):
     """What a reason is about. Projects may store these values as dismissed, which no longer changes the ranking."""
 
     PROMISES = "targets"
@@ -40,18 +40,18 @@ class Question(StrEnum):
 
 
 _QUESTIONS = {
-    Topic.HARDWARE: Question.SERVERS,
-    Topic.COST: Question.SERVERS,
-    Topic.NODE: Question.NODE,
-    Topic.SITE: Question.SITE,
-    Topic.LINK: Question.LAN,
-    Topic.HEADROOM: Question.HEADROOM,
-    Topic.WARNINGS: Question.WARNINGS,
+    OverviewTopic.HARDWARE: ReasonTopic.SERVERS,
+    OverviewTopic.COST: ReasonTopic.SERVERS,
+    OverviewTopic.NODE: ReasonTopic.NODE,
+    OverviewTopic.SITE: ReasonTopic.SITE,
+    OverviewTopic.LINK: ReasonTopic.LAN,
+    OverviewTopic.HEADROOM: ReasonTopic.HEADROOM,
+    OverviewTopic.WARNINGS: ReasonTopic.WARNINGS,
 }
-_FAILURES: dict[FailureKind | None, Question] = {
-    FailureKind.NODE: Question.NODE,
-    FailureKind.SITE: Question.SITE,
-    FailureKind.LINK: Question.LAN,
+_FAILURES: dict[FailureKind | None, ReasonTopic] = {
+    FailureKind.NODE: ReasonTopic.NODE,
+    FailureKind.SITE: ReasonTopic.SITE,
+    FailureKind.LINK: ReasonTopic.LAN,
 }
 
 
@@ -59,7 +59,7 @@ _FAILURES: dict[FailureKind | None, Question] = {
 class Reason:
     """The argument for the recommended design. ``instead`` is the design that would rank first but for it, if known."""
 
-    question: Question
+    question: ReasonTopic
     text: Message
     instead: str | None = None
 
@@ -76,7 +76,7 @@ class Recommendation:
     design: str
     grounds: tuple[Reason, ...]
     price: tuple[Message, ...]
-    dismissed: tuple[Question, ...] = ()
+    dismissed: tuple[ReasonTopic, ...] = ()
     takeover: FailoverAdvice | None = None
     close_call: tuple[str, ...] = ()
     risks: tuple[Risk, ...] = ()
@@ -146,8 +146,8 @@ def prepare_recommendation(variant: Assessment) -> None:
     recommendation_of((variant,) if variant.matrix() else ())
 
 
-def dismissed_questions(stored: Collection[str]) -> tuple[Question, ...]:
-    return tuple(question for question in Question if question in stored)
+def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
+    return tuple(question for question in ReasonTopic if question in stored)
 
 
 def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice | None:
@@ -166,16 +166,16 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
     )
 
 
-def _reason(order: Sequence[Assessment], topic: Topic, text: Message) -> Reason:
+def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) -> Reason:
     """Name the runner-up if it is ahead without the target that decides, or in its outcomes where the cost does."""
-    question = _QUESTIONS.get(topic, Question.PROMISES)
+    question = _QUESTIONS.get(topic, ReasonTopic.PROMISES)
     if len(order) == 1:
         return Reason(question, text)
     first, rival, *_ = order
-    is_ahead = question is Question.SERVERS and has_better_outcomes(rival, first)
-    if topic is Topic.TARGETS and (checks := missed_only_by(rival, first)):
+    is_ahead = question is ReasonTopic.SERVERS and has_better_outcomes(rival, first)
+    if topic is OverviewTopic.TARGETS and (checks := missed_only_by(rival, first)):
         kind = next((kind for kind, effect in rival.singles.by_kind if effect == checks[0].effect), None)
-        question = Question.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, Question.PROMISES)
+        question = ReasonTopic.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, ReasonTopic.PROMISES)
         is_ahead = missed_counts(rival, but=checks[0]) < missed_counts(first)
     return Reason(question, text, rival.design.id if is_ahead else None)
 

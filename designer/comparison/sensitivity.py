@@ -3,7 +3,14 @@
 from collections.abc import Iterable, Sequence
 
 from designer.analysis.availability.assess import Study
-from designer.analysis.availability.sensitivity import Parameter, Swing, Trial, minutes_by, parameters, tornado
+from designer.analysis.availability.sensitivity import (
+    SensitivityParameter,
+    Swing,
+    Trial,
+    minutes_by,
+    parameters,
+    tornado,
+)
 from designer.assessment.downtime import downtime_of, trial_study
 from designer.base.record import record
 from designer.model.project import Project
@@ -20,7 +27,7 @@ class Sensitivity:
     label: str
     minutes: float
     swings: tuple[Swing, ...]
-    levers: tuple[Parameter, ...]
+    levers: tuple[SensitivityParameter, ...]
     study: Study
 
     def minutes_with(self, trials: Iterable[Trial]) -> float:

@@ -35,7 +35,7 @@ MEASURES = (
 
 
 @record
-class Point:
+class SweepPoint:
     """One configuration with its criteria in the order of :data:`MEASURES`.
 
     ``silent`` names the nodes without a vote; ``errors`` counts the findings of severity error.
@@ -63,7 +63,7 @@ class Point:
 class Sweep:
     """All points in shape order. ``price`` names the cost measure; ``front`` indexes the Pareto-optimal points."""
 
-    points: tuple[Point, ...]
+    points: tuple[SweepPoint, ...]
     price: str
     front: tuple[int, ...]
 
@@ -75,29 +75,29 @@ class Sweep:
 
 def evaluate_shape(
     design: Design, shape: Shape, typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
-) -> Point:
+) -> SweepPoint:
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
     reshaped = reshape(design, shape)
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))
     silent = tuple(node.id for node in reshaped.nodes if node.votes == 0)
-    return Point(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed, prices), errors)
+    return SweepPoint(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed, prices), errors)
 
 
 def evaluate_shapes(
     design: Design, wanted: Sequence[Shape], typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
-) -> tuple[Point, ...]:
+) -> tuple[SweepPoint, ...]:
     """Evaluate a batch of configurations, large enough to be worth sending to a worker process."""
     return tuple(evaluate_shape(design, shape, typed, prices) for shape in wanted)
 
 
-def sweep_of(points: Sequence[Point]) -> Sweep:
+def sweep_of(points: Sequence[SweepPoint]) -> Sweep:
     """Compute the Pareto front of cost and downtime; points without a downtime are never on it."""
     known = bool(points) and all(point.figure(COST).cells[0].weight is not None for point in points)
     price = COST if known else SERVERS
     return Sweep(tuple(points), price, _front(points, price))
 
 
-def _front(points: Sequence[Point], price: str) -> tuple[int, ...]:
+def _front(points: Sequence[SweepPoint], price: str) -> tuple[int, ...]:
     """Return the indices of the non-dominated points: sort by cost, then track the lowest downtime."""
     placed = sorted(
         (cost, downtime, index)

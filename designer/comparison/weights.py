@@ -35,7 +35,7 @@ class WeightedCriterion:
 
 
 @record
-class Ranking:
+class WeightedRanking:
     """The ranking, best first with ties grouped, and the criteria for and against the winner.
 
     ``silent`` lists the criteria on which all variants are equal or have no value.
@@ -48,7 +48,7 @@ class Ranking:
     silent: tuple[str, ...]
 
 
-def weigh(comparison: Comparison, weights: Mapping[str, float]) -> Ranking:
+def weigh(comparison: Comparison, weights: Mapping[str, float]) -> WeightedRanking:
     """Rank the designs with weights by criterion id; the default weight is :data:`DEFAULT_WEIGHT`."""
     designs = [column.design.id for column in comparison.columns]
     known = [(criterion, merits_of(criterion)) for criterion in comparison.criteria]
@@ -65,10 +65,10 @@ def weigh(comparison: Comparison, weights: Mapping[str, float]) -> Ranking:
         criteria.append(WeightedCriterion(criterion.id, weight, merits, low, high, lowered, raised))
     silent = tuple(criterion.id for criterion, merits in known if merits is None)
     speak_for, speak_against = _for_and_against(designs, order, criteria)
-    return Ranking(order, tuple(criteria), speak_for, speak_against, silent)
+    return WeightedRanking(order, tuple(criteria), speak_for, speak_against, silent)
 
 
-def order_text(found: Ranking, labels: Mapping[str, str]) -> Message:
+def order_text(found: WeightedRanking, labels: Mapping[str, str]) -> Message:
     """Describe the ranking; ``labels`` is keyed by design id."""
     places = [tuple(labels[design] for design in group) for group in found.order]
     if len(places) == 1:

@@ -5,22 +5,22 @@ from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg
-from designer.comparison.criterion import HEADROOM, Cell, Criterion, figure_text
-from designer.comparison.recommend import Question, Recommendation, recommendation_of
+from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text
+from designer.comparison.recommend import ReasonTopic, Recommendation, recommendation_of
 from designer.compat.outcome_tables import LABELS
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import Row
 
-CRITERIA_OF: Mapping[Question, tuple[str, ...]] = {
-    Question.PROMISES: (),
-    Question.NODE: ("node-loss", "rto-node-s"),
-    Question.SITE: ("site-loss", "votes-left-after-site-loss", "rto-site-s"),
-    Question.MEMORY: ("not-started-after-site-loss", "memory-after-site-loss"),
-    Question.LAN: ("lan-cut",),
-    Question.HEADROOM: (HEADROOM,),
-    Question.WARNINGS: (),
-    Question.SERVERS: ("nodes", "licences"),
+CRITERIA_OF: Mapping[ReasonTopic, tuple[str, ...]] = {
+    ReasonTopic.PROMISES: (),
+    ReasonTopic.NODE: ("node-loss", "rto-node-s"),
+    ReasonTopic.SITE: ("site-loss", "votes-left-after-site-loss", "rto-site-s"),
+    ReasonTopic.MEMORY: ("not-started-after-site-loss", "memory-after-site-loss"),
+    ReasonTopic.LAN: ("lan-cut",),
+    ReasonTopic.HEADROOM: (HEADROOM,),
+    ReasonTopic.WARNINGS: (),
+    ReasonTopic.SERVERS: ("nodes", "licences"),
 }
 
 _CLEAR_RATIO = 1.25
@@ -36,16 +36,16 @@ def recommend(
     return recommendation_of([Assessment(design, _rows=rows) for design, rows in columns if rows], dismissed)
 
 
-def question_words(question: Question) -> Message:
+def question_words(question: ReasonTopic) -> Message:
     return {
-        Question.PROMISES: msg("whether the targets are met"),
-        Question.NODE: msg("the outcome of a node failure"),
-        Question.SITE: msg("the outcome of a site failure"),
-        Question.MEMORY: msg("whether all VMs fit into memory after a site failure"),
-        Question.LAN: msg("the outcome of a link failure"),
-        Question.HEADROOM: msg("whether the memory headroom target is met"),
-        Question.WARNINGS: msg("errors and warnings in the design"),
-        Question.SERVERS: msg("cost and hardware"),
+        ReasonTopic.PROMISES: msg("whether the targets are met"),
+        ReasonTopic.NODE: msg("the outcome of a node failure"),
+        ReasonTopic.SITE: msg("the outcome of a site failure"),
+        ReasonTopic.MEMORY: msg("whether all VMs fit into memory after a site failure"),
+        ReasonTopic.LAN: msg("the outcome of a link failure"),
+        ReasonTopic.HEADROOM: msg("whether the memory headroom target is met"),
+        ReasonTopic.WARNINGS: msg("errors and warnings in the design"),
+        ReasonTopic.SERVERS: msg("cost and hardware"),
     }[question]
 
 
@@ -110,5 +110,5 @@ def _harm(letter: str) -> float:
     return float(not is_survived(Outcome(letter)))
 
 
-def _value_text(criterion: Criterion, cell: Cell) -> Message:
+def _value_text(criterion: Criterion, cell: CriterionValue) -> Message:
     return LABELS[Outcome(cell.value)] if isinstance(cell.value, str) else figure_text(criterion, cell)

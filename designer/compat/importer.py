@@ -69,7 +69,8 @@ class _OldNamesLoader:
                 return [*(own for own in vars(module) if not own.startswith("_")), *self._moved]
             if name not in self._moved:
                 raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
-            new_module, _, new_name = self._moved[name].partition(":")
+            new_module, _, new_name = self._moved[name].rpartition(":")
+            new_module = new_module or module.__name__.removeprefix(_PREFIX)
             _warn(f"{module.__name__}.{name}", f"{_PREFIX}{new_module}.{new_name}")
             return getattr(_import_with_old_arguments(_PREFIX + new_module), new_name)
 

@@ -8,8 +8,8 @@ from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
 from designer.analysis.availability.outages import Outages
 from designer.compat.retired import Ground
 from designer.drawing.diagram import link_cache
-from designer.drawing.diagram.links import Wiring
-from designer.drawing.symbols.display_state import Condition as DisplayState
+from designer.drawing.diagram.links import LinkPainter
+from designer.drawing.symbols.display_state import DisplayState
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.node import Node
@@ -75,5 +75,5 @@ def _missed_us(self: Case) -> dict[tuple[str, ...], int]:
 missed_us = property(_missed_us)
 
 
-def wire(self: Wiring) -> None:
+def wire(self: LinkPainter) -> None:
     link_cache.wire(self)

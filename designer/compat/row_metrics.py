@@ -10,8 +10,8 @@ from designer.assessment.targets import exceeds_rto
 from designer.base.texts import msg
 from designer.base.units import seconds
 from designer.comparison import metrics
-from designer.comparison.compare import Column
-from designer.comparison.criterion import Cell
+from designer.comparison.compare import ComparedDesign
+from designer.comparison.criterion import CriterionValue
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
@@ -49,23 +49,25 @@ def of_kind(design: Design, rows: tuple[Row, ...], *kinds: LossKind) -> list[Row
     return [row for row, loss in losses if loss is not None and loss.kind in kinds and loss not in thirds]
 
 
-def outcome_cell(row: Row | None, design: Design | None = None) -> Cell:
+def outcome_cell(row: Row | None, design: Design | None = None) -> CriterionValue:
     """Return the outcome code, explained by its event; with the ``design``, also in words and rated."""
     if row is None:
-        return Cell(None, msg("This event does not apply to the design."))
-    cell = Cell(row.verdict.outcome.value, msg("Failure: {event}. {why}", event=row.title, why=row.verdict.reason))
+        return CriterionValue(None, msg("This event does not apply to the design."))
+    cell = CriterionValue(
+        row.verdict.outcome.value, msg("Failure: {event}. {why}", event=row.title, why=row.verdict.reason)
+    )
     if design is None:
         return cell
     impact = impact_of(design, row.verdict)
     return replace(cell, told=impact.label, judged=impact.tone)
 
 
-def recovery_time(row: Row | None) -> Cell:
+def recovery_time(row: Row | None) -> CriterionValue:
     """Seconds until the last VM runs again."""
     if row is None:
-        return Cell(None, msg("This event does not apply to the design."))
+        return CriterionValue(None, msg("This event does not apply to the design."))
     time = _delay(row.verdict)
-    return Cell(
+    return CriterionValue(
         None if time == inf else seconds(int(time)),
         msg("Failure: {event}. {why}", event=row.title, why=row.verdict.reason),
     )
@@ -75,27 +77,27 @@ def breaks_recovery(design: Design, event: str, verdict: Verdict) -> bool:
     return exceeds_rto(design, evaluation_of(design, parse_target(event, design), verdict).effect)
 
 
-def votes_left(design: Design, row: Row | None) -> Cell:
+def votes_left(design: Design, row: Row | None) -> CriterionValue:
     return metrics.fewest_votes(design, () if row is None else (survivors_of(design, _evaluation(design, row)),))
 
 
-def pressure(design: Design, row: Row | None) -> Cell:
+def pressure(design: Design, row: Row | None) -> CriterionValue:
     return metrics.highest_pressure(design, () if row is None else (survivors_of(design, _evaluation(design, row)),))
 
 
-def not_started(design: Design, row: Row | None) -> Cell:
+def not_started(design: Design, row: Row | None) -> CriterionValue:
     return metrics.without_memory(design, None if row is None else _evaluation(design, row).effect)
 
 
-def node_loss(column: Column) -> Row | None:
+def node_loss(column: ComparedDesign) -> Row | None:
     return worst(of_kind(column.design, column.rows, LossKind.NODE))
 
 
-def site_loss(column: Column) -> Row | None:
+def site_loss(column: ComparedDesign) -> Row | None:
     return worst(of_kind(column.design, column.rows, LossKind.SITE))
 
 
-def lan_cut(column: Column) -> Row | None:
+def lan_cut(column: ComparedDesign) -> Row | None:
     event = "+".join(f"link:{link.id}" for link in column.design.network_links)
     return next((row for row in column.rows if row.event == event), None)
 

@@ -10,10 +10,10 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import MOST_LINES, repeated
 from designer.runbook.provisioning.disks import BY_SIGNATURE
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import Command
+from designer.runbook.steps import RunbookCommand
 
 
-def add_roles(design: Design) -> Command:
+def add_roles(design: Design) -> RunbookCommand:
     names = [(design.vm(group.vm).name, group.name) for group in design.groups if design.vm(group.vm).is_vm]
     same = [vm for vm, group in names if vm == group] if len(names) > MOST_LINES else []
     lines = [for_each(same, "Add-ClusterVirtualMachineRole -VirtualMachine $_ -Name $_")] if same else []
@@ -22,10 +22,10 @@ def add_roles(design: Design) -> Command:
         for vm, group in names
         if not same or vm != group
     ]
-    return Command("\n".join(lines))
+    return RunbookCommand("\n".join(lines))
 
 
-def set_owners(design: Design) -> Command:
+def set_owners(design: Design) -> RunbookCommand:
     """Set each group's preferred owners, in order, and its automatic failback."""
     alike: dict[tuple[str, ...], list[str]] = {}
     lines: list[str] = []
@@ -35,7 +35,7 @@ def set_owners(design: Design) -> Command:
         else:
             lines += _owner_lines(design, group, quoted(group.name))
     lines += [for_each(names, "; ".join(commands)) for commands, names in alike.items()]
-    return Command("\n".join(lines), ("S60", "S6"))
+    return RunbookCommand("\n".join(lines), ("S60", "S6"))
 
 
 def _owner_lines(design: Design, group: ResourceGroup, name: str) -> tuple[str, ...]:
@@ -44,7 +44,7 @@ def _owner_lines(design: Design, group: ResourceGroup, name: str) -> tuple[str, 
     return (f"Set-ClusterOwnerNode -Group {name} -Owners {owners}", failback) if owners else (failback,)
 
 
-def set_memory(vm: VirtualMachine) -> Command:
+def set_memory(vm: VirtualMachine) -> RunbookCommand:
     """Configure Dynamic Memory (2012 and later). Must be run on the VM's node while the VM is off."""
     memory = vm.memory
     words = [
@@ -52,10 +52,10 @@ def set_memory(vm: VirtualMachine) -> Command:
         f"-MinimumBytes {memory.minimum_mib or memory.startup_mib}MB -MaximumBytes {memory.largest_mib}MB",
         f"-Buffer {min(max(memory.buffer_percent, 5), 2000)} -Priority {min(memory.weight // 100, 100)}",
     ]
-    return Command(" ".join(words), ("S13",), by_hand=True)
+    return RunbookCommand(" ".join(words), ("S13",), by_hand=True)
 
 
-def add_disks(design: Design, dialect: Dialect) -> Command:
+def add_disks(design: Design, dialect: Dialect) -> RunbookCommand:
     """Add every LUN as a cluster disk. The method by signature appears in no guide, so it is marked as unverified."""
     names = [lun.name for lun in design.luns]
     if design.witness is not None and design.witness.kind is WitnessKind.DISK:
@@ -65,8 +65,8 @@ def add_disks(design: Design, dialect: Dialect) -> Command:
         "Add-ClusterResource -Name $Disk -ResourceType 'Physical Disk' -Group 'Available Storage'",
         "Get-ClusterResource -Name $Disk | Set-ClusterParameter -Name DiskSignature -Value $Signature",
     )
-    return add_listed_disks(design, dialect) or Command(text, ("S60", "S65"), Standing.TO_VERIFY, by_hand=True)
+    return add_listed_disks(design, dialect) or RunbookCommand(text, ("S60", "S65"), Standing.TO_VERIFY, by_hand=True)
 
 
-def disk_notes(command: Command) -> tuple[Message, ...]:
+def disk_notes(command: RunbookCommand) -> tuple[Message, ...]:
     return () if command.is_confirmed else BY_SIGNATURE

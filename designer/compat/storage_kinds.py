@@ -7,7 +7,7 @@ from designer.model.design import Design
 from designer.model.products import product_for
 from designer.storage.failover_table import CopyAge
 from designer.storage.lookup import kind_for, kind_of
-from designer.storage.pair import PairCondition, resumes_automatically
+from designer.storage.pair import PairStatus, resumes_automatically
 from designer.topology.down import Down
 
 resumes_by_itself = resumes_automatically
@@ -31,5 +31,5 @@ def open_sides(  # noqa: PLR0917 - as released
     design: Design, lun: LunPair, state: PairState, preferred: str, lost: Down | Collection[str], *, replicating: bool
 ) -> tuple[str, ...]:
     down = lost if isinstance(lost, Down) else Down(arrays=frozenset(lost))
-    pair = PairCondition(lun.id, state, preferred, CopyAge.EQUAL)
+    pair = PairStatus(lun.id, state, preferred, CopyAge.EQUAL)
     return kind_of(design, lun).writable_stores(design, down, lun, pair, replicating=replicating)

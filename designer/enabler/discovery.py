@@ -1,7 +1,7 @@
 """Storage discovery: the arrays and LUNs that each node sees, and the obstacles to configuring the cluster."""
 
 from designer.base.record import record
-from designer.enabler.obstacles import Obstacle, Stage, find_obstacles
+from designer.enabler.obstacles import EnablerStage, Obstacle, find_obstacles
 from designer.enabler.services import EnablerChoices
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -46,7 +46,7 @@ class Discovery:
     nodes: tuple[NodeView, ...]
     obstacles: tuple[Obstacle, ...]
 
-    def at(self, stage: Stage) -> tuple[Obstacle, ...]:
+    def at(self, stage: EnablerStage) -> tuple[Obstacle, ...]:
         return tuple(obstacle for obstacle in self.obstacles if obstacle.stage is stage)
 
     @property

@@ -9,14 +9,14 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import ConfigureEnabler, configured
 from designer.enabler.discovery import Discovery, discover
-from designer.enabler.obstacles import Obstacle, Stage
+from designer.enabler.obstacles import EnablerStage, Obstacle
 from designer.enabler.services import EnablerChoices, GroupChoice, default_choices
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 
-_STAGES = tuple(Stage)
+_STAGES = tuple(EnablerStage)
 
 
 @dataclass(frozen=True)
@@ -25,11 +25,11 @@ class Edit:
 
     command: Command
     label: Message
-    stage: Stage | None = None
+    stage: EnablerStage | None = None
 
 
 @dataclass(frozen=True)
-class Draft:
+class EnablerDraft:
     """``project`` is ``original`` with the ``edits`` applied; the ``choices`` are not applied to it."""
 
     original: Project
@@ -39,7 +39,7 @@ class Draft:
     edits: tuple[Edit, ...] = ()
 
     @classmethod
-    def of(cls, project: Project, design_id: str) -> "Draft":
+    def of(cls, project: Project, design_id: str) -> "EnablerDraft":
         """Start with the default choices."""
         return cls(project, design_id, project, default_choices(project.design(design_id)))
 
@@ -64,11 +64,11 @@ class Draft:
         return tuple(choice for choice in self.choices.groups if choice.selected)
 
     @property
-    def stopped_at(self) -> Stage | None:
+    def stopped_at(self) -> EnablerStage | None:
         """The first stage with a blocking obstacle."""
         return min((obstacle.stage for obstacle in self.discovery.blocking), key=_STAGES.index, default=None)
 
-    def obstacles_at(self, stage: Stage) -> tuple[Obstacle, ...]:
+    def obstacles_at(self, stage: EnablerStage) -> tuple[Obstacle, ...]:
         """Return the stage's obstacles, after any that a later choice has raised at an earlier stage."""
         earlier = _STAGES[: _STAGES.index(stage)]
         return (
@@ -81,39 +81,39 @@ class Draft:
         configure = ConfigureEnabler(self.design_id, self.choices)
         return MacroCommand((*(edit.command for edit in self.edits), configure), configure.label(self.project))
 
-    def edited(self, command: Command, stage: Stage | None = None) -> "Draft":
+    def edited(self, command: Command, stage: EnablerStage | None = None) -> "EnablerDraft":
         """Apply a setting, or a fix at ``stage``. Raises ``EditRefused``."""
         edit = Edit(command, command.label(self.project), stage)
         return self._rebased(command.apply(self.project), (*self.edits, edit))
 
-    def without_last_edit(self) -> "Draft":
+    def without_last_edit(self) -> "EnablerDraft":
         project = self.original
         for edit in self.edits[:-1]:
             project = edit.command.apply(project)
         return self._rebased(project, self.edits[:-1])
 
-    def with_policy(self, policy: FailoverPolicy) -> "Draft":
+    def with_policy(self, policy: FailoverPolicy) -> "EnablerDraft":
         """Set the policy of the groups that have none of their own."""
         return replace(self, choices=replace(self.choices, policy=policy))
 
-    def with_groups(self, vm_ids: Collection[str], change: Callable[[GroupChoice], GroupChoice]) -> "Draft":
+    def with_groups(self, vm_ids: Collection[str], change: Callable[[GroupChoice], GroupChoice]) -> "EnablerDraft":
         """Change the choices for these services."""
         groups = tuple(change(choice) if choice.vm in vm_ids else choice for choice in self.choices.groups)
         return replace(self, choices=replace(self.choices, groups=groups))
 
-    def with_owner(self, vm_ids: Collection[str], node_id: str, *, preferred: bool) -> "Draft":
+    def with_owner(self, vm_ids: Collection[str], node_id: str, *, preferred: bool) -> "EnablerDraft":
         """Add a node as the last preferred owner, or remove it; each group keeps the order of its other owners."""
         return self.with_groups(
             vm_ids, lambda old: replace(old, preferred_owners=_toggled(old.preferred_owners, node_id, on=preferred))
         )
 
-    def with_owner_order(self, vm_ids: Collection[str], order: Sequence[str]) -> "Draft":
+    def with_owner_order(self, vm_ids: Collection[str], order: Sequence[str]) -> "EnablerDraft":
         """Sort each group's preferred owners by ``order``, which lists all nodes."""
         return self.with_groups(
             vm_ids, lambda old: replace(old, preferred_owners=tuple(sorted(old.preferred_owners, key=order.index)))
         )
 
-    def with_lun(self, vm_id: str, lun_id: str, *, used: bool) -> "Draft":
+    def with_lun(self, vm_id: str, lun_id: str, *, used: bool) -> "EnablerDraft":
         return self.with_groups({vm_id}, lambda old: replace(old, luns=_toggled(old.luns, lun_id, on=used)))
 
     def changes_group(self, vm_id: str) -> bool:
@@ -139,7 +139,7 @@ class Draft:
             lines.append(msg_n("Configure {n} group", "Configure {n} groups", groups))
         return tuple(lines)
 
-    def _rebased(self, project: Project, edits: tuple[Edit, ...]) -> "Draft":
+    def _rebased(self, project: Project, edits: tuple[Edit, ...]) -> "EnablerDraft":
         """Keep the user's choices, except for values that the edit has changed."""
         design = project.design(self.design_id)
         old = {choice.vm: choice for choice in default_choices(self.design).groups}

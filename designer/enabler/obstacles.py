@@ -29,7 +29,7 @@ from designer.planning.storage_choice import is_unstretched
 from designer.resilience.evaluation.name_lists import named
 
 
-class Stage(StrEnum):
+class EnablerStage(StrEnum):
     """The steps of Cluster Enabler Manager, in order (S1)."""
 
     CHOOSE_CLUSTER = "choose-cluster"
@@ -39,12 +39,12 @@ class Stage(StrEnum):
     CONFIGURE_GROUPS = "configure-groups"
 
 
-STAGE_LABELS: dict[Stage, Message] = {
-    Stage.CHOOSE_CLUSTER: msg("Choose the cluster"),
-    Stage.DISCOVER: msg("Discover storage"),
-    Stage.INSTALL: msg("Install the service"),
-    Stage.DETECT_SERVICES: msg("Detect services"),
-    Stage.CONFIGURE_GROUPS: msg("Configure groups"),
+STAGE_LABELS: dict[EnablerStage, Message] = {
+    EnablerStage.CHOOSE_CLUSTER: msg("Choose the cluster"),
+    EnablerStage.DISCOVER: msg("Discover storage"),
+    EnablerStage.INSTALL: msg("Install the service"),
+    EnablerStage.DETECT_SERVICES: msg("Detect services"),
+    EnablerStage.CONFIGURE_GROUPS: msg("Configure groups"),
 }
 
 
@@ -57,7 +57,7 @@ class Obstacle:
     """
 
     code: str
-    stage: Stage
+    stage: EnablerStage
     subjects: tuple[str, ...]
     message: Message
     remedy: Message
@@ -72,11 +72,11 @@ class Obstacle:
         return source_text(self.references, self.standing)
 
 
-_RULES_BY_STAGE: dict[Stage, tuple[str, ...]] = {
-    Stage.CHOOSE_CLUSTER: ("CL16",),
-    Stage.DISCOVER: ("ST01", "ST02", "ST03", "ST04", "ST05", "ST20", "ST22", "ST28", "ST30"),
-    Stage.DETECT_SERVICES: ("ST07", "ST08", "ST09"),
-    Stage.CONFIGURE_GROUPS: ("ST06", "ST10", "ST11", "ST21", "ST35", "CL10", "CL11", "CL12"),
+_RULES_BY_STAGE: dict[EnablerStage, tuple[str, ...]] = {
+    EnablerStage.CHOOSE_CLUSTER: ("CL16",),
+    EnablerStage.DISCOVER: ("ST01", "ST02", "ST03", "ST04", "ST05", "ST20", "ST22", "ST28", "ST30"),
+    EnablerStage.DETECT_SERVICES: ("ST07", "ST08", "ST09"),
+    EnablerStage.CONFIGURE_GROUPS: ("ST06", "ST10", "ST11", "ST21", "ST35", "CL10", "CL11", "CL12"),
 }
 _STAGE_OF_RULE = {rule: stage for stage, rules in _RULES_BY_STAGE.items() for rule in rules}
 _WRONG_PAIRING = frozenset({"ST01", "ST02", "ST03"})
@@ -105,7 +105,9 @@ def find_obstacles(design: Design, choices: EnablerChoices | None = None) -> tup
         subjects = tuple(dict.fromkeys(subject for finding in findings for subject in finding.subjects))
         common = tuple(_fixes(design, rule.id, subjects)) if findings and rule.id in _FIXED_TOGETHER else None
         obstacles += (_from_finding(design, finding, common) for finding in findings)
-    return tuple(sorted(obstacles, key=lambda obstacle: (list(Stage).index(obstacle.stage), not obstacle.blocking)))
+    return tuple(
+        sorted(obstacles, key=lambda obstacle: (list(EnablerStage).index(obstacle.stage), not obstacle.blocking))
+    )
 
 
 def _unselected(design: Design, choices: EnablerChoices) -> set[str]:
@@ -132,14 +134,14 @@ def _why_needless(design: Design) -> Message | None:
 def _unsuitable_cluster(design: Design) -> Obstacle | None:
     if (message := _why_needless(design)) is not None:
         remedy = msg("There is nothing to configure.")
-        return Obstacle("not-needed", Stage.CHOOSE_CLUSTER, (), message, remedy, (), Standing.JUDGEMENT)
+        return Obstacle("not-needed", EnablerStage.CHOOSE_CLUSTER, (), message, remedy, (), Standing.JUDGEMENT)
     if not is_stretched(design):
         message = msg("The cluster does not have nodes at two sites, so there is no site to fail over to.")
-        return Obstacle("one-site", Stage.CHOOSE_CLUSTER, (), message, msg("Add a node at each site."), ("S1",))
+        return Obstacle("one-site", EnablerStage.CHOOSE_CLUSTER, (), message, msg("Add a node at each site."), ("S1",))
     if len({array.site for array in design.arrays}) < 2:
         message = msg("The design does not have arrays at two sites, so the Cluster Enabler has no pairs to manage.")
         remedy = msg("Add an array at each site and replicate the LUNs.")
-        return Obstacle("no-arrays", Stage.DISCOVER, (), message, remedy, ("S1",))
+        return Obstacle("no-arrays", EnablerStage.DISCOVER, (), message, remedy, ("S1",))
     return None
 
 
@@ -160,7 +162,7 @@ def _missing_paths(design: Design) -> Iterator[Obstacle]:
         connect = tuple(Connect(design.id, node.id, array) for array in missing)
         yield Obstacle(
             "no-path",
-            Stage.DISCOVER,
+            EnablerStage.DISCOVER,
             (node.id, *missing),
             msg("Storage discovery fails on {node}: it has no path to {arrays}.", node=node.name, arrays=arrays)
             if missing
@@ -177,7 +179,7 @@ def _missing_links(design: Design) -> Iterator[Obstacle]:
             first, second = (design.name_of(array) for array in arrays)
             yield Obstacle(
                 "no-link",
-                Stage.DISCOVER,
+                EnablerStage.DISCOVER,
                 arrays,
                 msg("{a} and {b} have no replication link, so their pairs cannot synchronize.", a=first, b=second),
                 msg("Connect the arrays."),
@@ -193,7 +195,7 @@ def _foreign_arrays(design: Design) -> Iterator[Obstacle]:
     if foreign:
         yield Obstacle(
             "foreign-arrays",
-            Stage.DISCOVER,
+            EnablerStage.DISCOVER,
             foreign,
             msg("Neither MirrorView/CE nor SRDF/CE can manage {arrays}.", arrays=named(design, foreign)),
             msg("Use arrays that a Cluster Enabler supports, or the cluster software of the arrays' vendor."),
@@ -210,7 +212,7 @@ def _wrong_release(design: Design) -> Iterator[Obstacle]:
     if enabler.product is not EnablerProduct.NONE and release is not None and release not in releases_for(design):
         yield Obstacle(
             "release",
-            Stage.INSTALL,
+            EnablerStage.INSTALL,
             ids(node for node in design.nodes if node.os not in release.eras),
             msg(
                 "{product} {version} is not known to support the Windows version of the nodes.",

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan, compile_design
-from designer.engine.kernel.event_queue import Entry, EventQueue, Priority
+from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event
 from designer.engine.kernel.safety import Violation, violations
 from designer.engine.kernel.schedule import Schedule
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, VmCondition, VmState
-from designer.engine.kernel.timeline import Outcome, SentRound, Step, Timeline
+from designer.engine.kernel.timeline import RunOutcome, SentRound, Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.engine.replica.run import TwoClusters
 from designer.engine.step import react
@@ -63,11 +63,11 @@ def _longest_outage(end: ClusterState, total_us: int) -> int:
     return max([*(vm.outage_us for vm in end.vms), *ongoing], default=0)
 
 
-def due_at_start(start: ClusterState) -> tuple[Entry, ...]:
+def due_at_start(start: ClusterState) -> tuple[QueuedEvent, ...]:
     """Return the events due at time 0: pairs that start in mid-resync continue to copy."""
     if not any(pair.state in COPYING for pair in start.pairs):
         return ()
-    return (Entry(0, Priority.STORAGE, 1, EvaluateStorage(parts=False)),)
+    return (QueuedEvent(0, Priority.STORAGE, 1, EvaluateStorage(parts=False)),)
 
 
 def iterate(design: Design, scenario: Scenario) -> Iterator[Step]:
@@ -96,7 +96,7 @@ def _simulation(design: Design, scenario: Scenario) -> _OneCluster | TwoClusters
     return _OneCluster(design, scenario) if design.replica is None else TwoClusters(design, scenario, STEP_LIMIT)
 
 
-def outcome_of(scenario: Scenario, start: ClusterState, end: ClusterState) -> Outcome:
+def outcome_of(scenario: Scenario, start: ClusterState, end: ClusterState) -> RunOutcome:
     """Return the outcome of the migration or, in a scenario of faults only, of the VMs.
 
     A run in which no VM ever ran counts as stopped, not as unaffected.
@@ -106,11 +106,11 @@ def outcome_of(scenario: Scenario, start: ClusterState, end: ClusterState) -> Ou
     affected = _affected_vms(start, end)
     if not affected:
         all_off = bool(end.vms) and all(vm.condition is VmCondition.OFF for vm in end.vms)
-        return Outcome.STOPPED if all_off else Outcome.UNAFFECTED
+        return RunOutcome.STOPPED if all_off else RunOutcome.UNAFFECTED
     recovered = not end.quorum.by_hand and all(
         vm.condition is VmCondition.RUNNING and vm.down_since_us is None for vm in affected
     )
-    return Outcome.RECOVERED if recovered else Outcome.STOPPED
+    return RunOutcome.RECOVERED if recovered else RunOutcome.STOPPED
 
 
 def _affected_vms(start: ClusterState, end: ClusterState) -> tuple[VmState, ...]:
@@ -132,25 +132,25 @@ def outcome_history(scenario: Scenario, start: ClusterState, state: ClusterState
     return _movement_outcome(state), len(over), interrupted
 
 
-def _movement_outcome(end: ClusterState) -> Outcome:
+def _movement_outcome(end: ClusterState) -> RunOutcome:
     """Return the worst outcome among the VMs. Cancelled means that no VM had downtime beyond its own blackout.
 
     A VM that completed its move counts as interrupted if it went down later; one whose move was refused counts if other
     moves of the same request started. With nothing to move, the outcome is completed.
     """
-    results = {moved.vm: Outcome(moved.outcome) for moved in end.moved}
+    results = {moved.vm: RunOutcome(moved.outcome) for moved in end.moved}
     kinds = set(results.values())
-    if kinds <= {Outcome.COMPLETED}:
-        return Outcome.COMPLETED
-    if kinds == {Outcome.REFUSED}:
-        return Outcome.REFUSED
+    if kinds <= {RunOutcome.COMPLETED}:
+        return RunOutcome.COMPLETED
+    if kinds == {RunOutcome.REFUSED}:
+        return RunOutcome.REFUSED
     interrupted = any(_was_interrupted(vm, results[vm.id]) for vm in end.vms if vm.id in results)
-    return Outcome.FAILED if interrupted or Outcome.FAILED in kinds else Outcome.CANCELLED
+    return RunOutcome.FAILED if interrupted or RunOutcome.FAILED in kinds else RunOutcome.CANCELLED
 
 
-def _was_interrupted(vm: VmState, result: Outcome) -> bool:
+def _was_interrupted(vm: VmState, result: RunOutcome) -> bool:
     """Whether the guest had downtime beyond the blackout of a completed move; a rolled-back pause counts."""
-    paused = bool(vm.outage_us) and result is not Outcome.COMPLETED
+    paused = bool(vm.outage_us) and result is not RunOutcome.COMPLETED
     return paused or vm.restarted or vm.condition is not VmCondition.RUNNING
 
 

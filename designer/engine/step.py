@@ -5,7 +5,7 @@ from designer.engine.cluster.recovery import recover_groups
 from designer.engine.cluster.restart_policy import watch_resources
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, ScheduledEvent
-from designer.engine.kernel.event_queue import Entry
+from designer.engine.kernel.event_queue import QueuedEvent
 from designer.engine.kernel.events import (
     Advance,
     CancelMovement,
@@ -33,7 +33,7 @@ from designer.engine.transfer.bandwidth import share_bandwidth
 
 
 @record
-class Effect:
+class EventResult:
     """The result of handling one event."""
 
     state: ClusterState
@@ -41,7 +41,7 @@ class Effect:
     calls: tuple[ScheduledEvent, ...]
 
 
-def react(plan: Plan, state: ClusterState, entry: Entry, next_n: int) -> Effect:  # noqa: C901 - one case per event
+def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
     context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
     match entry.event:
@@ -72,4 +72,4 @@ def react(plan: Plan, state: ClusterState, entry: Entry, next_n: int) -> Effect:
             protect_networks(context)
     begin_io_pauses(context, state)
     share_bandwidth(context, state)
-    return Effect(context.state, tuple(context.steps), tuple(context.calls))
+    return EventResult(context.state, tuple(context.steps), tuple(context.calls))

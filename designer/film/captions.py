@@ -17,7 +17,7 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
@@ -66,7 +66,7 @@ def closing_caption(design: Design, timeline: Timeline) -> Caption:
     volume = _volume_ending(design, timeline)
     if volume is not None:
         return volume, sentences(downtime, lost)
-    if not end.moved or timeline.outcome is not Outcome.COMPLETED:
+    if not end.moved or timeline.outcome is not RunOutcome.COMPLETED:
         detour = detour_text(design, timeline.start, end) if is_about_network(design, timeline) else None
         return _outcome(timeline, roles=roles), sentences(detour, downtime, lost)
     places = zip(timeline.start.vms, end.vms, strict=True)
@@ -111,7 +111,7 @@ def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
     if refused:
         return msg("{volumes}: not moved", volumes=_names(design, refused))
     moves = {(move.source, move.target) for step in timeline.steps for move in volume_moves(step.state)}
-    if len(moves) != 1 or timeline.outcome is not Outcome.COMPLETED:
+    if len(moves) != 1 or timeline.outcome is not RunOutcome.COMPLETED:
         return None
     lun, node = moves.pop()
     return msg("{node} now owns {volume}", node=design.name_of(node), volume=design.name_of(lun))
@@ -150,17 +150,17 @@ def _outcome(timeline: Timeline, *, roles: bool) -> Message:
             if roles
             else msg("The VMs are back after manual intervention")
         )
-    if timeline.outcome is Outcome.RECOVERED:
+    if timeline.outcome is RunOutcome.RECOVERED:
         return msg("The roles recovered automatically") if roles else msg("The VMs recovered automatically")
     return _running(timeline.end, roles=roles)
 
 
 def _ending(results: set[str], outcome: str, *, roles: bool) -> Message:
-    if Outcome.COMPLETED in results:
+    if RunOutcome.COMPLETED in results:
         return msg("Only some of the roles have moved") if roles else msg("Only some of the VMs have moved")
-    if outcome == Outcome.REFUSED:
+    if outcome == RunOutcome.REFUSED:
         return msg("The request is rejected") if roles else msg("The migration is rejected")
-    if outcome == Outcome.CANCELLED:
+    if outcome == RunOutcome.CANCELLED:
         return msg("The move is cancelled") if roles else msg("The migration is cancelled")
     return msg("The move fails") if roles else msg("The migration fails")
 

@@ -11,7 +11,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.film.topics import Passage, Topic, moving_vms, passages_of
 
 
-class Chapter(StrEnum):
+class FilmChapter(StrEnum):
     """In the order in which they are told. The values differ from those of :class:`Phase`."""
 
     HARMLESS = "no-interruption"
@@ -30,33 +30,33 @@ class Chapter(StrEnum):
     BACKLOG = "backlog"
 
 
-_ORDER = tuple(Chapter)
+_ORDER = tuple(FilmChapter)
 _CHAPTERS = {
-    Topic.IO_PAUSE: Chapter.IO_PAUSE,
-    Topic.HEARTBEATS: Chapter.DETECTION,
-    Topic.REGROUP: Chapter.QUORUM,
-    Topic.ARBITRATION: Chapter.QUORUM,
-    Topic.QUORUM: Chapter.QUORUM,
-    Topic.NODES_AWAITED: Chapter.WAITING,
-    Topic.NODES_GIVEN_UP: Chapter.WAITING,
-    Topic.ADMINISTRATOR: Chapter.ADMINISTRATOR,
-    Topic.DECISION: Chapter.ADMINISTRATOR,
-    Topic.FORCED_QUORUM: Chapter.ADMINISTRATOR,
-    Topic.PROMOTION: Chapter.ADMINISTRATOR,
-    Topic.TAKEOVER: Chapter.START,
-    Topic.BOOT: Chapter.START,
-    Topic.RUNNING: Chapter.START,
+    Topic.IO_PAUSE: FilmChapter.IO_PAUSE,
+    Topic.HEARTBEATS: FilmChapter.DETECTION,
+    Topic.REGROUP: FilmChapter.QUORUM,
+    Topic.ARBITRATION: FilmChapter.QUORUM,
+    Topic.QUORUM: FilmChapter.QUORUM,
+    Topic.NODES_AWAITED: FilmChapter.WAITING,
+    Topic.NODES_GIVEN_UP: FilmChapter.WAITING,
+    Topic.ADMINISTRATOR: FilmChapter.ADMINISTRATOR,
+    Topic.DECISION: FilmChapter.ADMINISTRATOR,
+    Topic.FORCED_QUORUM: FilmChapter.ADMINISTRATOR,
+    Topic.PROMOTION: FilmChapter.ADMINISTRATOR,
+    Topic.TAKEOVER: FilmChapter.START,
+    Topic.BOOT: FilmChapter.START,
+    Topic.RUNNING: FilmChapter.START,
 }
-_OF_REPLICA: dict[Topic | StepKind, Chapter | Phase] = {
-    Topic.SHUTDOWNS: Chapter.SHUTDOWN,
+_OF_REPLICA: dict[Topic | StepKind, FilmChapter | Phase] = {
+    Topic.SHUTDOWNS: FilmChapter.SHUTDOWN,
     Topic.LAST_CHANGES: Phase.REPLICATION,
     Topic.REVERSAL: Phase.REPLICATION,
-    Topic.REPLICAS_BOOT: Chapter.START,
-    Topic.NEW_ADDRESSES: Chapter.ADDRESSES,
-    StepKind.FAILOVER_NEEDED: Chapter.ADMINISTRATOR,
-    StepKind.REPLICA_BEHIND: Chapter.BACKLOG,
-    StepKind.REPLICA_BACKLOG: Chapter.BACKLOG,
-    StepKind.REPLICA_LOG_FULL: Chapter.BACKLOG,
+    Topic.REPLICAS_BOOT: FilmChapter.START,
+    Topic.NEW_ADDRESSES: FilmChapter.ADDRESSES,
+    StepKind.FAILOVER_NEEDED: FilmChapter.ADMINISTRATOR,
+    StepKind.REPLICA_BEHIND: FilmChapter.BACKLOG,
+    StepKind.REPLICA_BACKLOG: FilmChapter.BACKLOG,
+    StepKind.REPLICA_LOG_FULL: FilmChapter.BACKLOG,
     StepKind.REPLICA_RESYNC_STARTED: Phase.RESYNC,
     StepKind.REPLICA_CATCHING_UP: Phase.REPLICATION,
 }
@@ -64,11 +64,13 @@ _OF_REPLICA: dict[Topic | StepKind, Chapter | Phase] = {
 _EVENTS = frozenset({Topic.FAILOVER, Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
 """What the scenario does to the cluster, as opposed to how the cluster reacts."""
 _OF_A_RECOVERY = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
-_ONE_BEAT = frozenset({Chapter.DETECTION, Chapter.QUORUM, Chapter.WAITING, Chapter.ADMINISTRATOR, Chapter.START})
+_ONE_BEAT = frozenset(
+    {FilmChapter.DETECTION, FilmChapter.QUORUM, FilmChapter.WAITING, FilmChapter.ADMINISTRATOR, FilmChapter.START}
+)
 _OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.DRAIN, Topic.FAILBACK, Topic.VOLUME_PAUSE, Topic.VOLUME_SWITCH})
 
 
-def told_phases(timeline: Timeline) -> tuple[Chapter | Phase, ...]:
+def told_phases(timeline: Timeline) -> tuple[FilmChapter | Phase, ...]:
     """Return for each step its chapter or, in a migration or resynchronization, the engine's phase."""
     return tuple(
         _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind) or chapter or step.phase
@@ -115,7 +117,7 @@ def _episodes(passages: Sequence[Passage]) -> list[list[Passage]]:
     return episodes
 
 
-def _chapters(episode: Sequence[Passage]) -> Iterator[Chapter | None]:
+def _chapters(episode: Sequence[Passage]) -> Iterator[FilmChapter | None]:
     """Yield each passage's chapter, which never goes back; None for one that keeps the engine's phases."""
     reached = _first_chapter(episode)
     end = max((at for at, passage in enumerate(episode) if passage.topic in _CHAPTERS), default=0)
@@ -123,30 +125,30 @@ def _chapters(episode: Sequence[Passage]) -> Iterator[Chapter | None]:
     moves = any(passage.topic in _OF_A_REQUEST or moving_vms(passage.steps) for passage in episode)
     for at, passage in enumerate(episode):
         own, phase = _own_chapter(passage, boots=boots), passage.steps[0].phase
-        if own is not None and not (reached is Chapter.REPAIR and own is Chapter.QUORUM):
+        if own is not None and not (reached is FilmChapter.REPAIR and own is FilmChapter.QUORUM):
             reached = max(own, reached or own, key=_ORDER.index)
         is_aside = at < end if phase is Phase.RESYNC else phase in _OF_A_RECOVERY or not moves
         yield reached if own is not None or is_aside or passage.topic in _EVENTS else None
 
 
-def _own_chapter(passage: Passage, *, boots: bool) -> Chapter | None:
+def _own_chapter(passage: Passage, *, boots: bool) -> FilmChapter | None:
     """Return the chapter that a passage begins. Frozen VMs that continue do not begin the start of others."""
     chapter = _CHAPTERS.get(passage.topic)
-    if chapter is Chapter.START and not boots:
-        return Chapter.RECOVERY
+    if chapter is FilmChapter.START and not boots:
+        return FilmChapter.RECOVERY
     if passage.topic is Topic.RUNNING and all(step.kind is not StepKind.VM_RUNNING for step in passage.steps):
         return None
     return chapter
 
 
-def _first_chapter(episode: Sequence[Passage]) -> Chapter | None:
+def _first_chapter(episode: Sequence[Passage]) -> FilmChapter | None:
     first, topics = episode[0], {passage.topic for passage in episode}
     if first.topic is Topic.REPAIR:
-        return Chapter.REPAIR
+        return FilmChapter.REPAIR
     if first.topic is not Topic.FAULT:
-        return Chapter.ADMINISTRATOR if first.topic in _EVENTS else None
+        return FilmChapter.ADMINISTRATOR if first.topic in _EVENTS else None
     if topics & {Topic.HEARTBEATS, Topic.REGROUP}:
-        return Chapter.DETECTION
+        return FilmChapter.DETECTION
     is_calm = topics.isdisjoint({*_CHAPTERS, Topic.VMS_DOWN, Topic.VMS_FROZEN, Topic.MOVE_ENDS, Topic.ROLL_BACK})
     is_running = all(vm.condition is VmCondition.RUNNING or vm.down_since_us is None for vm in first.after.vms)
-    return Chapter.HARMLESS if is_calm and is_running else Chapter.FAILURE
+    return FilmChapter.HARMLESS if is_calm and is_running else FilmChapter.FAILURE

@@ -9,7 +9,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem, ordered
-from designer.engine.kernel.state import ClusterState, GroupState, Health, VmCondition
+from designer.engine.kernel.state import ClusterState, GroupState, PartHealth, VmCondition
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.beat import Cue
@@ -18,7 +18,7 @@ from designer.film.closeup_layout import item, lay_out, single_migration
 from designer.film.closeup_memory import map_items, memory_maps, round_volumes
 from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, online_directions, resources_of
-from designer.film.closeup_storage import Storage, rows_for_replication
+from designer.film.closeup_storage import StoragePainter, rows_for_replication
 from designer.film.closeup_surroundings import NODE_FAULTS, card_marks, surroundings
 from designer.model.design import Design
 from designer.storage.lookup import kind_of
@@ -38,7 +38,7 @@ def has_closeup(timeline: Timeline) -> bool:
     others = [(vm.node, vm.condition) for vm in timeline.start.vms if vm.id != migration.vm]
     return all(
         state.vm(migration.vm).node in {migration.source, migration.target}
-        and all(site.health is Health.UP for site in state.sites)
+        and all(site.health is PartHealth.UP for site in state.sites)
         and [(vm.node, vm.condition) for vm in state.vms if vm.id != migration.vm] == others
         for state in (timeline.start, *(step.state for step in timeline.steps))
     )
@@ -68,7 +68,7 @@ class CloseUp:
         self._stack = Stack(resources, layout, lettering)
         self._upwards = tuple(online_directions(timeline, migration))
         pooled = any(kind_of(design, design.lun(lun)).spans_racks for lun in design.vm(migration.vm).luns)
-        self._storage = (PoolStorage if pooled else Storage)(design, migration, layout, lettering)
+        self._storage = (PoolStorage if pooled else StoragePainter)(design, migration, layout, lettering)
         self._volumes = round_volumes(timeline, migration)
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)
         self._previous: dict[str, SceneItem] = {}

@@ -15,11 +15,11 @@ from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style, label_width
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import Act, ClusterState, Moved, Phase, Procedure, ProcedureKind, VmCondition
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.transfer.bandwidth import rate_text_of
-from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, Layout, Migration, is_rolling_back, item
+from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, is_rolling_back, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH
-from designer.film.closeup_memory import PAGE_SIZE, SENDING, Page, page_mark, volume_text
+from designer.film.closeup_memory import PAGE_SIZE, SENDING, PageState, page_mark, volume_text
 from designer.model.design import Design
 from designer.resilience.network.migration_path import path_over
 
@@ -49,21 +49,21 @@ _PHASES = {
     Phase.ONLINE: msg("coming online, bottom up"),
 }
 _OUTCOMES = {
-    Outcome.COMPLETED: msg("migration complete"),
-    Outcome.CANCELLED: msg("migration cancelled"),
-    Outcome.FAILED: msg("migration failed"),
+    RunOutcome.COMPLETED: msg("migration complete"),
+    RunOutcome.CANCELLED: msg("migration cancelled"),
+    RunOutcome.FAILED: msg("migration failed"),
 }
 _ROLE_OUTCOMES = {
-    Outcome.COMPLETED: msg("move complete"),
-    Outcome.CANCELLED: msg("move cancelled"),
-    Outcome.FAILED: msg("move failed"),
+    RunOutcome.COMPLETED: msg("move complete"),
+    RunOutcome.CANCELLED: msg("move cancelled"),
+    RunOutcome.FAILED: msg("move failed"),
 }
 
 
 def network_items(
     design: Design,
     migration: Migration,
-    layout: Layout,
+    layout: CloseupLayout,
     state: ClusterState,
     *,
     lettering: Lettering,
@@ -107,12 +107,17 @@ def _packets(start: Point, end: Point, flow: float) -> Mark:
 
 
 def activity_items(
-    migration: Migration, layout: Layout, state: ClusterState, volumes: Mapping[int, int], *, lettering: Lettering
+    migration: Migration,
+    layout: CloseupLayout,
+    state: ClusterState,
+    volumes: Mapping[int, int],
+    *,
+    lettering: Lettering,
 ) -> Iterator[SceneItem]:
     """Say in a few words what the migration is doing, or how it has ended."""
     procedure = migration.procedure(state)
     outcomes = _ROLE_OUTCOMES if migration.is_role else _OUTCOMES
-    ending = next((outcomes.get(Outcome(moved.outcome)) for moved in state.moved if moved.vm == migration.vm), None)
+    ending = next((outcomes.get(RunOutcome(moved.outcome)) for moved in state.moved if moved.vm == migration.vm), None)
     words = _activity(migration, procedure, volumes) if procedure else ending
     if words is not None:
         at = Point(layout.gap.centre.x, layout.gap.y + MAP_TOP + MAP_HEIGHT + 14)
@@ -135,7 +140,7 @@ def _activity(migration: Migration, procedure: Procedure, volumes: Mapping[int, 
     return (_ROLE_ACTIVITIES if migration.is_role else _ACTIVITIES).get(stage.act) or _PHASES.get(stage.phase)
 
 
-def _centred(words: Message, at: Point, style: Style, *, layout: Layout, lettering: Lettering) -> list[Mark]:
+def _centred(words: Message, at: Point, style: Style, *, layout: CloseupLayout, lettering: Lettering) -> list[Mark]:
     shown = lettering.shown(words, style.face)
     lines = wrapped(lettering.ruler, shown, layout.gap.width, size=style.size, face=style.face, lines=2)
     return [
@@ -144,11 +149,17 @@ def _centred(words: Message, at: Point, style: Style, *, layout: Layout, letteri
 
 
 def stopwatch_item(
-    migration: Migration, layout: Layout, state: ClusterState, time_us: int, *, lettering: Lettering, opacity: float
+    migration: Migration,
+    layout: CloseupLayout,
+    state: ClusterState,
+    time_us: int,
+    *,
+    lettering: Lettering,
+    opacity: float,
 ) -> SceneItem:
     """Count the time for which the VM has not been running, and keep the result once it runs again."""
     vm = state.vm(migration.vm)
-    has_failed = vm.restarted or Moved(vm.id, Outcome.FAILED.value) in state.moved
+    has_failed = vm.restarted or Moved(vm.id, RunOutcome.FAILED.value) in state.moved
     name = msg("blackout") if migration.kind is ProcedureKind.LIVE and not has_failed else msg("downtime")
     if vm.down_since_us is not None:
         elapsed_us, words = max(time_us - vm.down_since_us, 0), name
@@ -177,20 +188,20 @@ def stopwatch_item(
     return item("stopwatch", migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
 
 
-def legend_item(migration: Migration, layout: Layout, lettering: Lettering, *, has_luns: bool) -> SceneItem:
+def legend_item(migration: Migration, layout: CloseupLayout, lettering: Lettering, *, has_luns: bool) -> SceneItem:
     """Explain the pages and the paths to storage in one centred row."""
-    entries: list[tuple[Page | Stroke, Message]] = [(Page.CURRENT, msg("memory page"))]
+    entries: list[tuple[PageState | Stroke, Message]] = [(PageState.CURRENT, msg("memory page"))]
     if migration.kind is ProcedureKind.LIVE:
-        entries.append((Page.DIRTY, msg("dirty page (changed since copied)")))
+        entries.append((PageState.DIRTY, msg("dirty page (changed since copied)")))
     if migration.kind is not ProcedureKind.MOVE:
-        entries.append((Page.RESERVED, msg("reserved page")))
+        entries.append((PageState.RESERVED, msg("reserved page")))
     if has_luns:
         entries += [(ACTIVE_PATH, msg("active I/O path")), (IDLE_PATH, msg("idle I/O path"))]
-    widths = [(14 if isinstance(sign, Page) else 24) + lettering.width(words, _SMALL) for sign, words in entries]
+    widths = [(14 if isinstance(sign, PageState) else 24) + lettering.width(words, _SMALL) for sign, words in entries]
     x, y = layout.legend.centre.x - (sum(widths) + 20 * (len(widths) - 1)) / 2, layout.legend.centre.y + 3
     marks: list[Mark] = []
     for (sign, words), width in zip(entries, widths, strict=True):
-        if isinstance(sign, Page):
+        if isinstance(sign, PageState):
             marks.append(page_mark(sign, [Point(x, y - PAGE_SIZE / 2)]))
         else:
             marks.append(Path(polyline((Point(x, y), Point(x + 18, y))), None, sign))

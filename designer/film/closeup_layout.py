@@ -86,7 +86,7 @@ class SiteBox:
 
 
 @record
-class Layout:
+class CloseupLayout:
     """``nodes`` and ``sites`` run from left to right; ``gap`` is the free area between the two nodes.
 
     ``witness`` is the place of a witness that stands in neither site.
@@ -110,7 +110,7 @@ class Layout:
         return Rect(card.x + PADDING, top, card.width - 2 * PADDING, self.row_pitch - _ROW_GAP)
 
 
-def lay_out(design: Design, migration: Migration, resources: int) -> Layout:
+def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayout:
     """Place the two nodes side by side above their storage, keeping the left-right order of the diagram."""
     placing = places_of(design)
     left, right = sorted(
@@ -164,7 +164,7 @@ def lay_out(design: Design, migration: Migration, resources: int) -> Layout:
     bounds = Rect(0, 0, width, height + _LEGEND_HEIGHT)
     if design.witness is not None and all(site.id != witness_site for site in sites):
         bounds = bounds.united(witness)
-    return Layout(
+    return CloseupLayout(
         nodes=((left.id, first), (right.id, second)),
         sites=tuple(sites),
         gap=Rect(first.right + inset, first.y, second.x - first.right - 2 * inset, node_height),

@@ -26,7 +26,7 @@ _NOTE = Style(10.5, role=Role.DIM)
 _WITHOUT_MEMORY = frozenset({VmCondition.SAVED, VmCondition.OFF, VmCondition.FAILED})
 
 
-class Page(Enum):
+class PageState(Enum):
     """``RESERVED`` is allocated to the VM but does not hold its current content."""
 
     FREE = auto()
@@ -39,7 +39,7 @@ class Page(Enum):
 class MemoryMap:
     """The pages of one node, row by row, and the line of text below them."""
 
-    pages: tuple[Page, ...]
+    pages: tuple[PageState, ...]
     note: Message | None = None
 
 
@@ -65,7 +65,7 @@ def memory_maps(
 ) -> dict[str, MemoryMap]:
     """Return the map of the source and of the target, by node id."""
     vm = state.vm(migration.vm)
-    maps = dict.fromkeys((migration.source, migration.target), _uniform(Page.FREE))
+    maps = dict.fromkeys((migration.source, migration.target), _uniform(PageState.FREE))
     maps[vm.node] = _hosted(migration.vm, state, time_us)
     procedure = migration.procedure(state)
     if procedure and procedure.kind is ProcedureKind.LIVE and not is_rolling_back(procedure):
@@ -74,16 +74,16 @@ def memory_maps(
         elif any(stage.act is Act.CONNECT for stage in procedure.stages[: procedure.index + 1]):
             maps[migration.source], maps[migration.target] = _copying(procedure, vm.assigned_mib, time_us, volumes)
     return {
-        node: _uniform(Page.FREE) if state.node(node).condition is NodeCondition.DOWN else pages
+        node: _uniform(PageState.FREE) if state.node(node).condition is NodeCondition.DOWN else pages
         for node, pages in maps.items()
     }
 
 
-def _uniform(page: Page, note: Message | None = None) -> MemoryMap:
+def _uniform(page: PageState, note: Message | None = None) -> MemoryMap:
     return MemoryMap((page,) * PAGES, note)
 
 
-def _split(share: float, first: Page, rest: Page, note: Message) -> MemoryMap:
+def _split(share: float, first: PageState, rest: PageState, note: Message) -> MemoryMap:
     count = int(share * PAGES)
     return MemoryMap((first,) * count + (rest,) * (PAGES - count), note)
 
@@ -95,18 +95,18 @@ def _hosted(vm_id: str, state: ClusterState, time_us: int) -> MemoryMap:
         done = stage_fraction(procedure, time_us)
         share = percent_text(100 * done)
         if procedure.stage.act is Act.SAVE:
-            return _split(done, Page.RESERVED, Page.CURRENT, msg("{share} saved to disk", share=share))
+            return _split(done, PageState.RESERVED, PageState.CURRENT, msg("{share} saved to disk", share=share))
         if procedure.stage.act is Act.RESTORE:
-            return _split(done, Page.CURRENT, Page.RESERVED, msg("{share} restored from disk", share=share))
+            return _split(done, PageState.CURRENT, PageState.RESERVED, msg("{share} restored from disk", share=share))
     if vm.condition in _WITHOUT_MEMORY:
-        return _uniform(Page.FREE)
-    return _uniform(Page.CURRENT, msg("{size} in use", size=memory_text(vm.assigned_mib)))
+        return _uniform(PageState.FREE)
+    return _uniform(PageState.CURRENT, msg("{size} in use", size=memory_text(vm.assigned_mib)))
 
 
 def _left_behind(procedure: Procedure, time_us: int) -> MemoryMap:
     if procedure.stage and procedure.stage.act in {Act.TIDY, Act.FINISH}:
-        return _split(stage_fraction(procedure, time_us), Page.FREE, Page.RESERVED, msg("memory is released"))
-    return _uniform(Page.RESERVED, msg("kept until clean-up"))
+        return _split(stage_fraction(procedure, time_us), PageState.FREE, PageState.RESERVED, msg("memory is released"))
+    return _uniform(PageState.RESERVED, msg("kept until clean-up"))
 
 
 def _copying(
@@ -116,7 +116,7 @@ def _copying(
     stage, size = procedure.stages[procedure.index], memory_text(assigned_mib)
     in_use = msg("{size} in use", size=size)
     if stage.act is Act.CONNECT:
-        return _uniform(Page.CURRENT, in_use), _uniform(Page.RESERVED, msg("{size} reserved", size=size))
+        return _uniform(PageState.CURRENT, in_use), _uniform(PageState.RESERVED, msg("{size} reserved", size=size))
     total_kib = max(assigned_mib * KIB_PER_MIB, 1)
     left_kib = stage.volume_kib * (1 - stage_fraction(procedure, time_us)) if stage.act in SENDING else 0.0
     unsent: frozenset[int] = frozenset()
@@ -132,8 +132,10 @@ def _copying(
     else:
         dirty |= _scattered(stage.round or len(volumes) + 1, left_kib / total_kib)
         dirty_kib = missing_kib
-    source = tuple(Page.DIRTY if page in dirty else Page.CURRENT for page in range(PAGES))
-    target = tuple(Page.RESERVED if page in dirty or page in unsent else Page.CURRENT for page in range(PAGES))
+    source = tuple(PageState.DIRTY if page in dirty else PageState.CURRENT for page in range(PAGES))
+    target = tuple(
+        PageState.RESERVED if page in dirty or page in unsent else PageState.CURRENT for page in range(PAGES)
+    )
     return (
         MemoryMap(source, msg("{size} dirty", size=volume_text(dirty_kib)) if dirty_kib else in_use),
         MemoryMap(
@@ -169,25 +171,25 @@ def map_items(node_id: str, card: Rect, memory: MemoryMap, lettering: Lettering)
 
 
 @lru_cache(maxsize=512)
-def _row_item(node_id: str, card: Rect, row: int, pages: tuple[Page, ...]) -> SceneItem:
+def _row_item(node_id: str, card: Rect, row: int, pages: tuple[PageState, ...]) -> SceneItem:
     pitch = (card.width - 2 * PADDING - PAGE_SIZE) / (COLUMNS - 1)
     top = card.y + MAP_TOP + row * (MAP_HEIGHT - PAGE_SIZE) / (ROWS - 1)
     corners = [Point(round(card.x + PADDING + column * pitch, 1), top) for column in range(COLUMNS)]
     marks = (
         page_mark(kind, [corner for corner, page in zip(corners, pages, strict=True) if page is kind])
-        for kind in Page
+        for kind in PageState
         if kind in pages
     )
     return item(f"{node_id}:pages:{row}", node_id, marks)
 
 
-def page_mark(kind: Page, corners: list[Point]) -> Mark:
+def page_mark(kind: PageState, corners: list[Point]) -> Mark:
     """Draw pages of one kind: dirty ones are round and reserved ones hollow, so that colour is not the only sign."""
     boxes = [Rect(x, y, PAGE_SIZE, PAGE_SIZE) for x, y in corners]
-    if kind is Page.DIRTY:
+    if kind is PageState.DIRTY:
         rings = joined(circle(box.centre, PAGE_SIZE / 2 - 1) for box in boxes)
         return Path(rings, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 2.4))
-    if kind is Page.RESERVED:
+    if kind is PageState.RESERVED:
         return Path(joined(rounded_rectangle(box.grown(-0.5), 1.5) for box in boxes), None, Stroke(Role.PRIMARY, 0.6))
     squares = joined(rounded_rectangle(box, 1.8) for box in boxes)
-    return area(squares, Role.PRIMARY if kind is Page.CURRENT else Role.TRACK)
+    return area(squares, Role.PRIMARY if kind is PageState.CURRENT else Role.TRACK)

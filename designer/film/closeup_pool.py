@@ -12,7 +12,7 @@ from designer.drawing.overlays.storage_state import storage_healths
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, directed, stroke_of
 from designer.engine.kernel.state import ClusterState
-from designer.film.closeup_layout import MAX_LUNS, Layout, Migration, item
+from designer.film.closeup_layout import MAX_LUNS, CloseupLayout, Migration, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
 from designer.film.closeup_surroundings import card_marks
 from designer.model.design import Design
@@ -22,7 +22,7 @@ from designer.storage.lookup import pool_of
 class PoolStorage:
     """Draws the storage of one VM whose disks are in the pool."""
 
-    def __init__(self, design: Design, migration: Migration, layout: Layout, lettering: Lettering) -> None:
+    def __init__(self, design: Design, migration: Migration, layout: CloseupLayout, lettering: Lettering) -> None:
         self._design, self._migration, self._layout, self._lettering = design, migration, layout, lettering
         luns = map(design.lun, design.vm(migration.vm).luns)
         pools = {lun: pool for lun in luns if (pool := pool_of(design, lun)) is not None}

@@ -12,7 +12,7 @@ from designer.drawing.graphics.marks import Group, Mark, Path, area, card
 from designer.drawing.graphics.scene import BADGE_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, GroupState, Phase, ProcedureKind, ResourceKind, ResourceStatus
 from designer.engine.kernel.timeline import Timeline
-from designer.film.closeup_layout import Layout, Migration, eased, is_rolling_back, item
+from designer.film.closeup_layout import CloseupLayout, Migration, eased, is_rolling_back, item
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
 from designer.resilience.failover.dependencies import VM, group_chain
@@ -31,20 +31,20 @@ _PAUSED = (msg_in("state of a resource", "Paused"), Role.PENDING)
 
 
 @record
-class Resource:
+class StackRow:
     """A row of the stack: the resource's key in the engine's state, and its name."""
 
     key: str
     name: Message | str
 
 
-def resources_of(design: Design, group: ResourceGroup) -> tuple[Resource, ...]:
+def resources_of(design: Design, group: ResourceGroup) -> tuple[StackRow, ...]:
     """Return the group's resources in the order in which they go offline."""
     chain = group_chain(design, group)
     short: dict[str, Message] = (
         {ResourceKind.CONFIGURATION: msg("VM Configuration")} if design.vm(group.vm).is_vm else {}
     )
-    return tuple(Resource(key, short.get(key, chain.name_of(key))) for key in chain.downwards)
+    return tuple(StackRow(key, short.get(key, chain.name_of(key))) for key in chain.downwards)
 
 
 def online_directions(timeline: Timeline, migration: Migration) -> Iterator[bool]:
@@ -63,8 +63,8 @@ def online_directions(timeline: Timeline, migration: Migration) -> Iterator[bool
 class Stack:
     """Draws the resources of one group."""
 
-    resources: tuple[Resource, ...]
-    layout: Layout
+    resources: tuple[StackRow, ...]
+    layout: CloseupLayout
     lettering: Lettering
 
     def items(

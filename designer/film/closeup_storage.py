@@ -30,7 +30,7 @@ from designer.film.closeup_layout import (
     MAX_LUNS,
     NODE_WIDTH,
     PADDING,
-    Layout,
+    CloseupLayout,
     Migration,
     SiteBox,
     eased,
@@ -72,10 +72,10 @@ def _runs_between_nodes(design: Design, migration: Migration) -> bool:
     return by_hosts and design.node(migration.source).site != design.node(migration.target).site
 
 
-class Storage:
+class StoragePainter:
     """Draws the storage of one VM."""
 
-    def __init__(self, design: Design, migration: Migration, layout: Layout, lettering: Lettering) -> None:
+    def __init__(self, design: Design, migration: Migration, layout: CloseupLayout, lettering: Lettering) -> None:
         self._design, self._migration, self._layout, self._lettering = design, migration, layout, lettering
         self.luns = tuple(design.lun(lun_id) for lun_id in design.vm(migration.vm).luns[:MAX_LUNS])
         self._used = {array for lun in self.luns for array in lun.arrays}

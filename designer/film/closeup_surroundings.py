@@ -14,7 +14,7 @@ from designer.drawing.graphics.scene import SITE_Z, SceneItem
 from designer.drawing.symbols.site import RADIUS, ROLE_OF, title_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeCondition
-from designer.film.closeup_layout import PADDING, Layout, SiteBox, item
+from designer.film.closeup_layout import PADDING, CloseupLayout, SiteBox, item
 from designer.help.role_texts import counted, has_only_vms
 from designer.model.design import Design
 
@@ -42,7 +42,9 @@ def card_marks(
     return card(box, 8, *look), name, *((remark,) if remark.text else ())
 
 
-def surroundings(design: Design, layout: Layout, state: ClusterState, lettering: Lettering) -> Iterator[SceneItem]:
+def surroundings(
+    design: Design, layout: CloseupLayout, state: ClusterState, lettering: Lettering
+) -> Iterator[SceneItem]:
     """Draw the sites, the nodes that take no part in the migration, and the witness."""
     witness, witness_site, witness_card = design.witness, home_of_witness(design), None
     for site in layout.sites:
@@ -76,7 +78,7 @@ def _slot(site: SiteBox, index: int) -> Rect:
 
 
 def _other_nodes(
-    design: Design, layout: Layout, site: SiteBox, state: ClusterState, *, lettering: Lettering, slots: int
+    design: Design, layout: CloseupLayout, site: SiteBox, state: ClusterState, *, lettering: Lettering, slots: int
 ) -> Iterator[SceneItem]:
     """Draw a card for each other node of the site; those beyond ``slots`` are counted on the last card."""
     nodes = [node for node in design.nodes_in(site.id) if node.id not in dict(layout.nodes)]

@@ -20,7 +20,7 @@ from designer.film.closeup import CloseUp, has_closeup
 from designer.film.finale import finale_caption, finale_scene
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
-from designer.film.overview import Overview
+from designer.film.overview import FilmOverview
 from designer.film.pacing import beats_of, step_starts
 from designer.film.traffic import is_about_network
 from designer.model.design import Design
@@ -50,12 +50,12 @@ class Film:
         self._beat_of = tuple(number for number, beat in enumerate(self.beats) for _ in beat.steps)
         self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
         self.is_closeup = has_closeup(timeline)
-        self._diagram = NetworkFrames if is_about_network(design, timeline) else Overview
+        self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
         self._bars: dict[int, SceneItem] = {}
 
     @cached_property
-    def _frames(self) -> CloseUp | Overview | NetworkFrames:
+    def _frames(self) -> CloseUp | FilmOverview | NetworkFrames:
         frames = CloseUp if self.is_closeup else self._diagram
         return frames(self.design, self.timeline, self.ruler, self.translator, options=self._options)
 
@@ -67,7 +67,7 @@ class Film:
             return self
 
         @cache
-        def frames(least: float) -> Overview | NetworkFrames:
+        def frames(least: float) -> FilmOverview | NetworkFrames:
             options = replace(self._options, least_text=least)
             return self._diagram(
                 self.design, self.timeline, self.ruler, self.translator, options=options, has_counters=has_counters

@@ -13,7 +13,7 @@ from designer.drawing.graphics.marks import Group, Mark, area, card, line
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import SentRound, Timeline
-from designer.film.lateral import Comparison, phase_times
+from designer.film.lateral import MigrationComparison, phase_times
 from designer.film.topics import Caption
 
 _WIDTH, _HEIGHT = 760.0, 420.0
@@ -59,14 +59,14 @@ _PARTS = (
 _BLACKOUT = frozenset(_PARTS[2:5])
 
 
-def _parts(comparison: Comparison, *, in_blackout: bool = False) -> list[_Part]:
+def _parts(comparison: MigrationComparison, *, in_blackout: bool = False) -> list[_Part]:
     """Return the parts, numbered in order; the role swap only if one of the runs has it."""
     swaps = any(step.phase is Phase.ROLE_CHANGE for run in (comparison.across, comparison.within) for step in run.steps)
     used = [part for part in _PARTS if swaps or Phase.ROLE_CHANGE not in part.phases]
     return [replace(part, number=n) for n, part in enumerate(used, 1) if part in _BLACKOUT or not in_blackout]
 
 
-def finale_caption(comparison: Comparison) -> Caption:
+def finale_caption(comparison: MigrationComparison) -> Caption:
     """Say what crossing sites costs; only a difference below ten seconds is called small."""
     across, within = comparison.across, comparison.within
     extra, extra_blackout = across.total_us - within.total_us, across.blackout_us - within.blackout_us
@@ -85,7 +85,9 @@ def finale_caption(comparison: Comparison) -> Caption:
     )
 
 
-def finale_scene(comparison: Comparison, bounds: Rect, lettering: Lettering, *, is_copy_assumed: bool) -> Scene:
+def finale_scene(
+    comparison: MigrationComparison, bounds: Rect, lettering: Lettering, *, is_copy_assumed: bool
+) -> Scene:
     """Draw the comparison as large as fits ``bounds``. ``is_copy_assumed`` marks the memory copy as assumed too."""
     marks = (
         card(Rect(1, 1, _WIDTH - 2, _HEIGHT - 2), 10, Role.PANEL, Stroke(Role.LINE)),
@@ -102,7 +104,7 @@ def finale_scene(comparison: Comparison, bounds: Rect, lettering: Lettering, *, 
     return Scene((SceneItem("finale", "", SYMBOL_Z, (group,), rectangle(place), place),))
 
 
-def _footnote(comparison: Comparison) -> Message:
+def _footnote(comparison: MigrationComparison) -> Message:
     twin = msg("No other node of the site can take the VM, so a twin of {node} is assumed.", node=comparison.source)
     return sentences(msg("* Rests on assumed durations."), twin if comparison.neighbour is None else None)
 
@@ -112,7 +114,7 @@ def _seconds(time_us: int, digits: int = 2) -> Message:
 
 
 def _bars(
-    comparison: Comparison, lettering: Lettering, heading: Message, parts: Sequence[_Part], *, top: float
+    comparison: MigrationComparison, lettering: Lettering, heading: Message, parts: Sequence[_Part], *, top: float
 ) -> Iterator[Mark]:
     """Draw both runs on one time scale."""
     yield lettering.line(heading, Point(_LEFT, top), _HEADING, room=_RIGHT - _LEFT)
@@ -141,7 +143,7 @@ def _segment(part: _Part, rect: Rect, lettering: Lettering) -> Iterator[Mark]:
         yield lettering.line(str(part.number), at, _NUMBER, anchor="middle")
 
 
-def _table(comparison: Comparison, lettering: Lettering, *, is_copy_assumed: bool) -> Iterator[Mark]:
+def _table(comparison: MigrationComparison, lettering: Lettering, *, is_copy_assumed: bool) -> Iterator[Mark]:
     """List the parts with both times; the one that differs most is emphasized."""
     yield lettering.line(msg("Where the difference arises"), Point(_LEFT, _LOWER), _HEADING)
     y = _LOWER + _ROW

@@ -7,7 +7,7 @@ from itertools import count
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.engine.kernel.state import Phase, ProcedureKind
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.engine.run import run
 from designer.film.topics import moving_vms
@@ -19,7 +19,7 @@ _DISTURBANCES = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.R
 
 
 @record
-class Comparison:
+class MigrationComparison:
     """Two runs of one VM's migration. Without a ``neighbour``, ``within`` goes to an assumed twin of the source."""
 
     across: Timeline
@@ -30,12 +30,12 @@ class Comparison:
     neighbour: str | None
 
 
-def compare_with_lateral(design: Design, timeline: Timeline) -> Comparison | None:
+def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationComparison | None:
     """Return the comparison for a completed live migration of one VM to another site, else None.
 
     A run with faults or a volume move has none, because their delays would be blamed on the distance.
     """
-    if timeline.outcome is not Outcome.COMPLETED or any(step.phase in _DISTURBANCES for step in timeline.steps):
+    if timeline.outcome is not RunOutcome.COMPLETED or any(step.phase in _DISTURBANCES for step in timeline.steps):
         return None
     movements = list(moving_vms(timeline.steps).values())
     if any(volume_moves(step.state) for step in timeline.steps):
@@ -51,9 +51,9 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> Comparison | Non
             within = run(variant, Scenario(id="lateral", name="Lateral", movement=movement))
         except DesignerError:
             continue
-        if within.outcome is Outcome.COMPLETED:
+        if within.outcome is RunOutcome.COMPLETED:
             neighbour = node.name if variant is design else None
-            return Comparison(timeline, within, design.name_of(vm), source.name, target.name, neighbour)
+            return MigrationComparison(timeline, within, design.name_of(vm), source.name, target.name, neighbour)
     return None
 
 

@@ -10,7 +10,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered
 from designer.drawing.overlays.overlay import condition_in
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, compose_view
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
@@ -68,7 +68,7 @@ class NetworkFrames:
 
     def _compose(self, failed: frozenset[str]) -> tuple[SceneItem, ...]:
         """Return the view without the table of networks below the sites."""
-        lettering, condition = self._lettering, Condition(health=dict.fromkeys(failed, Health.DOWN))
+        lettering, condition = self._lettering, DisplayState(health=dict.fromkeys(failed, Health.DOWN))
         scene = compose_view(
             self._design,
             View.NETWORK,

@@ -29,7 +29,7 @@ _CACHED_STILLS = 32
 _MARGIN = 8.0
 
 
-class Overview:
+class FilmOverview:
     """The diagram with the state of every VM, link and partition. ``bounds`` encloses every frame of the run."""
 
     def __init__(

@@ -11,7 +11,7 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
 from designer.drawing.overlays.overlay import vm_statuses
 from designer.drawing.symbols.display_state import STATUS_ROLE
-from designer.drawing.symbols.vm_tally import Count, tally
+from designer.drawing.symbols.vm_tally import StatusCount, tally
 from designer.engine.kernel.state import ClusterState
 
 _WIDTH, _HEIGHT, _GAP, _BETWEEN = 620.0, 34.0, 6.0, 24.0
@@ -19,7 +19,7 @@ _WIDTH, _HEIGHT, _GAP, _BETWEEN = 620.0, 34.0, 6.0, 24.0
 _FIGURE, _NAME = 21.0, 13.0
 
 
-def counts_in(state: ClusterState) -> tuple[Count, ...]:
+def counts_in(state: ClusterState) -> tuple[StatusCount, ...]:
     """Return the counters, which add up to the number of VMs."""
     return tally(vm_statuses(state).values())
 

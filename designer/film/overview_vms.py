@@ -8,7 +8,7 @@ from designer.drawing.graphics.geometry import Rect, Transform, rectangle
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group
 from designer.drawing.graphics.scene import BADGE_Z, SceneItem, placed
-from designer.drawing.symbols.display_state import Condition, VmStatus
+from designer.drawing.symbols.display_state import DisplayState, VmStatus
 from designer.drawing.symbols.node import chip_slots, vm_area
 from designer.drawing.symbols.vm import ChipLook
 from designer.drawing.symbols.vm_tally import tally_marks
@@ -37,7 +37,7 @@ class VmLayer:
         widest = widest_chip(tuple(map(self._design.name_of, vm_ids)), self._lettering, roles)
         return chip_slots(len(vm_ids), widest, self._lettering)
 
-    def items(self, condition: Condition) -> Iterator[SceneItem]:
+    def items(self, condition: DisplayState) -> Iterator[SceneItem]:
         """Yield every VM on its node, and a ghost at the target of each migration."""
         if self._is_counted:
             yield from self._counts(condition)
@@ -48,7 +48,7 @@ class VmLayer:
             if target is not None and target != vm.node:
                 yield self._item(vm_id, target, VmStatus.PENDING, ghost=True)
 
-    def _counts(self, condition: Condition) -> Iterator[SceneItem]:
+    def _counts(self, condition: DisplayState) -> Iterator[SceneItem]:
         hosted: dict[str, dict[str, VmStatus]] = {}
         for vm_id, vm in condition.vms.items():
             hosted.setdefault(vm.node, {})[vm_id] = vm.status

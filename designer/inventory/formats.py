@@ -10,7 +10,7 @@ from designer.inventory.diagrams import drawio, graphml, visio
 from designer.inventory.diagrams.reading import drawings
 from designer.inventory.draft import Draft, ImportOptions, Reading
 from designer.inventory.inventory import Inventory
-from designer.inventory.kinds import Format, Kind
+from designer.inventory.kinds import Format, InventoryKind
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.readers import azuremigrate, hyperv, liveoptics, netbox, nutanix, rvtools
@@ -43,26 +43,34 @@ def _tables(read: Callable[[Contents], Inventory]) -> Callable[[Contents], Readi
 
 FORMATS: tuple[Format, ...] = (
     # Before RVTools, whose sheets have the same names.
-    Format(Kind.NUTANIX, nutanix.PRODUCT, nutanix.recognises, _tables(nutanix.read)),
-    Format(Kind.RVTOOLS, rvtools.PRODUCT, rvtools.recognises, _tables(rvtools.read), rvtools.accepts),
-    Format(Kind.LIVE_OPTICS, liveoptics.PRODUCT, liveoptics.recognises, _tables(liveoptics.read), liveoptics.accepts),
+    Format(InventoryKind.NUTANIX, nutanix.PRODUCT, nutanix.recognises, _tables(nutanix.read)),
+    Format(InventoryKind.RVTOOLS, rvtools.PRODUCT, rvtools.recognises, _tables(rvtools.read), rvtools.accepts),
     Format(
-        Kind.AZURE_MIGRATE,
+        InventoryKind.LIVE_OPTICS,
+        liveoptics.PRODUCT,
+        liveoptics.recognises,
+        _tables(liveoptics.read),
+        liveoptics.accepts,
+    ),
+    Format(
+        InventoryKind.AZURE_MIGRATE,
         azuremigrate.PRODUCT,
         azuremigrate.recognises,
         _tables(azuremigrate.read),
         azuremigrate.accepts,
     ),
-    Format(Kind.NETBOX, netbox.PRODUCT, netbox.recognises, _tables(netbox.read)),
-    Format(Kind.DRAWIO, "draw.io", drawio.recognises, drawings("draw.io", drawio.read)),
-    Format(Kind.GRAPHML, "GraphML", graphml.recognises, drawings("GraphML", graphml.read)),
-    Format(Kind.VSDX, "Visio", visio.recognises, drawings("Visio", visio.read)),
+    Format(InventoryKind.NETBOX, netbox.PRODUCT, netbox.recognises, _tables(netbox.read)),
+    Format(InventoryKind.DRAWIO, "draw.io", drawio.recognises, drawings("draw.io", drawio.read)),
+    Format(InventoryKind.GRAPHML, "GraphML", graphml.recognises, drawings("GraphML", graphml.read)),
+    Format(InventoryKind.VSDX, "Visio", visio.recognises, drawings("Visio", visio.read)),
     # Last, because hand-made lists are recognised by little more than a name and a size column.
-    Format(Kind.HYPER_V, hyperv.PRODUCT, hyperv.recognises, _tables(hyperv.read)),
+    Format(InventoryKind.HYPER_V, hyperv.PRODUCT, hyperv.recognises, _tables(hyperv.read)),
 )
 
 
-def read(contents: Contents, kind: Kind | None = None, choices: ColumnChoices = NO_CHOICES) -> tuple[Format, Reading]:
+def read(
+    contents: Contents, kind: InventoryKind | None = None, choices: ColumnChoices = NO_CHOICES
+) -> tuple[Format, Reading]:
     """Parse the file as ``kind`` or as detected, with ``choices`` for a list. Raises ``InventoryUnreadable``."""
     if len(contents.data) > MOST_BYTES:
         raise errors.too_large(contents.name)
@@ -75,7 +83,7 @@ def read(contents: Contents, kind: Kind | None = None, choices: ColumnChoices = 
                 is_list = mapping_of(reading).is_adjustable
                 return (replace(candidate, product=_list_source(part)) if is_list else candidate), reading
     products = tuple(dict.fromkeys(candidate.product for candidate in wanted))
-    if kind in {None, Kind.HYPER_V}:
+    if kind in {None, InventoryKind.HYPER_V}:
         sheets = (sheet for sheet in preview(contents, choices).sheets if sheet.rows and len(sheet.columns) > 1)
         if (sheet := max(sheets, key=lambda sheet: sheet.rows, default=None)) is not None:
             names = next((column.heading for column in sheet.columns if column.field is Field.NAME), None)
@@ -100,7 +108,11 @@ def _list_source(contents: Contents) -> str:
 
 def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_named: bool) -> Reading | None:
     has_choices = choices != NO_CHOICES
-    if candidate.kind is Kind.HYPER_V and part.sheet_names and (has_choices or not hyperv.is_cmdlet_output(part)):
+    if (
+        candidate.kind is InventoryKind.HYPER_V
+        and part.sheet_names
+        and (has_choices or not hyperv.is_cmdlet_output(part))
+    ):
         listing = PlainList(part, choices)
         listing.check_choices()
         if not listing.is_recognised:

@@ -108,7 +108,7 @@ class Machine:
 
 
 @record
-class Storage:
+class InventoryArray:
     """A storage array, by the vendor and model that it reports to the hosts."""
 
     vendor: str
@@ -135,7 +135,7 @@ class Inventory:
     origin: Origin
     hosts: tuple[Host, ...] = ()
     machines: tuple[Machine, ...] = ()
-    storage: tuple[Storage, ...] = ()
+    storage: tuple[InventoryArray, ...] = ()
     skipped: tuple[Skipped, ...] = ()
     cluster: ClusterFacts = ClusterFacts()
     assumptions: tuple[Message, ...] = ()

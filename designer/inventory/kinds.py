@@ -8,7 +8,7 @@ from designer.inventory.draft import Reading
 from designer.inventory.parsing.contents import Contents
 
 
-class Kind(StrEnum):
+class InventoryKind(StrEnum):
     """Values of ``--kind``."""
 
     RVTOOLS = "rvtools"
@@ -31,7 +31,7 @@ class Format:
     the user has named the format.
     """
 
-    kind: Kind
+    kind: InventoryKind
     product: str
     recognises: Callable[[Contents], bool]
     read: Callable[[Contents], Reading]

@@ -10,7 +10,7 @@ from designer.base.units import memory_text
 from designer.inventory.draft import ASSUMED_ERA, ImportOptions, Line
 from designer.inventory.inventory import Host, Inventory, Machine, Subject
 from designer.inventory.memory import memory_of
-from designer.inventory.placement import Placement, place, ranked
+from designer.inventory.placement import HostPlacement, place, ranked
 from designer.inventory.reimport import in_former_order, node_id
 from designer.model.node import MOST_NODE_MIB, root_reserve_mib
 from designer.model.site import SiteRole
@@ -41,7 +41,7 @@ class NodeMapping:
 
     posts: tuple[MappedHost, ...]
     lines: tuple[Line, ...]
-    placement: Placement
+    placement: HostPlacement
     assumptions: tuple[Message, ...]
 
     def at(self, role: SiteRole) -> tuple[MappedHost, ...]:
@@ -98,7 +98,7 @@ def _posts(sites: Mapping[SiteRole, Sequence[Host]]) -> tuple[MappedHost, ...]:
     )
 
 
-def _lines(hosts: Iterable[Host], placement: Placement, mapped: Iterable[MappedHost]) -> tuple[Line, ...]:
+def _lines(hosts: Iterable[Host], placement: HostPlacement, mapped: Iterable[MappedHost]) -> tuple[Line, ...]:
     """List the outcome for each host, in inventory order."""
     by_name = {post.host.name: post for post in mapped}
     lines = []

@@ -22,7 +22,7 @@ _STANDBY = re.compile(r"(?i)\b(dr|drc|secondary|standby|backup|recovery|záloh\w
 
 
 @record
-class Placement:
+class HostPlacement:
     """Site roles by host name (None for hosts elsewhere), and the two site names.
 
     ``reason`` explains the assignment to the user; ``is_guess`` means that the hosts were simply split in half.
@@ -66,7 +66,7 @@ _RULES = (
 )
 
 
-def place(hosts: Sequence[Host], wishes: ImportOptions, busy: frozenset[str] = frozenset()) -> Placement:
+def place(hosts: Sequence[Host], wishes: ImportOptions, busy: frozenset[str] = frozenset()) -> HostPlacement:
     """Assign each host to a site. The larger group is the primary site; on a tie, the one listed first.
 
     ``busy`` hosts run VMs, so only the user may leave them out. Raises ``InventoryUnreadable`` for a pattern that
@@ -80,10 +80,10 @@ def place(hosts: Sequence[Host], wishes: ImportOptions, busy: frozenset[str] = f
     if not overrides:
         return proposed
     roles = {name: overrides.get(name, role) for name, role in proposed.roles.items()}
-    return Placement(roles, proposed.names, msg("manually"), added=proposed.added.difference(overrides))
+    return HostPlacement(roles, proposed.names, msg("manually"), added=proposed.added.difference(overrides))
 
 
-def _keep_known_sites(hosts: Sequence[Host], proposed: Placement, known: Known) -> Placement:
+def _keep_known_sites(hosts: Sequence[Host], proposed: HostPlacement, known: Known) -> HostPlacement:
     """Keep known hosts at their sites in the project, and place new hosts with their group."""
     before = {host.name: role for host in hosts if (role := site_before(host, known)) is not None}
     if not before:
@@ -93,12 +93,12 @@ def _keep_known_sites(hosts: Sequence[Host], proposed: Placement, known: Known) 
     if sum(roles[name] is role for name, role in before.items()) * 2 < len(before):
         roles = {name: opposite.get(role) if role is not None else None for name, role in roles.items()}
         names = (names[1], names[0])
-    return Placement(
+    return HostPlacement(
         {**roles, **before}, names, msg("as in the existing project"), added=proposed.added.difference(before)
     )
 
 
-def _by_patterns(hosts: Sequence[Host], options: ImportOptions) -> Placement:
+def _by_patterns(hosts: Sequence[Host], options: ImportOptions) -> HostPlacement:
     for pattern in (*options.primary, *options.secondary):
         if not any(matches(host, (pattern,)) for host in hosts):
             raise errors.unmatched(pattern)
@@ -111,7 +111,7 @@ def _by_patterns(hosts: Sequence[Host], options: ImportOptions) -> Placement:
             roles[host.name] = SiteRole.SECONDARY
         else:
             roles[host.name] = None
-    return Placement(roles, ("", ""), msg("manually"))
+    return HostPlacement(roles, ("", ""), msg("manually"))
 
 
 def matches(host: Host, patterns: Sequence[str]) -> bool:
@@ -128,7 +128,7 @@ def ranked(sizes: Counter[str]) -> list[str]:
     return names
 
 
-def _by_rules(hosts: Sequence[Host], busy: frozenset[str]) -> Placement:
+def _by_rules(hosts: Sequence[Host], busy: frozenset[str]) -> HostPlacement:
     """Use the first rule that yields two groups, else the two largest groups of the first location rule with more."""
     counted = [(rule, Counter(filter(None, map(rule.key, hosts)))) for rule in _RULES]
     chosen = next(((rule, groups) for rule, groups in counted if len(groups) == 2), None)
@@ -140,11 +140,13 @@ def _by_rules(hosts: Sequence[Host], busy: frozenset[str]) -> Placement:
     first, second, *_ = ranked(groups)
     role = {first: SiteRole.PRIMARY, second: SiteRole.SECONDARY}
     names = (first, second) if rule.names_places else ("", "")
-    placement = Placement({host.name: role.get(rule.key(host)) for host in hosts}, names, rule.reason)
+    placement = HostPlacement({host.name: role.get(rule.key(host)) for host in hosts}, names, rule.reason)
     return _with_busy_groups(placement, hosts, rule, busy)
 
 
-def _with_busy_groups(placement: Placement, hosts: Sequence[Host], rule: _Rule, busy: frozenset[str]) -> Placement:
+def _with_busy_groups(
+    placement: HostPlacement, hosts: Sequence[Host], rule: _Rule, busy: frozenset[str]
+) -> HostPlacement:
     """Add each further group that runs VMs to the site with fewer hosts, whose name then no longer applies."""
     groups: dict[str, list[str]] = {}
     for host in hosts:
@@ -158,11 +160,11 @@ def _with_busy_groups(placement: Placement, hosts: Sequence[Host], rule: _Rule, 
             added.update(members)
             if key:
                 names[_HALVES.index(role)] = ""
-    return Placement(roles, (names[0], names[1]), placement.reason, added=frozenset(added))
+    return HostPlacement(roles, (names[0], names[1]), placement.reason, added=frozenset(added))
 
 
-def _split_in_half(hosts: Sequence[Host]) -> Placement:
+def _split_in_half(hosts: Sequence[Host]) -> HostPlacement:
     """Assign the first half of the hosts to the primary site and the rest to the secondary site."""
     half = (len(hosts) + 1) // 2
     roles = {host.name: _HALVES[number >= half] for number, host in enumerate(hosts)}
-    return Placement(roles, ("", ""), msg("half and half, because nothing distinguishes the sites"), is_guess=True)
+    return HostPlacement(roles, ("", ""), msg("half and half, because nothing distinguishes the sites"), is_guess=True)

@@ -111,23 +111,25 @@ def replica_load(design: Design) -> ReplicaLoad:
 
 
 @record
-class Schedule:
+class ReplicationSchedule:
     """How often a VM's changes are sent, and how many hourly recovery points are kept."""
 
     interval_s: int
     history_h: int
 
 
-def schedule_of(settings: ReplicaSettings, vm: VirtualMachine | None = None) -> Schedule:
+def schedule_of(settings: ReplicaSettings, vm: VirtualMachine | None = None) -> ReplicationSchedule:
     """Return the VM's own values where it has them, and otherwise the design's."""
     interval_s, history_h = (vm.replica_interval_s, vm.replica_history_h) if vm else (None, None)
-    return Schedule(interval_s or settings.interval_s, settings.history_h if history_h is None else history_h)
+    return ReplicationSchedule(
+        interval_s or settings.interval_s, settings.history_h if history_h is None else history_h
+    )
 
 
-def schedules(design: Design) -> dict[Schedule, list[VirtualMachine]]:
+def schedules(design: Design) -> dict[ReplicationSchedule, list[VirtualMachine]]:
     """Group the replicated VMs, shortest interval first. If there is none, the design's schedule has no VMs."""
     settings = design.replica or ReplicaSettings()
-    groups: dict[Schedule, list[VirtualMachine]] = {}
+    groups: dict[ReplicationSchedule, list[VirtualMachine]] = {}
     for vm in replicated_vms(design):
         groups.setdefault(schedule_of(settings, vm), []).append(vm)
     ordered = sorted(groups, key=lambda schedule: (schedule.interval_s, schedule.history_h))
@@ -144,7 +146,7 @@ def vms_by_history(design: Design) -> dict[int, int]:
     return _counted(design, lambda schedule: schedule.history_h)
 
 
-def _counted(design: Design, value_of: Callable[[Schedule], int]) -> dict[int, int]:
+def _counted(design: Design, value_of: Callable[[ReplicationSchedule], int]) -> dict[int, int]:
     counts = Counter[int]()
     for schedule, vms in schedules(design).items():
         counts[value_of(schedule)] += len(vms)

@@ -8,7 +8,7 @@ from math import ceil
 from string import ascii_uppercase
 
 from designer.base.texts import msg
-from designer.report.content import Block, Cell, Column, Facts, Origin, Paragraph, Section, Table, Text
+from designer.report.content import Block, Cell, Column, Facts, FigureOrigin, Paragraph, Section, Table, Text
 
 Cells = tuple[Cell | Text, ...]
 Render = Callable[[Text], str]
@@ -93,7 +93,7 @@ def _compact(table: Table, rows: Sequence[Cells], render: Render) -> Iterator[Bl
 
 def _is_shared(column: Column, cells: Cells) -> bool:
     """Whether a column has one value; columns to fill in and assumed values, which need their note, stay."""
-    is_assumed = isinstance(cells[0], Cell) and cells[0].origin is Origin.ASSUMED
+    is_assumed = isinstance(cells[0], Cell) and cells[0].origin is FigureOrigin.ASSUMED
     return not column.least and not is_assumed and len(set(cells)) == 1
 
 

@@ -18,7 +18,7 @@ Text = str | Message
 _UNBRANDED = Template()
 
 
-class Origin(StrEnum):
+class FigureOrigin(StrEnum):
     """The origin of a figure. Only assumed figures are marked in print, with a note below the table."""
 
     TYPED = "typed"
@@ -106,7 +106,7 @@ class KeyFigure:
 
     value: Text
     label: Text
-    origin: Origin = Origin.COMPUTED
+    origin: FigureOrigin = FigureOrigin.COMPUTED
     tone: Tone = Tone.PLAIN
 
 
@@ -140,7 +140,7 @@ class Cell:
 
     text: Text
     tone: Tone = Tone.PLAIN
-    origin: Origin = Origin.COMPUTED
+    origin: FigureOrigin = FigureOrigin.COMPUTED
     strong: bool = False
     mono: bool = False
     capital: bool = False
@@ -179,7 +179,7 @@ class Table:
     def has_assumed(self) -> bool:
         """Whether any cell is assumed, so that the table needs the footnote."""
         cells = (cell for row in self.rows if isinstance(row, tuple) for cell in row)
-        return any(isinstance(cell, Cell) and cell.origin is Origin.ASSUMED for cell in cells)
+        return any(isinstance(cell, Cell) and cell.origin is FigureOrigin.ASSUMED for cell in cells)
 
 
 @record
@@ -212,7 +212,7 @@ class Illustration:
 
 
 @record
-class Frame:
+class StoryFrame:
     """One storyboard frame: diagram, time, events and explanation.
 
     ``number`` matches the phase number in the timing table, if there is one; 0 is not printed.
@@ -236,12 +236,12 @@ class Storyboard:
 
     caption: Text
     alt: Text
-    frames: tuple[Frame, ...]
+    frames: tuple[StoryFrame, ...]
     abreast: int = 1
     whole: bool = True
 
     @property
-    def rows(self) -> tuple[tuple[Frame, ...], ...]:
+    def rows(self) -> tuple[tuple[StoryFrame, ...], ...]:
         return tuple(self.frames[start : start + self.abreast] for start in range(0, len(self.frames), self.abreast))
 
 
@@ -326,7 +326,7 @@ class Landscape:
 
 
 @record
-class Contents:
+class TableOfContents:
     """Placeholder for the table of contents, which lists so many ``levels`` of headings."""
 
     levels: int = 2
@@ -366,7 +366,7 @@ Block = (
     | PlainTable
     | PageBreak
     | Landscape
-    | Contents
+    | TableOfContents
     | Section
 )
 
@@ -512,7 +512,7 @@ def _texts_of_block(block: Block) -> Iterator[Text]:  # noqa: C901, PLR0912 - on
                 yield from (frame.title, frame.time, *frame.texts, frame.why)
         case Section():
             yield block.title
-        case PageBreak() | Landscape() | Contents():
+        case PageBreak() | Landscape() | TableOfContents():
             return
 
 

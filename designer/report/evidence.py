@@ -19,7 +19,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.report.paper import Sheet
-from designer.report.subject import Subject, find_subject
+from designer.report.subject import DocumentSubject, find_subject
 from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.acceptance.migration import simulate_migration
@@ -106,7 +106,7 @@ def gather(
 
 
 def evidence_for(
-    subject: Subject,
+    subject: DocumentSubject,
     translator: Translator,
     ruler: TextRuler,
     *,

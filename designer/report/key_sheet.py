@@ -10,7 +10,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import Scene, SceneItem
-from designer.report.sheets import Paper, on_paper
+from designer.report.sheets import SheetSize, on_paper
 
 _COLUMNS, _WIDTH, _GAP = 3, 242.0, 22.0
 _ROW, _TITLE = 11.6, 15.0
@@ -33,7 +33,7 @@ def key_sheet(
     title: Message | str,
     groups: Sequence[tuple[Message | str, Sequence[tuple[Message | str, Message | str]]]],
     *,
-    paper: Paper,
+    paper: SheetSize,
     lettering: Lettering,
 ) -> bytes:
     """Render groups of actions and shortcuts as a reproducible one-page PDF."""

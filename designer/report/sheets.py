@@ -21,7 +21,7 @@ _POINTS_PER_MM = 72 / 25.4
 _TRIM = 10.0
 
 
-class Paper(StrEnum):
+class SheetSize(StrEnum):
     """ISO 216 and North American paper sizes."""
 
     A4 = "A4"
@@ -39,12 +39,12 @@ class Paper(StrEnum):
 
 
 _MILLIMETRES = {
-    Paper.A4: (210, 297),
-    Paper.A3: (297, 420),
-    Paper.A2: (420, 594),
-    Paper.A1: (594, 841),
-    Paper.LETTER: (215.9, 279.4),
-    Paper.TABLOID: (279.4, 431.8),
+    SheetSize.A4: (210, 297),
+    SheetSize.A3: (297, 420),
+    SheetSize.A2: (420, 594),
+    SheetSize.A1: (594, 841),
+    SheetSize.LETTER: (215.9, 279.4),
+    SheetSize.TABLOID: (279.4, 431.8),
 }
 
 
@@ -64,7 +64,7 @@ class Tiling:
         return self.width - 2 * EDGE, self.height - 2 * EDGE - _FOOT
 
 
-def divide(view: Rect, paper: Paper, across: int = 1) -> Tiling:
+def divide(view: Rect, paper: SheetSize, across: int = 1) -> Tiling:
     """Choose the orientation that needs the fewest sheets, then the one with the largest scale.
 
     On a single sheet the diagram is never enlarged; a poster fills the width of ``across`` sheets.
@@ -75,7 +75,13 @@ def divide(view: Rect, paper: Paper, across: int = 1) -> Tiling:
 
 
 def on_paper(
-    scene: Scene, paper: Paper, translator: Translator, *, view: Rect | None = None, across: int = 1, title: str = ""
+    scene: Scene,
+    paper: SheetSize,
+    translator: Translator,
+    *,
+    view: Rect | None = None,
+    across: int = 1,
+    title: str = "",
 ) -> bytes:
     """Render the scene, or the part in ``view``, as a reproducible PDF for printing."""
     view = (scene.bounds.grown(MARGIN) if view is None else view).whole()

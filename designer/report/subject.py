@@ -14,7 +14,7 @@ from designer.resilience.evaluation.matrix import events_of
 
 
 @record
-class Subject:
+class DocumentSubject:
     """The ``design`` that is described, among the document's ``variants``.
 
     ``warning`` is set if the architect's choice does not rank first and has no reason.
@@ -33,7 +33,7 @@ def find_subject(
     progress: Callable[[float], None] | None = None,
     *,
     with_comparison: bool,
-) -> Subject:
+) -> DocumentSubject:
     """Assess all designs, or only ``design_id``, as the first two thirds of ``progress``.
 
     Raises :class:`ReportFailed` for a project without designs and ``UnknownElement`` for an unknown design.
@@ -46,7 +46,7 @@ def find_subject(
     comparison = rank(project, variants, lambda share: tell(2 * share / 3)) if with_comparison else None
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
     design = (chosen_design(project, first) if design_id is None else None) or designs[0]
-    return Subject(project, design, variants, comparison, unexplained_choice(project, first))
+    return DocumentSubject(project, design, variants, comparison, unexplained_choice(project, first))
 
 
 def first_ranked(variants: Sequence[Assessment]) -> Design | None:

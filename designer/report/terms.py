@@ -5,8 +5,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text, rate_text
 from designer.engine.kernel.state import Phase
-from designer.engine.kernel.timeline import Outcome as RunOutcome
-from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.link import NetworkRole, Rdma
 from designer.model.node import Edition

@@ -22,15 +22,15 @@ from designer.runbook.procedures.moving import failback_procedure, planned_migra
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.steps import (
     AcceptanceTest,
-    Procedure,
     Runbook,
+    RunbookProcedure,
     ScriptParameter,
     is_plain_host,
     name_of,
     own_clusters,
 )
 from designer.runbook.timing.rehearsal import (
-    Moves,
+    RehearsedMoves,
     SitePair,
     cut_of,
     ends_of,
@@ -78,7 +78,7 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
     ends = ends_of(design)
     building = build(design, used_dialect)
     blanks = tuple(blank for blank in _BLANKS if _is_used(blank, building))
-    moving: tuple[Procedure, ...] = (_nothing_to_move(design),)
+    moving: tuple[RunbookProcedure, ...] = (_nothing_to_move(design),)
     trials: tuple[AcceptanceTest, ...] = ()
     if ends is not None and design.vms:
         serial = with_serial_migrations(design)
@@ -102,18 +102,18 @@ def _unstretched(design: Design, dialect: Dialect, errors: tuple[Message, ...]) 
     procedures = (*unstretched.building_procedures(design, dialect), *unstretched.operating_procedures(design, dialect))
     offered = (*_BLANKS, *unstretched.parameters(design))
     blanks = tuple(blank for blank in offered if any(_is_used(blank, procedure) for procedure in procedures))
-    trials = trials_of(design, None, Moves()) if design.vms else ()
+    trials = trials_of(design, None, RehearsedMoves()) if design.vms else ()
     known = tuple(_facts(design, dialect, ends_of(design)))
     return Runbook(design, dialect, known, errors, blanks, procedures, trials)
 
 
-def _secondary_loss(design: Design, ends: SitePair, dialect: Dialect) -> Procedure:
+def _secondary_loss(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
     serial = with_serial_migrations(design)
     loss = simulate_failure(serial, f"site:{ends.home.id}", ends.other)
     return secondary_loss_procedure(design, ends, dialect, simulate_failback(serial, loss))
 
 
-def _link_failure(design: Design, ends: SitePair, dialect: Dialect) -> Iterator[Procedure]:
+def _link_failure(design: Design, ends: SitePair, dialect: Dialect) -> Iterator[RunbookProcedure]:
     event = cut_of(design)
     if event:
         serial = with_serial_migrations(design)
@@ -145,18 +145,18 @@ def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
             yield sentences(finding.message, finding.remedy)
 
 
-def _is_used(blank: ScriptParameter, procedure: Procedure) -> bool:
+def _is_used(blank: ScriptParameter, procedure: RunbookProcedure) -> bool:
     return any(blank.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
 
 
-def _nothing_to_move(design: Design) -> Procedure:
+def _nothing_to_move(design: Design) -> RunbookProcedure:
     if not design.vms:
         why = msg("The design has no VMs, so migration, failover and failback do not apply.")
     else:
         why = msg(
             "Only one site has nodes: its VMs cannot be migrated to another site or recovered after a site failure."
         )
-    return Procedure("Move", msg("Migration, failover and failback"), (why,))
+    return RunbookProcedure("Move", msg("Migration, failover and failback"), (why,))
 
 
 def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[tuple[Message, Message | str]]:

@@ -14,7 +14,7 @@ from designer.resilience.cluster.votes import lower_priority_node
 from designer.runbook import loops
 from designer.runbook.dialect import Dialect
 from designer.runbook.quoting import is_pattern, listed, quoted
-from designer.runbook.steps import EVERY_NODE, Command
+from designer.runbook.steps import EVERY_NODE, RunbookCommand
 from designer.storage.lookup import kinds_of
 
 ADDRESS, SHARE, DISK, ACCOUNT, KEY = "ClusterAddress", "WitnessShare", "WitnessDisk", "StorageAccount", "StorageKey"
@@ -50,24 +50,24 @@ def patterns_in(design: Design) -> tuple[str, ...]:
     return tuple(dict.fromkeys(name for name in names if is_pattern(name)))
 
 
-def add_features(dialect: Dialect, *, replica: bool = False) -> Command:
+def add_features(dialect: Dialect, *, replica: bool = False) -> RunbookCommand:
     """Install Hyper-V and failover clustering on the local node, with ``replica`` also Storage Replica (S56)."""
     if replica and dialect is Dialect.W2016:
         names = "Failover-Clustering, Hyper-V, Storage-Replica, FS-FileServer"
-        return Command(
+        return RunbookCommand(
             f"Install-WindowsFeature -Name {names} -IncludeManagementTools", ("S56",), by_hand=True, runs_on=EVERY_NODE
         )
     old = "Import-Module ServerManager\nAdd-WindowsFeature Failover-Clustering, Hyper-V"
     new = "Install-WindowsFeature Failover-Clustering, Hyper-V -IncludeManagementTools"
-    return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
+    return RunbookCommand(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
 
 
-def add_hyper_v(dialect: Dialect) -> Command:
+def add_hyper_v(dialect: Dialect) -> RunbookCommand:
     old, new = (
         "Import-Module ServerManager\nAdd-WindowsFeature Hyper-V",
         "Install-WindowsFeature Hyper-V -IncludeManagementTools",
     )
-    return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
+    return RunbookCommand(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
 
 
 def shares_disks(design: Design) -> bool:
@@ -75,14 +75,14 @@ def shares_disks(design: Design) -> bool:
     return not any(kind.has_one_source for kind in kinds_of(design))
 
 
-def validate(nodes: Iterable[Node], *, storage: bool = False) -> Command:
+def validate(nodes: Iterable[Node], *, storage: bool = False) -> RunbookCommand:
     """Validate the nodes. The support policy waives the storage tests only for sites that share no disks."""
     if storage:
-        return Command(f"Test-Cluster -Node {_names(nodes)}", ("S60", "S143"))
-    return Command(f"Test-Cluster -Node {_names(nodes)} -Ignore ${STORAGE_TESTS}", ("S60", "S49"))
+        return RunbookCommand(f"Test-Cluster -Node {_names(nodes)}", ("S60", "S143"))
+    return RunbookCommand(f"Test-Cluster -Node {_names(nodes)} -Ignore ${STORAGE_TESTS}", ("S60", "S49"))
 
 
-def create(design: Design) -> Command:
+def create(design: Design) -> RunbookCommand:
     """Create the cluster without disks. Without ``-StaticAddress`` its address comes from DHCP."""
     name, planned = quoted(design.cluster.name), design.cluster.access_point.address
     devices = address_plan(design).devices if design.switches and not planned else ()
@@ -90,34 +90,34 @@ def create(design: Design) -> Command:
     given = listed(map(str, addresses_in(planned) or proposed))
     static = "" if planned and not given else f" -StaticAddress {given or f'${ADDRESS}'}"
     creating = f"New-Cluster -Name {name} -Node {_names(design.nodes)}{static} -NoStorage"
-    return Command("\n".join(loops.unless_found("Get-Cluster", creating)))
+    return RunbookCommand("\n".join(loops.unless_found("Get-Cluster", creating)))
 
 
-def set_quorum(design: Design, dialect: Dialect) -> Command | None:
+def set_quorum(design: Design, dialect: Dialect) -> RunbookCommand | None:
     """Set the quorum model and, in 2012 R2, the tie-breaker; None if the dialect lacks a required cloud witness."""
     mode = design.cluster.quorum.mode
     if mode is QuorumMode.NODE_AND_CLOUD:
         if dialect is not Dialect.W2016:
             return None
-        return Command(f"Set-ClusterQuorum -CloudWitness -AccountName ${ACCOUNT} -AccessKey ${KEY}")
+        return RunbookCommand(f"Set-ClusterQuorum -CloudWitness -AccountName ${ACCOUNT} -AccessKey ${KEY}")
     old, new = _WITNESS_ARGUMENTS[mode]
     model = f"Set-ClusterQuorum {new if dialect is Dialect.W2016 else old}"
     node_id = lower_priority_node(design)
     if node_id is None or dialect is not Dialect.W2012R2:
-        return Command(model)
+        return RunbookCommand(model)
     node = f"(Get-ClusterNode -Name {quoted(design.name_of(node_id))})"
-    return Command(f"{model}\n(Get-Cluster).LowerQuorumPriorityNodeID = {node}.Id", ("S60", "S46"))
+    return RunbookCommand(f"{model}\n(Get-Cluster).LowerQuorumPriorityNodeID = {node}.Id", ("S60", "S46"))
 
 
-def take_votes(nodes: Iterable[Node]) -> Command:
+def take_votes(nodes: Iterable[Node]) -> RunbookCommand:
     """Remove the nodes' votes; 2008 R2 needs a hotfix."""
     rows = [{"Node": quoted(node.name)} for node in nodes]
-    return Command(loops.repeated(rows, "(Get-ClusterNode -Name $Node).NodeWeight = 0"), ("S45",))
+    return RunbookCommand(loops.repeated(rows, "(Get-ClusterNode -Name $Node).NodeWeight = 0"), ("S45",))
 
 
-def keep_votes_static() -> Command:
+def keep_votes_static() -> RunbookCommand:
     """Disable dynamic quorum."""
-    return Command("(Get-Cluster).DynamicQuorum = 0", ("S42",))
+    return RunbookCommand("(Get-Cluster).DynamicQuorum = 0", ("S42",))
 
 
 def add_fault_domain(name: str, kind: str) -> tuple[str, ...]:
@@ -132,7 +132,7 @@ def enable_pools(options: str = "") -> str:
     return "\n".join(loops.when("-not (Get-Cluster).S2DEnabled", f"Enable-ClusterStorageSpacesDirect{options}"))
 
 
-def name_sites(design: Design, sites: Iterable[Site]) -> Command:
+def name_sites(design: Design, sites: Iterable[Site]) -> RunbookCommand:
     """Create the site fault domains and set the preferred site (2016 and later)."""
     lines, named = list[str](), tuple(sites)
     for site in named:
@@ -145,10 +145,10 @@ def name_sites(design: Design, sites: Iterable[Site]) -> Command:
     preferred = design.cluster.quorum.preferred_site
     if preferred is not None:
         lines.append(f"(Get-Cluster).PreferredSite = {quoted(design.site(preferred).name)}")
-    return Command("\n".join(lines), ("S60", "S46"))
+    return RunbookCommand("\n".join(lines), ("S60", "S46"))
 
 
-def set_heartbeat(design: Design, dialect: Dialect) -> Command:
+def set_heartbeat(design: Design, dialect: Dialect) -> RunbookCommand:
     """Set heartbeat delays and thresholds; from 2016 also the cross-site values and VM resiliency and quarantine."""
     beat, resiliency = design.cluster.heartbeat, design.cluster.resiliency
     values = {
@@ -167,28 +167,28 @@ def set_heartbeat(design: Design, dialect: Dialect) -> Command:
             "QuarantineDuration": resiliency.quarantine_s,
         }
     text = "\n".join(f"(Get-Cluster).{name} = {value}" for name, value in values.items())
-    return Command(text, ("S47", "S7") if dialect is Dialect.W2016 else ("S47",))
+    return RunbookCommand(text, ("S47", "S7") if dialect is Dialect.W2016 else ("S47",))
 
 
-def stop_balancing() -> Command:
+def stop_balancing() -> RunbookCommand:
     """Turn off VM load balancing (2016 and later)."""
-    return Command("(Get-Cluster).AutoBalancerMode = 0", ("S141",))
+    return RunbookCommand("(Get-Cluster).AutoBalancerMode = 0", ("S141",))
 
 
-def add_listed_disks(design: Design, dialect: Dialect) -> Command | None:
+def add_listed_disks(design: Design, dialect: Dialect) -> RunbookCommand | None:
     """Add every LUN as a cluster disk; None before 2016 if only one site sees a disk, which no cmdlet lists (S56)."""
     if shares_disks(design):
-        return Command("Get-ClusterAvailableDisk | Add-ClusterDisk")
+        return RunbookCommand("Get-ClusterAvailableDisk | Add-ClusterDisk")
     if dialect is Dialect.W2016:
-        return Command("Get-ClusterAvailableDisk -All | Add-ClusterDisk", ("S60", "S56"))
+        return RunbookCommand("Get-ClusterAvailableDisk -All | Add-ClusterDisk", ("S60", "S56"))
     return None
 
 
-def show_shared_volumes() -> Command:
-    return Command("Get-ClusterSharedVolume")
+def show_shared_volumes() -> RunbookCommand:
+    return RunbookCommand("Get-ClusterSharedVolume")
 
 
-def move_volumes(owners: Mapping[str, Node]) -> Command:
+def move_volumes(owners: Mapping[str, Node]) -> RunbookCommand:
     """Move each CSV, given by name, to its node unless it is there already."""
     text = loops.repeated(
         [{"Volume": quoted(name), "Node": quoted(node.name)} for name, node in owners.items()],
@@ -196,7 +196,7 @@ def move_volumes(owners: Mapping[str, Node]) -> Command:
         "    Move-ClusterSharedVolume -Name $Volume -Node $Node",
         "}",
     )
-    return Command(text)
+    return RunbookCommand(text)
 
 
 def for_each(names: Iterable[str], command: str) -> str:
@@ -204,14 +204,14 @@ def for_each(names: Iterable[str], command: str) -> str:
     return f"{listed(names)} | ForEach-Object {{ {command} }}"
 
 
-def live_migrate(group: ResourceGroup, node: Node, dialect: Dialect) -> Command:
+def live_migrate(group: ResourceGroup, node: Node, dialect: Dialect) -> RunbookCommand:
     """Live-migrate a group; the command blocks until the migration ends."""
-    return Command(_migration(quoted(group.name), node, dialect))
+    return RunbookCommand(_migration(quoted(group.name), node, dialect))
 
 
-def live_migrate_each(groups: Iterable[ResourceGroup], node: Node, dialect: Dialect) -> Command:
+def live_migrate_each(groups: Iterable[ResourceGroup], node: Node, dialect: Dialect) -> RunbookCommand:
     """Live-migrate the groups one after another."""
-    return Command(for_each((group.name for group in groups), _migration("$_", node, dialect)))
+    return RunbookCommand(for_each((group.name for group in groups), _migration("$_", node, dialect)))
 
 
 def _migration(name: str, node: Node, dialect: Dialect) -> str:
@@ -223,55 +223,55 @@ def _migration(name: str, node: Node, dialect: Dialect) -> str:
     return f"if ((Get-ClusterGroup -Name {name}).OwnerNode.Name -ne {target}) {{ {move} }}"
 
 
-def move_group(group: ResourceGroup, node: Node) -> Command:
+def move_group(group: ResourceGroup, node: Node) -> RunbookCommand:
     """Take a group offline and bring it online on the node."""
-    return Command(f"Move-ClusterGroup -Name {quoted(group.name)} -Node {quoted(node.name)}")
+    return RunbookCommand(f"Move-ClusterGroup -Name {quoted(group.name)} -Node {quoted(node.name)}")
 
 
-def pause(nodes: Iterable[Node], dialect: Dialect) -> Command:
+def pause(nodes: Iterable[Node], dialect: Dialect) -> RunbookCommand:
     """Pause the nodes, and drain them if the dialect supports it."""
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     rows = [{"Node": quoted(node.name)} for node in nodes]
-    return Command(loops.repeated(rows, f"Suspend-ClusterNode -Name $Node{drain}"))
+    return RunbookCommand(loops.repeated(rows, f"Suspend-ClusterNode -Name $Node{drain}"))
 
 
-def resume() -> Command:
+def resume() -> RunbookCommand:
     """Resume all paused nodes, if any."""
-    return Command("Get-ClusterNode | Where-Object { $_.State -eq 'Paused' } | Resume-ClusterNode")
+    return RunbookCommand("Get-ClusterNode | Where-Object { $_.State -eq 'Paused' } | Resume-ClusterNode")
 
 
-def force_quorum(node: Node, dialect: Dialect) -> Command:
+def force_quorum(node: Node, dialect: Dialect) -> RunbookCommand:
     """Start the cluster on one node without a majority; up to 2012 the switch is ``-FixQuorum``, later an alias."""
     text = f"Start-ClusterNode -Name {quoted(node.name)} {_force_switch(dialect)}"
-    return Command(text, ("S60", "S42"), runs_on=msg("node {node}", node=node.name))
+    return RunbookCommand(text, ("S60", "S42"), runs_on=msg("node {node}", node=node.name))
 
 
-def force_local_quorum(dialect: Dialect) -> Command:
+def force_local_quorum(dialect: Dialect) -> RunbookCommand:
     """Force quorum on the local node, whose service may still be waiting for votes."""
-    return Command(f"{_STOP_SERVICE}\n{_START_LOCALLY} {_force_switch(dialect)}", ("S60", "S42"), by_hand=True)
+    return RunbookCommand(f"{_STOP_SERVICE}\n{_START_LOCALLY} {_force_switch(dialect)}", ("S60", "S42"), by_hand=True)
 
 
-def join_locally(dialect: Dialect) -> Command:
+def join_locally(dialect: Dialect) -> RunbookCommand:
     """Do what :func:`join` does, on each node."""
     if not dialect.knows_hyper_v_cmdlets:
         return join((), dialect)
     text = f"{_STOP_SERVICE}\n{_START_LOCALLY} -PreventQuorum"
-    return Command(text, ("S60", "S42"), by_hand=True, runs_on=msg("each node that joins"))
+    return RunbookCommand(text, ("S60", "S42"), by_hand=True, runs_on=msg("each node that joins"))
 
 
 def _force_switch(dialect: Dialect) -> str:
     return "-ForceQuorum" if dialect is Dialect.W2016 else "-FixQuorum"
 
 
-def join(nodes: Iterable[Node], dialect: Dialect) -> Command:
+def join(nodes: Iterable[Node], dialect: Dialect) -> RunbookCommand:
     """Start nodes with quorum prevented, so that they can only join the running cluster.
 
     2008 R2 has no cmdlet for this: a hotfix (S45) adds a service switch, which must be run on each node.
     """
     if not dialect.knows_hyper_v_cmdlets:
-        return Command("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each node that joins"))
+        return RunbookCommand("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each node that joins"))
     text = "\n".join(f"Start-ClusterNode -Name {quoted(node.name)} -PreventQuorum" for node in nodes)
-    return Command(text, ("S60", "S42"))
+    return RunbookCommand(text, ("S60", "S42"))
 
 
 def joining_notes(dialect: Dialect) -> tuple[Message, ...]:
@@ -284,23 +284,23 @@ def joining_notes(dialect: Dialect) -> tuple[Message, ...]:
     )
 
 
-def start_groups(groups: Iterable[ResourceGroup]) -> Command:
+def start_groups(groups: Iterable[ResourceGroup]) -> RunbookCommand:
     names = [group.name for group in groups]
     if len(names) > MOST_LINES:
-        return Command(for_each(names, "Start-ClusterGroup -Name $_"))
-    return Command("\n".join(f"Start-ClusterGroup -Name {quoted(name)}" for name in names))
+        return RunbookCommand(for_each(names, "Start-ClusterGroup -Name $_"))
+    return RunbookCommand("\n".join(f"Start-ClusterGroup -Name {quoted(name)}" for name in names))
 
 
-def show_groups(groups: Iterable[ResourceGroup]) -> Command:
-    return Command(f"Get-ClusterGroup -Name {listed(group.name for group in groups)}")
+def show_groups(groups: Iterable[ResourceGroup]) -> RunbookCommand:
+    return RunbookCommand(f"Get-ClusterGroup -Name {listed(group.name for group in groups)}")
 
 
-def show_nodes() -> Command:
-    return Command("Get-ClusterNode")
+def show_nodes() -> RunbookCommand:
+    return RunbookCommand("Get-ClusterNode")
 
 
-def show_quorum() -> Command:
-    return Command("Get-ClusterQuorum")
+def show_quorum() -> RunbookCommand:
+    return RunbookCommand("Get-ClusterQuorum")
 
 
 def _names(nodes: Iterable[Node]) -> str:

@@ -11,7 +11,7 @@ from designer.replica.clusters import each_cluster, is_single_host
 from designer.runbook.dialect import Dialect
 
 
-class Role(StrEnum):
+class StaffRole(StrEnum):
     """The role responsible for a step."""
 
     LEAD = "lead"
@@ -26,15 +26,15 @@ class Role(StrEnum):
 
 
 _ROLES = {
-    Role.LEAD: msg("Incident lead"),
-    Role.CLUSTER: msg("Cluster administrator"),
-    Role.STORAGE: msg("Storage administrator"),
-    Role.NETWORK: msg("Network administrator"),
-    Role.USERS: msg("User liaison"),
+    StaffRole.LEAD: msg("Incident lead"),
+    StaffRole.CLUSTER: msg("Cluster administrator"),
+    StaffRole.STORAGE: msg("Storage administrator"),
+    StaffRole.NETWORK: msg("Network administrator"),
+    StaffRole.USERS: msg("User liaison"),
 }
 
 
-class Schedule(StrEnum):
+class DesignSchedule(StrEnum):
     """A table of the low-level design that a step carries out."""
 
     ADDRESSES = "addresses"
@@ -43,7 +43,7 @@ class Schedule(StrEnum):
 
 
 @record
-class Command:
+class RunbookCommand:
     """One or more related command lines, with their source numbers.
 
     The script displays a ``by_hand`` command but never runs it: it belongs in another console (each node, the array
@@ -86,7 +86,7 @@ class Wait:
 
 
 @record
-class Step:
+class RunbookStep:
     """One step: ``commands`` that make changes, read-only ``looks``, and the exit criteria in ``seen``.
 
     ``time_us`` is the simulated duration, or None if unknown. ``points`` are checklist items, and ``references`` the
@@ -97,22 +97,22 @@ class Step:
     """
 
     title: Message
-    commands: tuple[Command, ...] = ()
-    looks: tuple[Command, ...] = ()
+    commands: tuple[RunbookCommand, ...] = ()
+    looks: tuple[RunbookCommand, ...] = ()
     seen: Message | None = None
     time_us: int | None = None
     points: tuple[Message, ...] = ()
     notes: tuple[Message, ...] = ()
     references: tuple[str, ...] = ()
-    owner: Role = Role.CLUSTER
+    owner: StaffRole = StaffRole.CLUSTER
     is_condition: bool = False
     series: Message | None = None
     runs_on: Message | None = None
     wait: Wait | None = None
-    schedule: Schedule | None = None
+    schedule: DesignSchedule | None = None
     scheduled: tuple[Message, ...] = ()
 
-    def place_of(self, command: Command) -> Message:
+    def place_of(self, command: RunbookCommand) -> Message:
         """Return the machine or array on which one of the step's commands runs."""
         return command.runs_on or self.runs_on or ANY_NODE
 
@@ -140,7 +140,7 @@ class Step:
 
 
 @record
-class Procedure:
+class RunbookProcedure:
     """An ordered list of steps. ``word`` is its name in the script; ``about`` says when to use it or why it is empty.
 
     ``time_us`` is the total simulated duration, or None if unknown. The script runs the commands only on one of the
@@ -150,7 +150,7 @@ class Procedure:
     word: str
     title: Message
     about: tuple[Message, ...]
-    steps: tuple[Step, ...] = ()
+    steps: tuple[RunbookStep, ...] = ()
     time_us: int | None = None
     computers: tuple[str, ...] = ()
 
@@ -172,7 +172,7 @@ class ScriptParameter:
         """The line that sets the variable in a session."""
         return f"${self.name} = " + (self.default or "''")
 
-    def is_used(self, command: Command) -> bool:
+    def is_used(self, command: RunbookCommand) -> bool:
         return f"${self.name}" in command.text
 
 
@@ -195,7 +195,7 @@ class Runbook:
     facts: tuple[tuple[Message, Message | str], ...]
     errors: tuple[Message, ...]
     blanks: tuple[ScriptParameter, ...]
-    procedures: tuple[Procedure, ...]
+    procedures: tuple[RunbookProcedure, ...]
     trials: tuple[AcceptanceTest, ...]
 
     @property

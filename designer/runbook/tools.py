@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 
-class Tool(StrEnum):
+class ReplicationTool(StrEnum):
     """The command set of a replication product; ``OTHER`` has only what ``vendor_commands`` lists."""
 
     MIRRORVIEW = "MirrorView"
@@ -12,4 +12,8 @@ class Tool(StrEnum):
     OTHER = "other"
 
 
-TOOLS = {"mirrorview-ce": Tool.MIRRORVIEW, "srdf-ce": Tool.SRDF, "storage-replica": Tool.STORAGE_REPLICA}
+TOOLS = {
+    "mirrorview-ce": ReplicationTool.MIRRORVIEW,
+    "srdf-ce": ReplicationTool.SRDF,
+    "storage-replica": ReplicationTool.STORAGE_REPLICA,
+}

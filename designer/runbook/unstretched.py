@@ -8,7 +8,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
 from designer.runbook.procedures.within_site import NODE, local_procedures
 from designer.runbook.provisioning.single_host import FOLDER
-from designer.runbook.steps import Procedure, ScriptParameter
+from designer.runbook.steps import RunbookProcedure, ScriptParameter
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.operations import console_of, replica_procedures, run_from
 from designer.runbook.two_clusters.setup import build_procedures, replication_procedure
@@ -19,7 +19,7 @@ def has_replication(design: Design) -> bool:
     return design.replica is not None and bool(clusters_of(design).replicated and clusters_of(design).standby.nodes)
 
 
-def building_procedures(design: Design, dialect: Dialect) -> Iterator[Procedure]:
+def building_procedures(design: Design, dialect: Dialect) -> Iterator[RunbookProcedure]:
     if design.replica is None:
         yield build(design, dialect)
         return
@@ -29,7 +29,7 @@ def building_procedures(design: Design, dialect: Dialect) -> Iterator[Procedure]
         yield run_from(console_of(clusters), replication_procedure(clusters, dialect))
 
 
-def operating_procedures(design: Design, dialect: Dialect) -> Iterator[Procedure]:
+def operating_procedures(design: Design, dialect: Dialect) -> Iterator[RunbookProcedure]:
     if has_replication(design):
         yield from replica_procedures(clusters_of(design))
     yield from local_procedures(design, each_cluster(design), dialect)

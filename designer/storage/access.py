@@ -18,7 +18,7 @@ from designer.topology.down import Down
 from designer.topology.reach import Reach, partitions, reach_in
 
 
-class Access(Generic[Truth]):
+class StorageAccess(Generic[Truth]):
     """Access to storage and witness, in the algebra of ``reach``. Cluster quorum is not checked."""
 
     def __init__(self, reach: Reach[Truth], mediation: Mediation[Truth]) -> None:
@@ -108,9 +108,9 @@ class Access(Generic[Truth]):
 
 
 @memoize(same=is_)
-def access_in(design: Design, down: Down) -> Access[bool]:
+def access_in(design: Design, down: Down) -> StorageAccess[bool]:
     """Return the access for one set of failures."""
-    return Access(reach_in(design, down), mediation_in(design, down))
+    return StorageAccess(reach_in(design, down), mediation_in(design, down))
 
 
 def reachable_arrays(design: Design, down: Down, node: Node) -> tuple[str, ...]:
@@ -148,10 +148,10 @@ def replicates_until_regroup(design: Design, down: Down, pair: LunPair) -> bool:
 
 
 def reaches_witness(design: Design, down: Down, node: Node) -> bool:
-    """:meth:`Access.reaches_witness` for one set of failures."""
+    """:meth:`StorageAccess.reaches_witness` for one set of failures."""
     return access_in(design, down).reaches_witness(node)
 
 
 def replication_up(design: Design, down: Down, pair: LunPair) -> bool:
-    """:meth:`Access.replication_up` for one set of failures."""
+    """:meth:`StorageAccess.replication_up` for one set of failures."""
     return access_in(design, down).replication_up(pair)

@@ -64,7 +64,7 @@ class MetroSide(StrEnum):
     LOSER = "loser"
 
 
-class Request(StrEnum):
+class FailoverRequest(StrEnum):
     """A planned move by an administrator, or an unplanned failover by the cluster."""
 
     PLANNED = "planned"
@@ -113,7 +113,7 @@ _UNTRUSTED_STATES = frozenset({PairState.MIXED, PairState.INVALID})
 
 @cache  # few distinct inputs, looked up for every LUN after every failure
 def decide(
-    situation: Situation, request: Request, policy: FailoverPolicy, *, alone_by_itself: bool = True
+    situation: Situation, request: FailoverRequest, policy: FailoverPolicy, *, alone_by_itself: bool = True
 ) -> RoleDecision:
     """Look up the decision table's row for this situation, and apply the failover policy.
 
@@ -154,14 +154,14 @@ def _on_writable_side(situation: Situation) -> RoleDecision:
 
 
 def _with_link(  # noqa: PLR0911 - one return per row
-    situation: Situation, request: Request, policy: FailoverPolicy
+    situation: Situation, request: FailoverRequest, policy: FailoverPolicy
 ) -> RoleDecision:
     match situation.state:
         case PairState.SYNCHRONIZED | PairState.PARTITIONED if situation.copy is CopyAge.EQUAL:
             row, why = _swap(situation)
             return _by_policy(row, RoleAction.SWAP, DataLoss.NONE, why, request, policy)
         case PairState.SYNC_IN_PROGRESS:
-            if request is Request.PLANNED:
+            if request is FailoverRequest.PLANNED:
                 return _refuse("D5", msg("The copy is still being synchronized and cannot be used."))
             if policy is FailoverPolicy.RESTRICT:
                 return _manual("D5", RoleAction.SWAP, DataLoss.NONE, msg("The copy is still being synchronized."))
@@ -178,14 +178,14 @@ def _with_link(  # noqa: PLR0911 - one return per row
             )
             return _by_policy("D10", RoleAction.FAILBACK, DataLoss.NONE, why, request, policy)
         case PairState.R1_UPDATING if situation.target_is_r1:
-            if policy is FailoverPolicy.RESTRICT and request is Request.UNPLANNED:
+            if policy is FailoverPolicy.RESTRICT and request is FailoverRequest.UNPLANNED:
                 return _manual(
                     "D11", RoleAction.FAILBACK, DataLoss.NONE, msg("The former source is still being updated.")
                 )
             return RoleDecision(
                 "D11", RoleAction.WAIT, DataLoss.NONE, msg("The former source is still being updated; the group waits.")
             )
-        case PairState.CONSISTENT if request is Request.PLANNED:
+        case PairState.CONSISTENT if request is FailoverRequest.PLANNED:
             why = msg(
                 "There are no writes during a planned move: data in transit is drained first, then the roles are "
                 "swapped."
@@ -204,9 +204,9 @@ def _swap(situation: Situation) -> tuple[str, Message]:
     return "D3", msg("Both copies are in sync and the arrays are connected: the roles are swapped.")
 
 
-def _without_link(situation: Situation, request: Request, policy: FailoverPolicy) -> RoleDecision:
+def _without_link(situation: Situation, request: FailoverRequest, policy: FailoverPolicy) -> RoleDecision:
     if situation.copy is CopyAge.EQUAL and situation.state in _MAY_BE_IN_SYNC:
-        if request is Request.PLANNED:
+        if request is FailoverRequest.PLANNED:
             return _refuse("D6", msg("The other array cannot be reached: a planned move is cancelled."))
         why = msg(
             "The other array cannot be reached, but the pair was Synchronized until that instant: "
@@ -214,7 +214,7 @@ def _without_link(situation: Situation, request: Request, policy: FailoverPolicy
         )
         return _by_policy("D6", RoleAction.TAKE_OVER, DataLoss.NONE, why, request, policy)
     if situation.copy is CopyAge.RECENT and situation.state in _MAY_BE_IN_SYNC:
-        if request is Request.PLANNED:
+        if request is FailoverRequest.PLANNED:
             return _refuse("D12", msg("The other array cannot be reached: a planned move is cancelled."))
         why = msg(
             "The pair is asynchronous and the other array cannot be reached: this copy is consistent but up to two "
@@ -224,12 +224,12 @@ def _without_link(situation: Situation, request: Request, policy: FailoverPolicy
     return _never_automatic(situation, request)
 
 
-def _never_automatic(situation: Situation, request: Request) -> RoleDecision:
+def _never_automatic(situation: Situation, request: FailoverRequest) -> RoleDecision:
     if situation.state is PairState.SPLIT:
         return _refuse("D8", msg("The pair is Split: the copies have diverged, and no automatic choice is safe."))
     if situation.copy is CopyAge.PARTIAL:
         return _refuse("D5", msg("The copy was still being synchronized and cannot be used."))
-    if request is Request.PLANNED:
+    if request is FailoverRequest.PLANNED:
         return _refuse("D7", msg("The pair stopped replicating earlier: this copy is stale."))
     why = msg(
         "The pair stopped replicating earlier: this copy is stale and is never used automatically (rolling disaster)."
@@ -238,9 +238,9 @@ def _never_automatic(situation: Situation, request: Request) -> RoleDecision:
 
 
 def _by_policy(  # noqa: PLR0917 - one row of the table
-    row: str, action: RoleAction, loss: DataLoss, why: Message, request: Request, policy: FailoverPolicy
+    row: str, action: RoleAction, loss: DataLoss, why: Message, request: FailoverRequest, policy: FailoverPolicy
 ) -> RoleDecision:
-    if request is Request.UNPLANNED and policy is FailoverPolicy.RESTRICT:
+    if request is FailoverRequest.UNPLANNED and policy is FailoverPolicy.RESTRICT:
         return _manual(row, action, loss, why)
     return RoleDecision(row, action, loss, why)
 

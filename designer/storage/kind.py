@@ -5,8 +5,8 @@ from typing import ClassVar
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from designer.storage.failover_table import CopyAge, Request, RoleDecision, Situation, decide
-from designer.storage.pair import PairCondition
+from designer.storage.failover_table import CopyAge, FailoverRequest, RoleDecision, Situation, decide
+from designer.storage.pair import PairStatus
 from designer.topology.down import Down
 
 
@@ -40,12 +40,12 @@ class StorageKind:
     spans_racks: ClassVar[bool] = False
     """The two sites are racks of one campus, which share one store."""
 
-    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairCondition:
+    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairStatus:
         """Return the pair as the design gives it, reconciled with whether it can replicate."""
-        return PairCondition(lun.id, lun.state, lun.r1.array, CopyAge.EQUAL)
+        return PairStatus(lun.id, lun.state, lun.r1.array, CopyAge.EQUAL)
 
     def writable_stores(
-        self, design: Design, down: Down, lun: LunPair, pair: PairCondition, *, replicating: bool
+        self, design: Design, down: Down, lun: LunPair, pair: PairStatus, *, replicating: bool
     ) -> tuple[str, ...]:
         """Return the stores that accept writes without a failover, the preferred one first. They may have failed."""
         return (pair.writable,)
@@ -69,7 +69,9 @@ class StorageKind:
         self, design: Design, lun: LunPair, situation: Situation, policy: FailoverPolicy
     ) -> RoleDecision:
         """Return the decision table's row for an unplanned failover. ``policy`` is Cluster Enabler's on that node."""
-        return decide(situation, Request.UNPLANNED, policy, alone_by_itself=design.cluster.enabler.takeover_link_down)
+        return decide(
+            situation, FailoverRequest.UNPLANNED, policy, alone_by_itself=design.cluster.enabler.takeover_link_down
+        )
 
     def reverses_automatically(self, design: Design, lun: LunPair) -> bool:
         """Whether the cluster itself reverses replication when the disk moves to the other site."""
@@ -80,17 +82,17 @@ class StorageKind:
         return False
 
     def after_failover(
-        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairStatus:
         """Return the pair once a VM has started on its other side. ``swaps`` is False if the R1/R2 swap fails."""
         return pair
 
     def settle(
-        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairStatus:
         """Return the pair's settled state when its roles do not change. ``stores`` are the writable ones."""
         return pair
 
-    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+    def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:
         """Whether the settled volume has lost its protection against the loss of a site."""
         return False

@@ -26,7 +26,7 @@ _NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
 
 
 @record
-class PairCondition:
+class PairStatus:
     """One pair: its state, the writable array, and the age of the passive copy.
 
     ``halted`` means that domino mode or an arbitration without a winner has made both sides Not Ready, until an
@@ -39,19 +39,19 @@ class PairCondition:
     copy: CopyAge
     halted: bool = False
 
-    def of(self, lun_id: str) -> "PairCondition":
+    def of(self, lun_id: str) -> "PairStatus":
         """Return the same condition for another LUN."""
-        return self if lun_id == self.lun else PairCondition(lun_id, self.state, self.writable, self.copy, self.halted)
+        return self if lun_id == self.lun else PairStatus(lun_id, self.state, self.writable, self.copy, self.halted)
 
 
-def healthy_pair(lun: LunPair, writable: str) -> PairCondition:
+def healthy_pair(lun: LunPair, writable: str) -> PairStatus:
     """Return a healthy pair replicating from ``writable``: Synchronized, or Consistent if asynchronous."""
     if lun.mode is ReplicationMode.ASYNC:
-        return PairCondition(lun.id, PairState.CONSISTENT, writable, CopyAge.RECENT)
-    return PairCondition(lun.id, PairState.SYNCHRONIZED, writable, CopyAge.EQUAL)
+        return PairStatus(lun.id, PairState.CONSISTENT, writable, CopyAge.RECENT)
+    return PairStatus(lun.id, PairState.SYNCHRONIZED, writable, CopyAge.EQUAL)
 
 
-def halts(lun: LunPair, pair: PairCondition, *, replicating: bool) -> bool:
+def halts(lun: LunPair, pair: PairStatus, *, replicating: bool) -> bool:
     """Whether domino mode blocks both sides, which it does at the first write that cannot be mirrored (S35, S59)."""
     if lun.r2 is None:
         return False
@@ -63,7 +63,7 @@ def resumes_automatically(lun: LunPair) -> bool:
     return lun.autolink_recovery or (lun.r2 is not None and product_for(lun.technology).resumes)
 
 
-def after_manual_change(lun: LunPair, pair: PairCondition, state: PairState) -> PairCondition:
+def after_manual_change(lun: LunPair, pair: PairStatus, state: PairState) -> PairStatus:
     """Return the pair after a manual suspend or split; unchanged if its state rules that out or it has no replica."""
     if lun.r2 is None or pair.state not in REPLICATING_STATES | {PairState.PARTITIONED, PairState.SUSPENDED}:
         return pair
@@ -78,7 +78,7 @@ def handled_together(design: Design, lun_id: str) -> tuple[str, ...]:
     return (lun_id,) if group is None else tuple(lun.id for lun in design.luns if lun.consistency_group == group)
 
 
-def apply_consistency_groups(design: Design, pairs: tuple[PairCondition, ...]) -> tuple[PairCondition, ...]:
+def apply_consistency_groups(design: Design, pairs: tuple[PairStatus, ...]) -> tuple[PairStatus, ...]:
     """Apply consistency groups: if one member has stopped replicating, all are suspended."""
     sets = {lun.id: lun.consistency_group for lun in design.luns if lun.consistency_group and lun.r2 is not None}
     if not sets:
@@ -86,7 +86,7 @@ def apply_consistency_groups(design: Design, pairs: tuple[PairCondition, ...]) -
     apart = {sets[pair.lun] for pair in pairs if pair.lun in sets and pair.state in _NOT_REPLICATING}
     suspended = {sets[pair.lun] for pair in pairs if pair.lun in sets and pair.state is PairState.SUSPENDED}
 
-    def after(pair: PairCondition) -> PairCondition:
+    def after(pair: PairStatus) -> PairStatus:
         group = sets.get(pair.lun)
         joined = pair.state in REPLICATING_STATES and group in apart
         if group is None or not (joined or (pair.state is PairState.PARTITIONED and group in suspended)):
@@ -96,5 +96,5 @@ def apply_consistency_groups(design: Design, pairs: tuple[PairCondition, ...]) -
     return tuple(after(pair) for pair in pairs)
 
 
-def _stale_copy(pair: PairCondition) -> CopyAge:
+def _stale_copy(pair: PairStatus) -> CopyAge:
     return CopyAge.PARTIAL if pair.copy is CopyAge.PARTIAL else CopyAge.OLD

@@ -8,13 +8,13 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.storage.access import replication_up
 from designer.storage.lookup import kind_of
-from designer.storage.pair import PairCondition, apply_consistency_groups
+from designer.storage.pair import PairStatus, apply_consistency_groups
 from designer.storage.pool_repair import lost_stores
 from designer.storage.selection import mirrored_volumes
 from designer.topology.down import Down
 
 
-def pairs_at_start(design: Design) -> tuple[PairCondition, ...]:
+def pairs_at_start(design: Design) -> tuple[PairStatus, ...]:
     """Return the design's pairs, reconciled with the replication links and consistency groups."""
     up = Down()
     pairs = (

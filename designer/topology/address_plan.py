@@ -11,7 +11,7 @@ from designer.model.workload import VirtualMachine
 
 
 @record
-class Claim:
+class AddressClaim:
     """An address with its owner (None: the cluster name) and network (None: unspecified)."""
 
     address: Address
@@ -19,15 +19,15 @@ class Claim:
     network: str | None = None
 
 
-def claims_of(design: Design) -> Iterator[Claim]:
+def claims_of(design: Design) -> Iterator[AddressClaim]:
     """Every address of the design: the cluster's, those of the nodes by adapter, those of VMs and devices."""
-    yield from (Claim(address) for address in addresses_in(design.cluster.access_point.address))
+    yield from (AddressClaim(address) for address in addresses_in(design.cluster.access_point.address))
     for node in design.nodes:
         for nic in node.nics:
-            yield from (Claim(address, node.id, nic.network) for address in addresses_in(nic.address))
+            yield from (AddressClaim(address, node.id, nic.network) for address in addresses_in(nic.address))
     for owner in (*design.vms, *design.arrays, *design.mediators, design.witness):
         if owner is not None:
-            yield from (Claim(address, owner.id) for address in addresses_in(owner.address))
+            yield from (AddressClaim(address, owner.id) for address in addresses_in(owner.address))
 
 
 def unclaimed(element: Element, taken: Set[Address]) -> Element:

@@ -2,6 +2,7 @@
 
 import ast
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -40,6 +41,17 @@ def test_no_file_is_a_drain_for_everything() -> None:
     found = [relative(path) for path in [*SOURCES, *TESTS] if DRAINS & {path.stem, path.parent.name}]
 
     assert found == []
+
+
+def test_no_public_class_name_is_defined_twice() -> None:
+    places = defaultdict(list)
+    for path in SOURCES:
+        if not path.is_relative_to(PACKAGE / "compat"):
+            for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(encoding="utf-8"), re.MULTILINE):
+                places[name].append(relative(path))
+
+    assert "Design" in places
+    assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
 
 
 def test_every_suppression_names_its_rule_and_its_reason() -> None:

@@ -20,7 +20,7 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import delete
 
 from designer.app.modes.document.document_job import DocumentOrder, generate_file, generate_pdf
-from designer.app.runtime.background import Outcome, TaskRunner
+from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
@@ -48,9 +48,9 @@ class PatientExecutor(Executor):
 class Taker(QObject):
     def __init__(self) -> None:
         super().__init__()
-        self.outcomes: list[Outcome[Any]] = []
+        self.outcomes: list[JobOutcome[Any]] = []
 
-    def take(self, outcome: Outcome[Any]) -> None:
+    def take(self, outcome: JobOutcome[Any]) -> None:
         self.outcomes.append(outcome)
 
 
@@ -319,5 +319,5 @@ def test_an_interim_result_arrives_while_the_job_runs(qtbot: QtBot, tmp_path: Pa
         assert taker.outcomes == []
     finally:
         answer.touch()
-    qtbot.waitUntil(lambda: taker.outcomes == [Outcome(value="last")], timeout=30_000)
+    qtbot.waitUntil(lambda: taker.outcomes == [JobOutcome(value="last")], timeout=30_000)
     runner.shutdown()

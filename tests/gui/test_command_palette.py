@@ -7,15 +7,15 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QPushButton
 
-from designer.app.search.command_palette import Entry, folded, matching, nearest
+from designer.app.search.command_palette import PaletteEntry, folded, matching, nearest
 from designer.app.window.main_window import MainWindow
 from designer.model.project import Project
 
 pytestmark = pytest.mark.mostly_slow
 
 
-def entry(text: str, reason: str = "") -> Entry:
-    return Entry(text, folded(text), lambda: None, reason=reason)
+def entry(text: str, reason: str = "") -> PaletteEntry:
+    return PaletteEntry(text, folded(text), lambda: None, reason=reason)
 
 
 def test_accents_and_case_do_not_matter() -> None:
@@ -29,7 +29,9 @@ def test_the_beginning_of_a_word_wins_over_its_middle() -> None:
 
 
 def test_a_command_precedes_the_glossary_if_both_match_every_word() -> None:
-    term = Entry("What is Cluster Enabler?", "? cluster enabler what is cluster enabler?", lambda: None, is_term=True)
+    term = PaletteEntry(
+        "What is Cluster Enabler?", "? cluster enabler what is cluster enabler?", lambda: None, is_term=True
+    )
     command = entry("Configure Cluster Enabler…")
 
     assert matching("Cluster Enabler", [term, command]) == [command, term]

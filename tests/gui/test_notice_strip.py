@@ -6,7 +6,7 @@ from PySide6.QtGui import QDesktopServices, QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.app.window.main_window import MainWindow
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
@@ -77,7 +77,7 @@ def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays
 
 def test_a_passing_notice_covers_neither_the_canvas_nor_the_counter(window: MainWindow, qtbot) -> None:
     window.strip.show_notice(Notice(msg("Show all layers"), stands=True))
-    window.strip.show_notice(Notice(msg("Show all layers"), Severity.INFO, action_text=msg("Undo")))
+    window.strip.show_notice(Notice(msg("Show all layers"), NoticeSeverity.INFO, action_text=msg("Undo")))
     window.resize(1366, 768)
     qtbot.wait(20)
 

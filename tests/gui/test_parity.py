@@ -12,7 +12,7 @@ from designer.app.canvas.rendering.qt_marks import marks_image
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import DARK, LIGHT, Face
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.symbols.display_state import Condition, Flow, Health, VmCondition, VmStatus
+from designer.drawing.symbols.display_state import DisplayState, Health, MemoryTransfer, VmDisplayState, VmStatus
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.picture import picture
 from tests.support.adapter_promises import AdapterPromises
@@ -27,11 +27,11 @@ DESIGNS = {
     "2+1 with a share": build(Blueprint(2, 1, witness=WitnessPlace.THIRD, no_votes=("p2",))),
     "3+2 in Czech names": build(Blueprint(3, 2, vms=13)).evolve(label="Žlutý kůň"),
 } | sample_designs()
-TROUBLE = Condition(
-    vms={"vm-02": VmCondition("p2", VmStatus.FAILED), "vm-03": VmCondition("p1", VmStatus.PAUSED)},
+TROUBLE = DisplayState(
+    vms={"vm-02": VmDisplayState("p2", VmStatus.FAILED), "vm-03": VmDisplayState("p1", VmStatus.PAUSED)},
     health={"p2": Health.DOWN, "link-lan": Health.DOWN},
     targets={"vm-01": "s1"},
-    flows=(Flow("vm-01", "p1", "s1", msg("RAM"), 0.4),),
+    flows=(MemoryTransfer("vm-01", "p1", "s1", msg("RAM"), 0.4),),
 )
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from designer.app.canvas.placer import Placer
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
-from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter
+from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
 from designer.model.scenario import MovementKind
@@ -33,10 +33,10 @@ def test_the_scenario_list_offers_only_a_planned_move(context, qtbot):
     scenarios.set_design(DESIGN, ())
     click_row(scenarios, "Migrate a VM")
     assert scenarios.scenario.movement.kind is MovementKind.LIVE
-    set_parameter(scenarios, Parameter.VM, FILE_SERVER)
+    set_parameter(scenarios, ScenarioParameter.VM, FILE_SERVER)
     assert scenarios.scenario.movement.kind is MovementKind.MOVE
-    assert scenarios.boxes[Parameter.KIND].count() == 1
-    set_parameter(scenarios, Parameter.VM, DESIGN.vms[0].id)
+    assert scenarios.boxes[ScenarioParameter.KIND].count() == 1
+    set_parameter(scenarios, ScenarioParameter.VM, DESIGN.vms[0].id)
     assert scenarios.scenario.movement.kind is MovementKind.LIVE
 
 

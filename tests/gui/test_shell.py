@@ -18,9 +18,9 @@ from designer.app.dialogs.recovering.salvage import SalvageDialog
 from designer.app.dialogs.recovering.unsaved import UnsavedDialog
 from designer.app.dialogs.recovering.versions import VersionsDialog
 from designer.app.files import project_saver
-from designer.app.main import UsageError, parse, restart_command
+from designer.app.main import ArgumentError, parse, restart_command
 from designer.app.runtime.background import TaskRunner
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.shell import Shell
 from designer.base.errors import ProjectUnwritable
@@ -283,11 +283,11 @@ def test_after_a_save_that_failed_the_next_one_says_that_all_is_well(shell: Shel
     with monkeypatch.context() as patched:
         patched.setattr(project_saver, "save", full)
         files.save()
-    assert strip.notice.severity is Severity.ERROR
+    assert strip.notice.severity is NoticeSeverity.ERROR
 
     files.save()
 
-    assert strip.notice.severity is Severity.DONE
+    assert strip.notice.severity is NoticeSeverity.DONE
     assert shell.shown.controller.is_clean
 
 
@@ -375,7 +375,7 @@ def test_who_else_has_the_file_open_is_told_and_the_note_goes_with_the_window(sh
 
 @pytest.mark.parametrize("word", ["--theme=purple", "--mode=dream", "--nonsense"])
 def test_words_that_mean_nothing_are_refused(word: str) -> None:
-    with pytest.raises(UsageError) as refusal:
+    with pytest.raises(ArgumentError) as refusal:
         parse([word])
 
     assert word.partition("=")[0] in str(refusal.value)

@@ -17,7 +17,7 @@ from designer import __main__ as program
 from designer.app.runtime import instance_lock, single_instance
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.instance_lock import acquire_instance_lock, release_instance_lock
-from designer.app.runtime.single_instance import Answer, InstanceServer, forward_files
+from designer.app.runtime.single_instance import InstanceResponse, InstanceServer, forward_files
 from designer.app.services.preferences import Preferences
 from designer.app.window.shell import Shell
 from designer.model.project import Project
@@ -58,7 +58,7 @@ def later_start(qtbot: QtBot, address: str) -> Callable[..., bool]:
         "import sys; from pathlib import Path; from designer.app.runtime import single_instance as other;"
         f"other._PATIENCE_MS = {_LONG_MS};"  # a busy machine is no deaf program
         "answer = other.forward_files([Path(one) for one in sys.argv[2:]], sys.argv[1]);"
-        "sys.exit(0 if answer is other.Answer.TAKEN else 1)"
+        "sys.exit(0 if answer is other.InstanceResponse.TAKEN else 1)"
     )
 
     def call(*paths: Path) -> bool:
@@ -162,7 +162,7 @@ def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, 
 
 
 def test_nobody_there_means_a_window_of_its_own(address: str) -> None:
-    assert forward_files((), address) is Answer.NOBODY
+    assert forward_files((), address) is InstanceResponse.NOBODY
 
 
 @needs_files_as_sockets
@@ -170,7 +170,7 @@ def test_the_socket_of_a_program_that_died_is_taken_over(address: str, later_sta
     with socket.socket(socket.AF_UNIX) as dead:
         dead.bind(address)
     assert Path(address).exists()
-    assert forward_files((), address) is Answer.NOBODY
+    assert forward_files((), address) is InstanceResponse.NOBODY
 
     doorman = InstanceServer(address)
 
@@ -198,7 +198,7 @@ def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypa
         deaf.bind(address)
         deaf.listen()
 
-        assert forward_files((Path("a.geocluster"),), address) is Answer.SILENT
+        assert forward_files((Path("a.geocluster"),), address) is InstanceResponse.SILENT
 
 
 @pytest.mark.parametrize("words", [b"what?\n", b'{"paths": 3}\n', b'{"paths": ["/late"], "until": 1}\n'])

@@ -29,7 +29,7 @@ from designer.app.formatting.panel_names import PANELS
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
 from designer.app.window.workspace import Workspace
-from designer.comparison.summary.key_rows import Topic
+from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
@@ -162,9 +162,9 @@ class SampleDesk:
     def rows(self) -> Iterator[tuple[str, Callable[[], list[float]]]]:
         yield "if this fails: the edit stands", lambda: sorted(edit for edit, _ in self._edits)
         yield "if this fails: the cards follow", lambda: sorted(cards for _, cards in self._edits)
-        yield "compare: first rows", lambda: [self._comparing[Topic.HARDWARE]]
-        yield "compare: failures", lambda: [self._comparing[Topic.SITE]]
-        yield "compare: all rows", lambda: [self._comparing[Topic.DOWNTIME]]
+        yield "compare: first rows", lambda: [self._comparing[OverviewTopic.HARDWARE]]
+        yield "compare: failures", lambda: [self._comparing[OverviewTopic.SITE]]
+        yield "compare: all rows", lambda: [self._comparing[OverviewTopic.DOWNTIME]]
 
     def tidy(self) -> None:
         _rest(1)
@@ -195,7 +195,7 @@ class SampleDesk:
             for row in self.space.window.pages.compare.overview.table.facts.rows:
                 if row.cells[1].hint:
                     times.setdefault(row.key, (perf_counter() - start) * 1000)
-            return Topic.DOWNTIME in times
+            return OverviewTopic.DOWNTIME in times
 
         self.space.controller.set_mode(Mode.COMPARE)
         _wait_until(note_rows)

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.array import ConsistencyGroup, PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
@@ -18,8 +18,8 @@ from tests.support.unstretched import WITHIN_A_CLUSTER
 
 SHAPES = ((1, 1), (2, 2), (2, 1))
 WITNESSES = tuple(place for place in WitnessPlace if place is not WitnessPlace.CLOUD)
-MOVED = {Outcome.COMPLETED, Outcome.CANCELLED, Outcome.FAILED, Outcome.REFUSED}
-UNMOVED = {Outcome.UNAFFECTED, Outcome.RECOVERED, Outcome.STOPPED}
+MOVED = {RunOutcome.COMPLETED, RunOutcome.CANCELLED, RunOutcome.FAILED, RunOutcome.REFUSED}
+UNMOVED = {RunOutcome.UNAFFECTED, RunOutcome.RECOVERED, RunOutcome.STOPPED}
 
 
 @st.composite

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.engine.kernel.state import VmCondition
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.engine.verify.explore import single_faults
 from designer.model.array import PairState
@@ -127,7 +127,7 @@ def test_no_promise_is_ever_broken_and_every_run_ends(drawn):
     assert timeline.violations == ()
     assert timeline.end.procedures == ()
     assert timeline.end.quorum.settled
-    assert timeline.outcome in Outcome
+    assert timeline.outcome in RunOutcome
 
 
 @given(runs(mended=True))

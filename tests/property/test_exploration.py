@@ -6,7 +6,7 @@ Pairs of faults in all samples take minutes: ``python -m tests.performance.explo
 import pytest
 
 from designer.cli.executors import parallel_map
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.verify.explore import Findings, explore_task, tasks
 from tests.performance.exploration import designs, told_apart
 
@@ -24,7 +24,7 @@ def test_single_faults_break_no_promise_and_leave_no_dead_end(name, design):
 
     assert found.violations == found.dead_ends == ()
     assert len(found.states) > 1000
-    assert {name for name, _ in found.outcomes} <= {outcome.value for outcome in Outcome}
+    assert {name for name, _ in found.outcomes} <= {outcome.value for outcome in RunOutcome}
     assert {"completed", "cancelled", "failed", "recovered"} <= {name for name, _ in found.outcomes}
 
 

@@ -8,10 +8,10 @@ from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.drawing.diagram.compose import compose
 from designer.drawing.diagram.link_cache import wire, wired
-from designer.drawing.diagram.links import Wiring
+from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.symbols.display_state import AS_DESIGNED, Condition, Flow
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, MemoryTransfer
 from designer.editing.commands.elements import RenameElement
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
@@ -71,7 +71,7 @@ def test_a_line_tells_the_new_name_of_its_node_and_is_led_as_before() -> None:
 
 def test_what_moves_between_nodes_is_not_left_behind_in_the_next_picture() -> None:
     design = two_plus_one()
-    moving = Condition(flows=(Flow(design.vms[0].id, "p1", "s1", msg("LAN"), 0.5),))
+    moving = DisplayState(flows=(MemoryTransfer(design.vms[0].id, "p1", "s1", msg("LAN"), 0.5),))
 
     first, second = (compose(design, RULER, translator("en"), condition=moving) for _ in range(2))
 
@@ -80,7 +80,7 @@ def test_what_moves_between_nodes_is_not_left_behind_in_the_next_picture() -> No
 
 def _compare(design: Design) -> None:
     placing = places_of(design)
-    anew = Wiring(design, placing, AS_DESIGNED, ENGLISH)
+    anew = LinkPainter(design, placing, AS_DESIGNED, ENGLISH)
     wire(anew)
     kept = wired(design, placing, AS_DESIGNED, ENGLISH)
     assert (kept.items, kept.labels, kept.kinds) == (anew.items, anew.labels, anew.kinds)

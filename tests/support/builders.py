@@ -26,16 +26,16 @@ from designer.editing.commands.network import SetNetworkLayout, SetReplicationCa
 from designer.editing.commands.placement import (
     AlignElements,
     ArrangeDesign,
-    Axis,
     DistributeElements,
+    DistributionMode,
     Edge,
+    LayoutAxis,
     MoveElements,
     MoveIntoSite,
     ResizeNote,
     ResizeSite,
     SetLocked,
     SetWaypoints,
-    Spread,
 )
 from designer.editing.commands.prices import MarkExamplePrices, PriceChange, SetCostPeriod, SetCurrency, SetPrices
 from designer.editing.commands.properties import (
@@ -602,7 +602,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "ResizeNote": st.builds(ResizeNote, this, notes, _coordinates, _coordinates, _coordinates, _coordinates),
         "AlignElements": st.builds(AlignElements, this, group, st.sampled_from(Edge)),
         "DistributeElements": st.builds(
-            DistributeElements, this, group, st.sampled_from(Axis), st.sampled_from(Spread)
+            DistributeElements, this, group, st.sampled_from(LayoutAxis), st.sampled_from(DistributionMode)
         ),
         "SetWaypoints": st.builds(SetWaypoints, this, links, points),
         "SetLocked": st.builds(SetLocked, this, several, st.booleans()),

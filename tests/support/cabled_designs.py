@@ -3,7 +3,7 @@
 from designer.base.texts import ENGLISH, Translator
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, compose_view
 from designer.model.design import Design
 from designer.model.era import Era
@@ -27,5 +27,5 @@ def on_one_switch(design: Design, node_id: str) -> Design:
 
 
 def network_view(design: Design, *down: str, least: float = 0.0, translator: Translator = ENGLISH) -> Scene:
-    options, condition = PictureOptions(least_text=least), Condition(health=dict.fromkeys(down, Health.DOWN))
+    options, condition = PictureOptions(least_text=least), DisplayState(health=dict.fromkeys(down, Health.DOWN))
     return compose_view(design, View.NETWORK, RULER, translator, options=options, condition=condition)

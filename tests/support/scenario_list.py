@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QDialogButtonBox
 
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
-from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter
+from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 
 
 def titles(scenarios: ScenarioList) -> list[str]:
@@ -20,7 +20,7 @@ def click_row(scenarios: ScenarioList, title: str) -> None:
     QTest.mouseClick(rows.viewport(), Qt.MouseButton.LeftButton, pos=rows.visualItemRect(item).center())
 
 
-def set_parameter(scenarios: ScenarioList, parameter: Parameter, value: str) -> None:
+def set_parameter(scenarios: ScenarioList, parameter: ScenarioParameter, value: str) -> None:
     box = scenarios.boxes[parameter]
     assert box.isVisibleTo(scenarios)
     assert box.findData(value) >= 0

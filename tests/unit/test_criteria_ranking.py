@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.texts import msg
-from designer.comparison.criterion import Cell, Criterion
+from designer.comparison.criterion import Criterion, CriterionValue
 from designer.compat.criteria_ranking import clearly_worst
 
 
@@ -18,7 +18,9 @@ from designer.compat.criteria_ranking import clearly_worst
     ],
 )
 def test_compared_figures_differ(unit: str, values: tuple[float, float], expected: str) -> None:
-    criterion = Criterion("time", msg("Time"), unit, "lower", tuple(Cell(value, msg("Time")) for value in values))
+    criterion = Criterion(
+        "time", msg("Time"), unit, "lower", tuple(CriterionValue(value, msg("Time")) for value in values)
+    )
 
     (text,) = clearly_worst([criterion], 0, [(1, "4+4")])
 

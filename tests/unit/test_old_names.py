@@ -34,7 +34,7 @@ def test_no_forwarding_file_is_left_behind():
 def test_every_old_name_warns_and_gives_the_new_object():
     for owner, names in MOVED_NAMES.items():
         for old, place in names.items():
-            module, _, new = place.partition(":")
+            module, new = place.split(":") if ":" in place else (owner, place)
             with pytest.warns(DeprecationWarning, match=f"use designer.{module}.{new}$"):
                 found = getattr(importlib.import_module(f"designer.{owner}"), old)
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import cached_property
 
-from designer.analysis.availability.importance import Cause, Measures, measures, pairs, single_points
+from designer.analysis.availability.importance import Measures, OutageCutSet, measures, pairs, single_points
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
 from designer.analysis.availability.logic.components import Part, Wiring, wire
 from designer.analysis.availability.logic.frequencies import Passes, Rates, rates_by
@@ -61,8 +61,8 @@ class Availability:
 
     design: str
     solution: Solution
-    single_points: tuple[Cause, ...]
-    pairs: tuple[Cause, ...]
+    single_points: tuple[OutageCutSet, ...]
+    pairs: tuple[OutageCutSet, ...]
     assumptions: Assumptions
     study: "Study"
 
@@ -171,12 +171,12 @@ class Study:
         rates = self._rates(changed)
         return {variable.id: rate.down for variable, rate in zip(self.wiring.variables, rates, strict=True)}
 
-    def likeliest_pairs(self, most: int) -> tuple[Cause, ...]:
+    def likeliest_pairs(self, most: int) -> tuple[OutageCutSet, ...]:
         """Return the most probable minimal cut sets of order two."""
         follows = self._design if uses_dynamic_votes(self._design) else None
         return self.explained(pairs(self.lived, self.probabilities(), most, follows))
 
-    def explained(self, causes: tuple[Cause, ...]) -> tuple[Cause, ...]:
+    def explained(self, causes: tuple[OutageCutSet, ...]) -> tuple[OutageCutSet, ...]:
         """Complete cut sets of the structure with what the standby does about them."""
         return tuple(map(self.standby.explained, causes)) if self.standby else causes
 

@@ -5,25 +5,25 @@ from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.logic.bdd import Bdd
-from designer.analysis.availability.logic.frequencies import Change, Crossing, ShortestPaths, likeliest_states
+from designer.analysis.availability.logic.frequencies import Crossing, DowntimeKind, ShortestPaths, likeliest_states
 from designer.analysis.availability.logic.states import Level, level_of
 from designer.resilience.cluster.outcome import VmVerdict
 
 US_PER_HOUR = 3_600_000_000
 LEVEL_AFTER = {
-    Change.RESTART: Level.LOCAL,
-    Change.FAILOVER: Level.AWAY,
-    Change.MANUAL: Level.MANUAL,
-    Change.OUT: Level.OUT,
+    DowntimeKind.RESTART: Level.LOCAL,
+    DowntimeKind.FAILOVER: Level.AWAY,
+    DowntimeKind.MANUAL: Level.MANUAL,
+    DowntimeKind.OUT: Level.OUT,
 }
 _RARE = 1e-3
 """Frequency, relative to the most frequent restart, below which a restart is evaluated on one symmetric node only."""
 _REMOTE = 1e-6
 """Frequency, relative to the most frequent transition of its kind, below which a transition takes that one's time."""
 
-Hours = dict[tuple[int, Change], float]
+Hours = dict[tuple[int, DowntimeKind], float]
 """Duration of a transition in hours, by the variable that triggers it."""
-_States = dict[tuple[int, Change], frozenset[int]]
+_States = dict[tuple[int, DowntimeKind], frozenset[int]]
 """The variables that are down after a transition, by the variable that triggers it."""
 
 
@@ -32,7 +32,7 @@ def transition_states(
 ) -> _States:
     """Return the likeliest state after each transition that ends in a recovery."""
     states: _States = {}
-    recovered = tuple(crossing for crossing in crossings if crossing.change is not Change.OUT)
+    recovered = tuple(crossing for crossing in crossings if crossing.change is not DowntimeKind.OUT)
     for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths=paths).items():
         struck = others | {variable}
         is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
@@ -59,7 +59,7 @@ class Durations:
         self._down = down
         self._per_hour = per_hour
         self._approximate = approximate
-        self.borrowed: frozenset[tuple[int, Change]] = frozenset()
+        self.borrowed: frozenset[tuple[int, DowntimeKind]] = frozenset()
         """The transitions that are timed in the state of another."""
         if approximate:
             self._states = self._without_remote_states()
@@ -81,13 +81,15 @@ class Durations:
         return {key: computed.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
 
     @cached_property
-    def rare(self) -> frozenset[tuple[int, Change]]:
+    def rare(self) -> frozenset[tuple[int, DowntimeKind]]:
         """The transitions that :meth:`on_symmetric_node` does not evaluate."""
         often = self._frequencies if self._approximate else {}
         least = _RARE * max(often.values(), default=0.0)
         return frozenset(key for key in often if often[key] < least)
 
-    def _hours_of(self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, Change]]) -> Hours:
+    def _hours_of(
+        self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, DowntimeKind]]
+    ) -> Hours:
         """Return the mean duration of these transitions over the VMs, each in its likeliest state."""
         verdicts = {key: self._verdicts_of({exchanged.get(at, at) for at in self._states[key]}, vms) for key in keys}
         return {key: _mean_hours(own, LEVEL_AFTER[key[1]]) for key, own in verdicts.items()}
@@ -102,7 +104,7 @@ class Durations:
         }
 
     @cached_property
-    def _frequencies(self) -> dict[tuple[int, Change], float]:
+    def _frequencies(self) -> dict[tuple[int, DowntimeKind], float]:
         """How often per hour each transition happens in its likeliest state, at the base rates."""
         down, per_hour = self._down, self._per_hour
         return {

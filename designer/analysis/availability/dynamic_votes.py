@@ -13,7 +13,7 @@ from functools import cache
 from designer.analysis.availability.assess import Figures, Study
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
-from designer.analysis.availability.logic.frequencies import Change, rates_by
+from designer.analysis.availability.logic.frequencies import DowntimeKind, rates_by
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level, instants_of, level_of, skeleton_of
 from designer.analysis.availability.markov import explore, stationary
 from designer.analysis.availability.outages import ALL_YEAR, Minutes
@@ -228,8 +228,8 @@ class _RecoveryPhases:
         if level is Level.MANUAL:
             return [(1.0, phase if before is Level.MANUAL else ("manual", hours))]
         moved = (before, level)
-        if moved in Change.RESTART.value or moved in Change.FAILOVER.value:
-            kind = "restart" if moved in Change.RESTART.value else "failover"
+        if moved in DowntimeKind.RESTART.value or moved in DowntimeKind.FAILOVER.value:
+            kind = "restart" if moved in DowntimeKind.RESTART.value else "failover"
             uncovered = (1.0 - self._covered, ("manual", self._decision_h + hours))
             return [branch for branch in ((self._covered, (kind, hours)), uncovered) if branch[0] > 0.0]
         if phase[0] == "restart" or level is not Level.RUNS:

@@ -56,7 +56,7 @@ def measures(birnbaum: float, down: float, whole: float) -> Measures:
 
 
 @record
-class Cause:
+class OutageCutSet:
     """A cut set: the failures ``ids`` together stop some VM until a repair or manual intervention.
 
     ``probability`` is the fraction of time in which they coincide.
@@ -75,7 +75,9 @@ class Cause:
         return msg("Failure: {what}. {why}", what=self.title, why=self.reason)
 
 
-def single_points(structure: Structure, down: dict[str, float], design: Design | None = None) -> tuple[Cause, ...]:
+def single_points(
+    structure: Structure, down: dict[str, float], design: Design | None = None
+) -> tuple[OutageCutSet, ...]:
     """Find the single points of failure, in variable order. ``down`` holds the unavailability of every variable.
 
     The structure function takes a race as won by its default side, and ignores memory. With the ``design``, a failure
@@ -103,7 +105,9 @@ def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]
     return endings
 
 
-def pairs(structure: Structure, down: dict[str, float], most: int, follows: Design | None = None) -> tuple[Cause, ...]:
+def pairs(
+    structure: Structure, down: dict[str, float], most: int, follows: Design | None = None
+) -> tuple[OutageCutSet, ...]:
     """Find the ``most`` likeliest minimal cut sets of order two.
 
     A single event that needs two failed components (both adapters of a node) also counts. ``follows`` is the design if
@@ -159,7 +163,7 @@ def _by_event(structure: Structure, cut_sets: list[_RankedCutSet]) -> list[_Rank
 
 def _sequential_cause(
     structure: Structure, struck: tuple[int, ...], probability: float, in_turn: _InTurn
-) -> Cause | None:
+) -> OutageCutSet | None:
     """Return the pair in the order that stops some VM; None if the cluster survives both orders."""
     order = _stopping_order(structure, struck, in_turn)
     if order is None:
@@ -168,7 +172,7 @@ def _sequential_cause(
     if verdict is None:
         return _cause(structure, struck, probability)
     names = tuple(structure.wiring.variables[at].event for at in struck)
-    return Cause(names, describe(structure.judge.design, instants), verdict.outcome, verdict.reason, probability)
+    return OutageCutSet(names, describe(structure.judge.design, instants), verdict.outcome, verdict.reason, probability)
 
 
 def _stopping_order(
@@ -195,9 +199,11 @@ def _has_single_cause(variable: Variable) -> bool:
     return any(variable.gate.holds({name}.__contains__) for name in variable.gate.names())
 
 
-def _cause(structure: Structure, struck: tuple[int, ...], probability: float, verdict: Verdict | None = None) -> Cause:
+def _cause(
+    structure: Structure, struck: tuple[int, ...], probability: float, verdict: Verdict | None = None
+) -> OutageCutSet:
     names = tuple(structure.wiring.variables[at].event for at in struck)
     losses = structure.losses(frozenset(struck).__contains__)
     verdict = verdict or structure.judge.verdict(losses)
     title = describe(structure.judge.design, (losses,)) if losses else msg("{name}", name=names[0])
-    return Cause(names, title, verdict.outcome, verdict.reason, probability)
+    return OutageCutSet(names, title, verdict.outcome, verdict.reason, probability)

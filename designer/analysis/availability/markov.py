@@ -15,14 +15,14 @@ State = TypeVar("State", bound=Hashable)
 
 
 @dataclass(frozen=True)
-class Chain(Generic[State]):
+class MarkovChain(Generic[State]):
     """States in order of discovery, and transitions as (source, target, rate per hour)."""
 
     states: tuple[State, ...]
     moves: tuple[tuple[int, int, float], ...]
 
 
-def explore(first: State, moves_from: Callable[[State], Iterable[tuple[State, float]]]) -> Chain[State]:
+def explore(first: State, moves_from: Callable[[State], Iterable[tuple[State, float]]]) -> MarkovChain[State]:
     """Build the chain of all states reachable from ``first`` by breadth-first search."""
     states, moves, waiting = {first: 0}, [], deque([first])
     while waiting:
@@ -34,10 +34,10 @@ def explore(first: State, moves_from: Callable[[State], Iterable[tuple[State, fl
                 place = states[target] = len(states)
                 waiting.append(target)
             moves.append((source, place, rate))
-    return Chain(tuple(states), tuple(moves))
+    return MarkovChain(tuple(states), tuple(moves))
 
 
-def stationary(chain: Chain[State], level: Callable[[State], int]) -> "NDArray[np.float64]":
+def stationary(chain: MarkovChain[State], level: Callable[[State], int]) -> "NDArray[np.float64]":
     """Solve an irreducible chain for its stationary distribution by Gauss-Seidel iteration.
 
     Each sweep runs up and down the levels, ideally the number of failures. Repairs are so much faster than failures

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 from designer.analysis.availability.durations import LEVEL_AFTER, US_PER_HOUR, Durations, Hours, transition_states
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR, MINUTES_PER_YEAR, Assumptions
 from designer.analysis.availability.logic.frequencies import (
-    Change,
     Crossing,
+    DowntimeKind,
     Passes,
     Rates,
     ShortestPaths,
@@ -21,7 +21,7 @@ from designer.analysis.availability.logic.frequencies import (
     crossings,
 )
 from designer.analysis.availability.logic.states import Level
-from designer.analysis.availability.logic.structure import BEYOND, Row, Structure
+from designer.analysis.availability.logic.structure import BEYOND, EquivalentVms, Structure
 from designer.analysis.availability.logic.symmetry import Block
 from designer.analysis.availability.standby import NO_RESCUE, Rescue, Standby
 from designer.base.record import record
@@ -36,9 +36,9 @@ if TYPE_CHECKING:
     Below = list[float] | NDArray[np.float64]
 
 _NEAR = (Level.RUNS, Level.LOCAL, Level.AWAY, Level.AWAY, Level.AWAY, Level.AWAY)
-_FAR_CHANGES = (Change.FAILOVER, Change.MANUAL, Change.OUT)
+_FAR_CHANGES = (DowntimeKind.FAILOVER, DowntimeKind.MANUAL, DowntimeKind.OUT)
 _MANY_VMS = 200
-_Chances = dict[Change, tuple[float, list[float]]]
+_Chances = dict[DowntimeKind, tuple[float, list[float]]]
 """By transition: the probability of the level that it leads to, and that each trigger is critical."""
 
 
@@ -133,7 +133,7 @@ class Outages:
             else:
                 homes.append(_SymmetricGroup(self, row))
         for root, vms in near.items():
-            yield _Group(self, root, vms, (Change.RESTART,), self.representatives(vms))
+            yield _Group(self, root, vms, (DowntimeKind.RESTART,), self.representatives(vms))
         yield from homes
         for root, vms in far.items():
             yield _Group(self, root, vms, _FAR_CHANGES, self.representatives(vms if root in tied else ()))
@@ -227,7 +227,7 @@ class _Group:
         year: Outages,
         root: int,
         vms: tuple[str, ...],
-        changes: tuple[Change, ...],
+        changes: tuple[DowntimeKind, ...],
         representatives: dict[int, int],
     ) -> None:
         """``representatives`` maps symmetric variables to their representatives."""
@@ -245,7 +245,7 @@ class _Group:
         )
 
     @cached_property
-    def _triggers(self) -> dict[Change, tuple[int, ...]]:
+    def _triggers(self) -> dict[DowntimeKind, tuple[int, ...]]:
         """For each transition, the representative variables that can trigger it."""
         return {
             change: tuple(sorted({crossing.variable for crossing in self.crossings if crossing.change is change}))
@@ -253,7 +253,7 @@ class _Group:
         }
 
     @cached_property
-    def _all_triggers(self) -> dict[Change, tuple[tuple[int, int], ...]]:
+    def _all_triggers(self) -> dict[DowntimeKind, tuple[tuple[int, int], ...]]:
         """For each transition, every variable that can trigger it, with the index of its representative."""
         triggers = {}
         for change, movers in self._triggers.items():
@@ -263,7 +263,7 @@ class _Group:
         return triggers
 
     @cached_property
-    def _indices(self) -> dict[Change, tuple[tuple[int, int, int], ...]]:
+    def _indices(self) -> dict[DowntimeKind, tuple[tuple[int, int, int], ...]]:
         """For each transition, the indices of the trigger, its BDD node and the condition below it."""
         below = self.year.below
         return {
@@ -297,11 +297,11 @@ class _Group:
         assumed: Assumptions,
         known: Hours,
         *,
-        borrowed: Container[tuple[int, Change]],
+        borrowed: Container[tuple[int, DowntimeKind]],
     ) -> tuple[Minutes, list[float]]:
         """:meth:`minutes` with the durations ``known``, which may be those of other, equivalent VMs."""
-        shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(Change, 0.0), 0.0
-        standby = self.year.verdicts.standby if Change.OUT in self.changes else None
+        shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(DowntimeKind, 0.0), 0.0
+        standby = self.year.verdicts.standby if DowntimeKind.OUT in self.changes else None
         rescue = standby.rescue(self.vms, rates) if standby else NO_RESCUE
         for change, doers in self._all_triggers.items():
             (share, chances), movers = probabilities[change], self._triggers[change]
@@ -309,9 +309,9 @@ class _Group:
             lengths = [_quotient(rates[at].down, rates[at].per_hour) for at, _ in doers]
             lasting = HOURS_PER_YEAR * share
             entries = sum(often)
-            if change in {Change.MANUAL, Change.OUT}:
+            if change in {DowntimeKind.MANUAL, DowntimeKind.OUT}:
                 # A state that holds but is never entered is a flaw of the design and never ends.
-                sums[Change.OUT] = sums[Change.OUT] + 60.0 * lasting * (entries == 0.0)
+                sums[DowntimeKind.OUT] = sums[DowntimeKind.OUT] + 60.0 * lasting * (entries == 0.0)
             # Scale each outage by its cause's repair time, so that the sum equals the total time in the state.
             stretch = _quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
             for (at, place), times, length in zip(doers, often, lengths, strict=True):
@@ -323,10 +323,12 @@ class _Group:
                     shares[at] = shares[at] + cost
                     if key in borrowed:
                         approximated = approximated + cost
-        minutes = Minutes(sums[Change.OUT], sums[Change.FAILOVER], sums[Change.RESTART], sums[Change.MANUAL])
+        minutes = Minutes(
+            sums[DowntimeKind.OUT], sums[DowntimeKind.FAILOVER], sums[DowntimeKind.RESTART], sums[DowntimeKind.MANUAL]
+        )
         return replace(minutes, approximated=approximated), shares
 
-    def _criticalities(self, change: Change, reach: "Below", below: "Below") -> list[float]:
+    def _criticalities(self, change: DowntimeKind, reach: "Below", below: "Below") -> list[float]:
         """Return, for each trigger, the probability that it is critical for the transition."""
         count = len(self._triggers[change])
         if not (isinstance(below, list) or isinstance(reach, list)):
@@ -341,7 +343,7 @@ class _Group:
         return chances
 
     @cached_property
-    def _index_arrays(self) -> "dict[Change, NDArray[np.int64]]":
+    def _index_arrays(self) -> "dict[DowntimeKind, NDArray[np.int64]]":
         import numpy as np  # noqa: PLC0415 - already loaded
 
         return {
@@ -349,21 +351,21 @@ class _Group:
         }
 
     def _downtime_of(
-        self, change: Change, hours: float | None, stay: float, covered: float, *, rescue: Rescue
-    ) -> list[tuple[Change, float]]:
+        self, change: DowntimeKind, hours: float | None, stay: float, covered: float, *, rescue: Rescue
+    ) -> list[tuple[DowntimeKind, float]]:
         """Return the downtime of one transition in hours, by cause. A failed failover is repeated manually."""
-        if change is Change.OUT:
-            both = (Change.OUT, Change.MANUAL)
+        if change is DowntimeKind.OUT:
+            both = (DowntimeKind.OUT, DowntimeKind.MANUAL)
             return [(change, stay)] if rescue is NO_RESCUE else list(zip(both, rescue.split(stay), strict=True))
         if hours is None:
             return []
-        if change is Change.MANUAL:
+        if change is DowntimeKind.MANUAL:
             return [(change, _mean_minimum(hours, stay))]
         # A restart continues even if the node returns meanwhile.
-        quick = hours if change is Change.RESTART else _mean_minimum(hours, stay)
+        quick = hours if change is DowntimeKind.RESTART else _mean_minimum(hours, stay)
         return [
             (change, covered * quick),
-            (Change.MANUAL, (1.0 - covered) * _mean_minimum(self._decision_h + hours, stay)),
+            (DowntimeKind.MANUAL, (1.0 - covered) * _mean_minimum(self._decision_h + hours, stay)),
         ]
 
     @cached_property
@@ -374,7 +376,7 @@ class _Group:
 class _SymmetricGroup:
     """VMs on symmetric nodes: one node is computed, and the others follow by swapping variables."""
 
-    def __init__(self, year: Outages, row: Row) -> None:
+    def __init__(self, year: Outages, row: EquivalentVms) -> None:
         self.vms = row.vms
         self._row = row
         self._at: dict[str, tuple[str, ...]] = {}
@@ -383,7 +385,7 @@ class _SymmetricGroup:
             self._at[home] = (*self._at.get(home, ()), vm_id)
         root = year.seen_from(row.level, _NEAR)
         followed = self._at[row.home]
-        self._group = _Group(year, root, followed, (Change.RESTART,), year.representatives(followed))
+        self._group = _Group(year, root, followed, (DowntimeKind.RESTART,), year.representatives(followed))
         self.crossings, self.passes = self._group.crossings, self._group.passes
 
     def minutes(

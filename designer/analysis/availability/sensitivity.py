@@ -21,7 +21,7 @@ MOST = 8
 
 
 @record
-class Parameter:
+class SensitivityParameter:
     """A parameter: the MTTF and MTTR of a component kind at an element, or an assumption, which has no element."""
 
     figures: PartFigures | AssumedFigure
@@ -41,7 +41,7 @@ class Trial:
     ``everywhere`` applies them to that component kind at every element.
     """
 
-    lever: Parameter
+    lever: SensitivityParameter
     mttf_h: float = 0.0
     mttr_h: float = 0.0
     value: float = 0.0
@@ -52,7 +52,7 @@ class Trial:
 class Swing:
     """Annual downtime at the best and worst end of one parameter's range, with all others at their base values."""
 
-    lever: Parameter
+    lever: SensitivityParameter
     good_minutes: float
     bad_minutes: float
 
@@ -74,7 +74,7 @@ def minutes_by(study: Study, trials: Iterable[Trial]) -> Minutes:
     return study.minutes(_changed(study, tried, assumed), assumed)
 
 
-def parameters(study: Study, solution: Solution, most: int = MOST) -> tuple[Parameter, ...]:
+def parameters(study: Study, solution: Solution, most: int = MOST) -> tuple[SensitivityParameter, ...]:
     """Return the ``most`` parameters that cause the most downtime, largest first, then the assumptions.
 
     Only common causes that apply to this design are included.
@@ -91,10 +91,10 @@ def parameters(study: Study, solution: Solution, most: int = MOST) -> tuple[Para
     for kind, element in costly:
         named, *others = titles[kind, element]
         title = msg("{part}, {element}", part=PARTS[kind], element=design.name_of(element)) if others else named
-        of_parts.append(Parameter(study.reliability.of(kind, element), element, title))
+        of_parts.append(SensitivityParameter(study.reliability.of(kind, element), element, title))
     joint = dict.fromkeys(COMMON_CAUSES[part.kind] for part in study.wiring.parts if part.strikes is FailureScope.ALL)
     assumed = (AssumptionKind.COVERAGE, AssumptionKind.PATCHING, *joint) if design.vms else ()
-    return (*of_parts, *(Parameter(study.reliability.assumed(kind), "", ASSUMED[kind]) for kind in assumed))
+    return (*of_parts, *(SensitivityParameter(study.reliability.assumed(kind), "", ASSUMED[kind]) for kind in assumed))
 
 
 def tornado(study: Study, solution: Solution, most: int = MOST) -> tuple[Swing, ...]:
@@ -107,7 +107,7 @@ def tornado(study: Study, solution: Solution, most: int = MOST) -> tuple[Swing, 
     return tuple(sorted((swing for swing in swings if swing.width > 0.0), key=lambda swing: -swing.width)[:most])
 
 
-def base_trial(lever: Parameter) -> Trial:
+def base_trial(lever: SensitivityParameter) -> Trial:
     """Return the trial with the parameter's base values."""
     figures = lever.figures
     if isinstance(figures, AssumedFigure):
@@ -115,7 +115,7 @@ def base_trial(lever: Parameter) -> Trial:
     return Trial(lever, figures.mttf_h.base, figures.mttr_h.base)
 
 
-def _ends(lever: Parameter) -> tuple[Trial, Trial]:
+def _ends(lever: SensitivityParameter) -> tuple[Trial, Trial]:
     figures = lever.figures
     if isinstance(figures, AssumedFigure):
         return Trial(lever, value=figures.value.low), Trial(lever, value=figures.value.high)

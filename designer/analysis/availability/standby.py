@@ -10,7 +10,7 @@ from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.durations import US_PER_HOUR
-from designer.analysis.availability.importance import Cause
+from designer.analysis.availability.importance import OutageCutSet
 from designer.analysis.availability.logic.components import Wiring
 from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.single_verdicts import verdicts_of
@@ -74,7 +74,7 @@ class Standby:
         available = prod((1.0 - rates[at].down for at in self._single_points), start=1.0)
         return Rescue(available * len(known) / len(times), sum(known) / len(known))
 
-    def explained(self, cause: Cause) -> Cause:
+    def explained(self, cause: OutageCutSet) -> OutageCutSet:
         """Give a cut set of the primary cluster the verdict of the whole design, if that is a failover."""
         verdict = verdicts_of(self._design)(self.wiring.losses_when(set(cause.ids)))
         is_moved = any(

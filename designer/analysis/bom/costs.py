@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.bom.parts import Part, PartGroup, parts_of
+from designer.analysis.bom.parts import BomItem, PartGroup, parts_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
@@ -31,7 +31,7 @@ class CostLine:
 class PricedPart:
     """A part with its unit price and its ``amount`` over the cost period."""
 
-    part: Part
+    part: BomItem
     price: Price
     amount: float
 
@@ -92,7 +92,7 @@ def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
     return own.currency if prices.currency is None else prices.currency, prices.years or own.years
 
 
-def unit_price(part: Part, prices: PriceList) -> Price:
+def unit_price(part: BomItem, prices: PriceList) -> Price:
     return part.own_price if part.own_price.is_entered else prices.price_of(part.kind)
 
 

@@ -39,7 +39,7 @@ OPTIONAL_GROUPS = frozenset({PartGroup.SWITCHES, PartGroup.OTHER})
 
 
 @record
-class Part:
+class BomItem:
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
 
     ``own_price`` is stored in the design, on the elements or in the cost setting named by ``setting``, as files before
@@ -60,7 +60,7 @@ class Part:
         return self.group not in OPTIONAL_GROUPS
 
 
-def parts_of(design: Design) -> tuple[Part, ...]:
+def parts_of(design: Design) -> tuple[BomItem, ...]:
     """Return the design's parts in the order of their groups."""
     return tuple(part for group in (_servers, _arrays, _switches, _links, _licences, _others) for part in group(design))
 
@@ -136,23 +136,23 @@ def _listed(whole: Message, *details: Message | str | None) -> Message:
     return whole
 
 
-def _servers(design: Design) -> Iterator[Part]:
+def _servers(design: Design) -> Iterator[BomItem]:
     for lot in servers(design):
         node = lot.example
         title = server_with_rdma_text(design, node)
         if node.drives and design.pools:
             title = _listed(title, msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib))
         kind = server_kind(design, node)
-        yield Part(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
+        yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
 
 
-def _arrays(design: Design) -> Iterator[Part]:
+def _arrays(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
         kind = spelled_kind("array", model_name(array), array.storage_processors, array.usable_gib)
-        yield Part(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
+        yield BomItem(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
     for node_id, gib in own_disks_gib(design).items():
-        yield Part(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
+        yield BomItem(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
 
 
 def own_disks_text(gib: int) -> Message:
@@ -167,18 +167,18 @@ def _array_text(array: Array) -> Message:
     )
 
 
-def _switches(design: Design) -> Iterator[Part]:
+def _switches(design: Design) -> Iterator[BomItem]:
     for lot in switches(design):
         switch = lot.example
         kind = switch_kind(switch)
-        yield Part(kind, PartGroup.SWITCHES, switch_text(switch), len(lot.parts), lot.ids, Price(once=switch.cost))
+        yield BomItem(kind, PartGroup.SWITCHES, switch_text(switch), len(lot.parts), lot.ids, Price(once=switch.cost))
 
 
-def _links(design: Design) -> Iterator[Part]:
+def _links(design: Design) -> Iterator[BomItem]:
     for lot in lines(design):
         link = lot.example
         kind, title = _link_kind(design, link)
-        yield Part(
+        yield BomItem(
             spelled_kind(kind, link.rate_mbit, link.distance_km),
             PartGroup.LINKS,
             _listed(title, rate_text(link.rate_mbit), _distance(link.distance_km)),
@@ -189,7 +189,7 @@ def _links(design: Design) -> Iterator[Part]:
     for (rate, km), circuits in host_circuits(design).items():
         title = _listed(msg("Inter-switch link for host paths"), rate_text(rate), _distance(km))
         names = tuple(f"ISL {circuit.fabric}" for circuit in circuits)
-        yield Part(host_circuit_kind(rate, km), PartGroup.LINKS, title, len(circuits), names)
+        yield BomItem(host_circuit_kind(rate, km), PartGroup.LINKS, title, len(circuits), names)
 
 
 def _distance(km: int) -> Message | None:
@@ -205,28 +205,28 @@ def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str
     return "network-link", msg("Inter-site network link")
 
 
-def _licences(design: Design) -> Iterator[Part]:
+def _licences(design: Design) -> Iterator[BomItem]:
     """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
     if (lump_sum := design.cluster.costs.licences) is not None:
         title = msg("All licences of {variant}", variant=design.label)
-        yield Part(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
+        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
         return
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
         kind = spelled_kind("licence", licence.product, licence.metric.value)
-        yield Part(kind, PartGroup.LICENCES, title, licence.count, (licence.product,))
+        yield BomItem(kind, PartGroup.LICENCES, title, licence.count, (licence.product,))
 
 
-def _others(design: Design) -> Iterator[Part]:
+def _others(design: Design) -> Iterator[BomItem]:
     if not design.switches and (fabrics := sum(site.fabrics for site in fabric_sites(design))):
-        yield Part(FABRIC, PartGroup.OTHER, msg("Storage fabric"), fabrics)
+        yield BomItem(FABRIC, PartGroup.OTHER, msg("Storage fabric"), fabrics)
     if design.switches and (named := fabric_switches(design)):
-        yield Part(FABRIC, PartGroup.OTHER, msg("Fibre Channel switch"), len(named))
+        yield BomItem(FABRIC, PartGroup.OTHER, msg("Fibre Channel switch"), len(named))
     if design.mediator is not None:
-        yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
+        yield BomItem(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
     count = sum(cluster.witness is not None for cluster in each_cluster(design))
     if count and (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
-        yield Part(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
+        yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in design.witness_paths):
-        yield Part("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
-    yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")
+        yield BomItem("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
+    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

@@ -1,7 +1,7 @@
 """The kinds of parts in a project, each with its price and its quantity in every design."""
 
 from designer.analysis.bom.costs import unit_price
-from designer.analysis.bom.parts import Part, PartGroup, parts_of
+from designer.analysis.bom.parts import BomItem, PartGroup, parts_of
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.project import Project
@@ -39,7 +39,7 @@ class PriceRow:
 def price_rows(project: Project) -> tuple[PriceRow, ...]:
     """Return the rows by group, and within a group in the order in which the designs use them."""
     parts = [(design.id, part) for design in project.designs for part in parts_of(design)]
-    kinds: dict[str, list[tuple[str, Part]]] = {}
+    kinds: dict[str, list[tuple[str, BomItem]]] = {}
     for group in PartGroup:
         for design_id, part in parts:
             if part.group is group:
@@ -47,7 +47,7 @@ def price_rows(project: Project) -> tuple[PriceRow, ...]:
     return tuple(_row(project, uses) for uses in kinds.values())
 
 
-def _row(project: Project, uses: list[tuple[str, Part]]) -> PriceRow:
+def _row(project: Project, uses: list[tuple[str, BomItem]]) -> PriceRow:
     _, first = uses[0]
     return PriceRow(
         first.kind,

@@ -20,7 +20,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, held_at_least_mib, held_mib, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case, at_start, case_of_loss
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
@@ -276,7 +276,7 @@ class _Candidates:
         return self._prospects[instant, nodes], bool(quorum.winners)
 
     @cached_property
-    def unharmed(self) -> Mapping[str, tuple[Option, ...]]:
+    def unharmed(self) -> Mapping[str, tuple[FailoverOption, ...]]:
         """Each representative VM's target nodes in order, with nothing failed."""
         case = case_of_loss(self._design, self._start, Down())
         return {vm.id: options(case, vm, ids(self._design.nodes)) for vm in self._design.vms}
@@ -305,7 +305,7 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     return tuple(placements)
 
 
-def _drained(design: Design, away: Mapping[str, Sequence[Option]], brought: Mapping[str, int]) -> _Places:
+def _drained(design: Design, away: Mapping[str, Sequence[FailoverOption]], brought: Mapping[str, int]) -> _Places:
     """Migrate the VMs of the classes in ``away`` one at a time; ``brought`` is the MiB that each needs."""
     start, first_of = settled(design), design.classes.vms.of
     loads = Loads(design, _initial_loads(design).items())

@@ -12,12 +12,12 @@ from designer.model.link import Network
 from designer.model.reference.limits import Standing
 from designer.model.site import SiteRole
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.address_plan import Claim, claims_of
+from designer.topology.address_plan import AddressClaim, claims_of
 
 
 def duplicate_address(design: Design) -> Iterator[Observation]:
     """NE03: an address conflict keeps the second device off the network."""
-    owners: defaultdict[Address, list[Claim]] = defaultdict(list)
+    owners: defaultdict[Address, list[AddressClaim]] = defaultdict(list)
     for claim in claims_of(design):
         owners[claim.address].append(claim)
     for address, claims in owners.items():
@@ -43,7 +43,7 @@ def address_outside_its_subnet(design: Design) -> Iterator[Observation]:
 
     Networks whose subnet cannot be parsed are skipped.
     """
-    wrong: defaultdict[tuple[str, tuple[Subnet, ...]], list[Claim]] = defaultdict(list)
+    wrong: defaultdict[tuple[str, tuple[Subnet, ...]], list[AddressClaim]] = defaultdict(list)
     for claim in claims_of(design):
         if claim.network is not None and claim.owner is not None:
             planned = _subnets_at(design, design.network(claim.network), design.node(claim.owner).site)

@@ -12,13 +12,19 @@ from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.layers import Layer, layer_of
 from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
-from designer.editing.commands.placement import Axis, DistributeElements, MoveIntoSite, SetWaypoints, Spread
+from designer.editing.commands.placement import (
+    DistributeElements,
+    DistributionMode,
+    LayoutAxis,
+    MoveIntoSite,
+    SetWaypoints,
+)
 from designer.editing.commands.properties import SetProperty
 from designer.editing.copying.duplicate import PasteProperties
 from designer.editing.layout import bounds
@@ -72,8 +78,8 @@ class CanvasHandlers(QObject):
         for layer in Layer:
             actions.bind(_action_of(layer), partial(self._toggle_layer, layer))
         actions.bind("tool.join", self.join)
-        actions.bind("arrange.centres_across", partial(self._distribute, Axis.HORIZONTAL))
-        actions.bind("arrange.centres_down", partial(self._distribute, Axis.VERTICAL))
+        actions.bind("arrange.centres_across", partial(self._distribute, LayoutAxis.HORIZONTAL))
+        actions.bind("arrange.centres_down", partial(self._distribute, LayoutAxis.VERTICAL))
         actions.bind("arrange.into_site", self.ask_site)
         actions.bind("arrange.straighten", self.straighten)
         actions.bind("arrange.unpoint", self.detach_notes)
@@ -224,13 +230,13 @@ class CanvasHandlers(QObject):
             dx, dy = offset_into_site(design, chosen, site_id)
             self._canvas.commit(MoveIntoSite(design.id, chosen, site_id, dx, dy))
 
-    def _distribute(self, axis: Axis) -> None:
+    def _distribute(self, axis: LayoutAxis) -> None:
         design = self._controller.design
         if design is not None:
             placed = tuple(
                 element_id for element_id in self._controller.selection if bounds.has_place(design.by_id[element_id])
             )
-            self._canvas.commit(DistributeElements(design.id, placed, axis, Spread.CENTRES))
+            self._canvas.commit(DistributeElements(design.id, placed, axis, DistributionMode.CENTRES))
 
     def _menu_position(self) -> QPoint:
         viewport = self._canvas.view.viewport()
@@ -239,7 +245,7 @@ class CanvasHandlers(QObject):
         return viewport.mapToGlobal(viewport.rect().center())
 
     def _notify(self, message: Message) -> None:
-        self._controller.notify(Notice(message, Severity.INFO))
+        self._controller.notify(Notice(message, NoticeSeverity.INFO))
 
 
 def _action_of(layer: Layer) -> str:

@@ -11,11 +11,18 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import msg, msg_n
 from designer.drawing.diagram.layers import elements_in_layers, layer_of
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.commands.placement import AlignElements, ArrangeDesign, Axis, DistributeElements, Edge, SetLocked
+from designer.editing.commands.placement import (
+    AlignElements,
+    ArrangeDesign,
+    DistributeElements,
+    Edge,
+    LayoutAxis,
+    SetLocked,
+)
 from designer.editing.commands.switches import RemovePort
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste
@@ -76,8 +83,8 @@ class EditHandlers(QObject):
                 actions.bind(placeable.action, partial(self._canvas.place_at_pointer, placeable))
         for edge in Edge:
             actions.bind(f"arrange.{edge.value}", partial(self._align, edge))
-        actions.bind("arrange.across", partial(self._distribute, Axis.HORIZONTAL))
-        actions.bind("arrange.down", partial(self._distribute, Axis.VERTICAL))
+        actions.bind("arrange.across", partial(self._distribute, LayoutAxis.HORIZONTAL))
+        actions.bind("arrange.down", partial(self._distribute, LayoutAxis.VERTICAL))
         actions.bind("arrange.lock", self.toggle_lock)
         actions.bind("arrange.lock_all", self.toggle_everything)
         actions.bind("arrange.auto", self.arrange)
@@ -265,7 +272,7 @@ class EditHandlers(QObject):
         if design is not None:
             self._canvas.commit(AlignElements(design.id, self._placed(design), edge))
 
-    def _distribute(self, axis: Axis) -> None:
+    def _distribute(self, axis: LayoutAxis) -> None:
         design = self._controller.design
         if design is not None:
             self._canvas.commit(DistributeElements(design.id, self._placed(design), axis))
@@ -283,7 +290,7 @@ class EditHandlers(QObject):
             is_back = self._is_restored(design, paste.cutting)
             missing = None if is_back else clipboard.left_out(design, paste.text, inside=paste.inside)
             if missing is not None:
-                self._controller.notify(Notice(missing, Severity.WARNING))
+                self._controller.notify(Notice(missing, NoticeSeverity.WARNING))
 
     def _is_restored(self, before: Design, cutting: Cutting | None) -> bool:
         """Whether the cut elements were restored to their own variant, in which case nothing is left out."""

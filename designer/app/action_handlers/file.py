@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QWidget
 
-from designer.app.canvas.screenshots import ImageExport, Subject
+from designer.app.canvas.screenshots import ImageExport, ImageSubject
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
@@ -111,7 +111,7 @@ class FileHandlers(QObject):
     def _open_print_preview(self) -> None:
         from designer.app.printing.print_dialog import PrintDialog  # noqa: PLC0415 - loads printing
 
-        subject = Subject.VARIANT if self._controller.mode is Mode.DESIGN else None
+        subject = ImageSubject.VARIANT if self._controller.mode is Mode.DESIGN else None
         ready = self._document().ready()
         window = self._window
         PrintDialog(self._controller, self._context, self._pictures, ready, subject=subject, parent=window).open()

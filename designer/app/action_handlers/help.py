@@ -12,7 +12,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.formatting.pane_help import OF_MODES, OF_PANELS
 from designer.app.panels.side_panels import SidePanels
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg
 from designer.model.array import LunPair
 from designer.model.link import Network, ReplicationLink, SanLink
@@ -118,7 +118,9 @@ class HelpHandlers(QObject):
 
         QGuiApplication.clipboard().setText(diagnostics(self._context.preferences))
         message = msg("Diagnostics copied to the clipboard. They contain no names from your projects.")
-        self._controller.notify(Notice(message, Severity.DONE, action_text=msg("Open log folder"), action=_open_logs))
+        self._controller.notify(
+            Notice(message, NoticeSeverity.DONE, action_text=msg("Open log folder"), action=_open_logs)
+        )
 
     def show_about(self) -> None:
         from designer.app.dialogs.about import AboutDialog  # noqa: PLC0415 - loads the table widgets

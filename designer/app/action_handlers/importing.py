@@ -13,7 +13,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n
@@ -70,7 +70,7 @@ class ImportHandlers(QObject):
             self._controller.notify(notice_of(ProjectUnwritable(*why_unwritable(error, place.name))))
             return
         message = msg("The script was saved as {file}. Run it on a cluster node.", file=place.name)
-        self._controller.notify(Notice(message, Severity.DONE, msg("Then import the file that it writes.")))
+        self._controller.notify(Notice(message, NoticeSeverity.DONE, msg("Then import the file that it writes.")))
 
     def open_dropped(self, paths: list[str]) -> None:
         """Open the dropped projects, then offer to import each other file in turn, always in the active window."""
@@ -130,7 +130,7 @@ class ImportHandlers(QObject):
             message = msg("“{label}” was added as a variant.", label=label)
             if command.others:
                 message = msg_n("{n} variant was added.", "{n} variants were added.", 1 + len(command.others))
-            self._controller.notify(Notice(message, Severity.DONE))
+            self._controller.notify(Notice(message, NoticeSeverity.DONE))
 
 
 def _is_project(path: Path) -> bool:

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import msg
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.planning.storage_choice import is_unstretched
@@ -78,7 +78,7 @@ class RunHandlers(QObject):
         if target is None:
             far = msg("{name} has no possible owner at another site.", name=role.name)
             near = msg("{name} has no other possible owner.", name=role.name)
-            self._controller.notify(Notice(near if is_local else far, Severity.WARNING))
+            self._controller.notify(Notice(near if is_local else far, NoticeSeverity.WARNING))
             return
         movement = Movement(kind=MovementKind.LIVE if role.is_vm else MovementKind.MOVE, vm=role.id, to=target)
         self.run_scenario(Scenario(id="run", name=role.name, movement=movement))

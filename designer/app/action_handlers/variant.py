@@ -10,7 +10,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_n
 from designer.editing.commands.comparison import KeepBaseline
@@ -29,7 +29,7 @@ from designer.model.site import SiteRole
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog
     from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
-    from designer.app.runtime.background import Outcome
+    from designer.app.runtime.background import JobOutcome
     from designer.model.design import Design
     from designer.model.project import Project
 
@@ -103,10 +103,10 @@ class VariantHandlers(QObject):
             return
         count = sum(old != new for old, new in zip(before, after, strict=True))
         if not count:
-            self._controller.notify(Notice(msg("No other variant has different VMs."), Severity.INFO))
+            self._controller.notify(Notice(msg("No other variant has different VMs."), NoticeSeverity.INFO))
         elif self._controller.run(command):
             text = msg_n("The VMs were applied to {n} variant.", "The VMs were applied to {n} variants.", count)
-            self._controller.notify(Notice(text, Severity.DONE))
+            self._controller.notify(Notice(text, NoticeSeverity.DONE))
 
     def ask_blueprints(self) -> None:
         """Open the new cluster wizard for another variant."""
@@ -169,7 +169,7 @@ class VariantHandlers(QObject):
             "{n} VMs moved to the other site with their storage.",
             count,
         )
-        self._controller.notify(Notice(text, Severity.DONE, hint if count else msg("No VMs were moved.")))
+        self._controller.notify(Notice(text, NoticeSeverity.DONE, hint if count else msg("No VMs were moved.")))
 
     def add_empty(self) -> None:
         """Add a variant with nothing in it and show it."""
@@ -190,7 +190,7 @@ class VariantHandlers(QObject):
     def _save_baseline(self, date: str, name: str) -> None:
         if self._controller.run(KeepBaseline(name, date)):
             text = msg("The baseline is stored in the project; Compare shows later changes against it.")
-            self._controller.notify(Notice(text, Severity.DONE))
+            self._controller.notify(Notice(text, NoticeSeverity.DONE))
 
     def ask_label(self) -> None:
         """Ask for a new label for the current variant."""
@@ -210,7 +210,7 @@ class VariantHandlers(QObject):
         job, done = partial(favoured_instead, project), partial(self._ask_reason, project)
         self._context.tasks.submit("recommendation", job, done, name=msg("Comparing variants"), heavy=True)
 
-    def _ask_reason(self, compared: "Project", outcome: "Outcome[Design | None]") -> None:
+    def _ask_reason(self, compared: "Project", outcome: "JobOutcome[Design | None]") -> None:
         from designer.app.modes.document.reason_dialog import ReasonDialog  # noqa: PLC0415 - not needed at startup
 
         project = self._controller.project

@@ -22,7 +22,7 @@ from designer.app.canvas.tools.select import SelectTool
 from designer.app.canvas.tools.tool import Tool
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import holds_elements
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of
@@ -289,7 +289,7 @@ class DesignCanvas(QWidget):
         self.view.menu_asked.connect(self._request_menu)
         self.view.selection_menu_asked.connect(self._request_selection_menu)
 
-    def _show_change(self, change: Change) -> None:
+    def _show_change(self, change: DocumentChange) -> None:
         self.overlays.end_flash()
         here = change.change_set.of(self._controller.design_id)
         sites = self._navigator.visible_sites() if here is not None and here.added and self.isVisible() else ()

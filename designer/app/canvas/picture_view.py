@@ -11,7 +11,7 @@ from designer.app.canvas.overlays.minimap import Minimap
 from designer.app.canvas.rendering.canvas_item import FAR_SCALE, LINE_HIT_WIDTH
 from designer.app.canvas.rendering.canvas_scene import CanvasScene
 from designer.app.canvas.rendering.grid_dots import paint_dots
-from designer.app.canvas.rendering.overview import Overview, paint_site_names
+from designer.app.canvas.rendering.overview import SimplifiedScene, paint_site_names
 from designer.app.canvas.rendering.pixel_cache import ViewCache
 from designer.app.canvas.rendering.qt_marks import filling, rect_f
 from designer.drawing.diagram.level_of_detail import is_tiny
@@ -84,7 +84,7 @@ class PictureView(QGraphicsView):
         """Whether the scene's text stays legible at any zoom, so that it may shrink freely for a panel."""
         self.extent: Rect | None = None
         """The area to fit instead of the scene's bounds, so that the view stays still while scenes change."""
-        self._overview: tuple[Scene, Overview] | None = None
+        self._overview: tuple[Scene, SimplifiedScene] | None = None
         self._minimap = Minimap(self._canvas, self)
         self._minimap.outdated.connect(self.viewport().update)
         self._pixel_cache = ViewCache()
@@ -381,10 +381,10 @@ class PictureView(QGraphicsView):
     def _is_far(self) -> bool:
         return self.current_scale < _OVERVIEW_BELOW and len(self._canvas.value.items) > _OVERVIEW_FROM
 
-    def _overview_now(self) -> Overview:
+    def _overview_now(self) -> SimplifiedScene:
         scene = self._canvas.value
         if self._overview is None or self._overview[0] is not scene:
-            self._overview = (scene, Overview(scene, self._canvas.ink))
+            self._overview = (scene, SimplifiedScene(scene, self._canvas.ink))
         return self._overview[1]
 
     def _shift(self, by: QPoint) -> None:

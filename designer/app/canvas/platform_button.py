@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QMenu, QPushButton
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
@@ -70,4 +70,4 @@ class PlatformButton(QPushButton):
         self._controller.run(SetPlatform(before.id, platform, self._context.wording))
         if self._controller.project.design(before.id).san is not before.san:
             message = sentences(iscsi_misfit(platform.product), msg("The design now uses Fibre Channel."))
-            self._controller.notify(Notice(message, Severity.WARNING, of_edit=True))
+            self._controller.notify(Notice(message, NoticeSeverity.WARNING, of_edit=True))

@@ -12,7 +12,7 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import ExtensionSync, stem_of_variant
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, export_notice
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.excerpt import excerpt
 from designer.drawing.graphics.geometry import Rect
@@ -24,7 +24,7 @@ from designer.persistence.files import write_atomically
 SVG_TYPE, PNG_TYPE = "image/svg+xml", "image/png"
 
 
-class Subject(StrEnum):
+class ImageSubject(StrEnum):
     """What an exported image shows."""
 
     VARIANT = "variant"
@@ -55,7 +55,7 @@ class ImageExport(QObject):
 
     def copy_view(self) -> None:
         """Copy the visible area to the clipboard as SVG and PNG."""
-        self._copy_scene(*self.taken(Subject.VIEW))
+        self._copy_scene(*self.taken(ImageSubject.VIEW))
 
     def _copy_scene(self, scene: Scene, view: Rect | None) -> None:
         if not scene.items:
@@ -72,30 +72,30 @@ class ImageExport(QObject):
 
     def ask_view(self) -> None:
         """Ask for a file and export the visible area."""
-        self._ask_for_file(msg("Export view as image…"), Subject.VIEW)
+        self._ask_for_file(msg("Export view as image…"), ImageSubject.VIEW)
 
     def ask_selection(self) -> None:
         """Ask for a file and export the selection."""
-        if self.has(Subject.SELECTION):
-            self._ask_for_file(msg("Export selection as image…"), Subject.SELECTION)
+        if self.has(ImageSubject.SELECTION):
+            self._ask_for_file(msg("Export selection as image…"), ImageSubject.SELECTION)
         else:
-            self._notify(msg("None of the selected elements is shown on the canvas."), Severity.WARNING)
+            self._notify(msg("None of the selected elements is shown on the canvas."), NoticeSeverity.WARNING)
 
-    def has(self, of: Subject) -> bool:
+    def has(self, of: ImageSubject) -> bool:
         """Return whether there is anything to export."""
-        return bool(self._selected()) if of is Subject.SELECTION else bool(self._canvas.picture.items)
+        return bool(self._selected()) if of is ImageSubject.SELECTION else bool(self._canvas.picture.items)
 
-    def taken(self, of: Subject) -> tuple[Scene, Rect | None]:
+    def taken(self, of: ImageSubject) -> tuple[Scene, Rect | None]:
         """Return the scene to export and its crop rectangle (None for the whole scene)."""
-        if of is Subject.VIEW:
+        if of is ImageSubject.VIEW:
             view = self._canvas.view.seen()
             return _within(self._canvas.picture, view), view
-        if of is Subject.SELECTION:
+        if of is ImageSubject.SELECTION:
             return self._selected() or Scene(), None
         shown = self._canvas.picture.items
         return Scene(tuple(item for item in shown if not item.key.startswith("badge:"))), None
 
-    def export(self, of: Subject, path: str) -> None:
+    def export(self, of: ImageSubject, path: str) -> None:
         """Write the image as SVG, PDF or PNG, according to the file extension."""
         from designer.report.picture import KINDS, picture  # noqa: PLC0415 - as above
 
@@ -103,14 +103,16 @@ class ImageExport(QObject):
         kind = next((extension for extension in KINDS if target.suffix.lower() == f".{extension}"), None)
         if kind is None:
             text = msg("Cannot export to {name}: the extension must be .svg, .pdf or .png.", name=target.name)
-            self._notify(text, Severity.ERROR)
+            self._notify(text, NoticeSeverity.ERROR)
             return
         scene, view = self.taken(of)
         try:
             write_atomically(picture(scene, PRINT, kind, view=view, title=self._title()), target)
         except OSError as error:
             reason = error.strerror or ""
-            self._notify(msg("{name} could not be written: {reason}.", name=target.name, reason=reason), Severity.ERROR)
+            self._notify(
+                msg("{name} could not be written: {reason}.", name=target.name, reason=reason), NoticeSeverity.ERROR
+            )
             return
         self._notify_done(msg("Image saved to {name}.", name=target.name), scene, target)
 
@@ -121,7 +123,7 @@ class ImageExport(QObject):
         found = excerpt(self._canvas.picture, design, chosen)
         return found if found.items else None
 
-    def _ask_for_file(self, title: Message, of: Subject) -> None:
+    def _ask_for_file(self, title: Message, of: ImageSubject) -> None:
         design = self._controller.design
         if design is None:
             return
@@ -145,7 +147,7 @@ class ImageExport(QObject):
         design = self._controller.design
         self._controller.notify(export_notice(message, () if design is None else screen_warnings(scene, design), path))
 
-    def _notify(self, message: Message, severity: Severity) -> None:
+    def _notify(self, message: Message, severity: NoticeSeverity) -> None:
         self._controller.notify(Notice(message, severity))
 
 

@@ -11,7 +11,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_area, plain_label
 from designer.assets.loader import resource_bytes
 from designer.base.texts import msg
@@ -68,8 +68,8 @@ class AboutDialog(Dialog):
         tabs.setDocumentMode(True)
         self.parts = FactTable(self._context, "licenceTable")
         self.parts.facts.show(
-            [Cell(self._context.text(msg("Built with"))), Cell(self._context.text(msg("Licence")))],
-            [Row((Cell(name), Cell(licence, Role.DIM))) for name, licence in PARTS],
+            [FactCell(self._context.text(msg("Built with"))), FactCell(self._context.text(msg("Licence")))],
+            [FactRow((FactCell(name), FactCell(licence, Role.DIM))) for name, licence in PARTS],
         )
         self.parts.set_widths((260, 200), stretch=0)
         tabs.addTab(self.parts, self._context.text(msg("Components")))

@@ -14,7 +14,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.persistence.files import write_atomically
 from designer.persistence.key_sets import load_keys, save_keys
 from designer.report.key_sheet import key_sheet
-from designer.report.sheets import Paper
+from designer.report.sheets import SheetSize
 
 
 class KeyFiles(QObject):
@@ -54,7 +54,7 @@ class KeyFiles(QObject):
             (group.title, [(line.what, line.keys) for line in group.lines if line.keys])
             for group in key_groups(preferences.own_keys)
         ]
-        paper = next((size for size in Paper if size.value == preferences.paper), Paper.A4)
+        paper = next((size for size in SheetSize if size.value == preferences.paper), SheetSize.A4)
         title = msg("Keyboard shortcuts")
         return key_sheet(title, [group for group in groups if group[1]], paper=paper, lettering=self._context.lettering)
 

@@ -6,16 +6,16 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QFormLayout, QLabel, QLineEd
 from designer.app.layouts import column, extend, form, gap, grows, row
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.services.context import AppContext
-from designer.app.services.preferences import SIZES, Band, Theme
+from designer.app.services.preferences import SIZES, RubberBandMode, Theme
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, hint_label, label_for, plain_label, section_head
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 
 _BANDS = {
-    Band.BY_DIRECTION: msg("Enclosed; also touched if dragged left"),
-    Band.ENCLOSED: msg("Enclosed elements only"),
-    Band.TOUCHED: msg("Enclosed and touched elements"),
+    RubberBandMode.BY_DIRECTION: msg("Enclosed; also touched if dragged left"),
+    RubberBandMode.ENCLOSED: msg("Enclosed elements only"),
+    RubberBandMode.TOUCHED: msg("Enclosed and touched elements"),
 }
 
 
@@ -161,7 +161,7 @@ class PreferencesDialog(Dialog):
         self._context.preferences.single_keys = checked
 
     def _set_band(self) -> None:
-        self._context.preferences.band = Band(self.band.currentData())
+        self._context.preferences.band = RubberBandMode(self.band.currentData())
 
     def _set_snap(self, checked: bool) -> None:
         self._context.preferences.snap = checked

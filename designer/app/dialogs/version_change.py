@@ -11,11 +11,11 @@ from designer.analysis.lookups import oldest_era
 from designer.analysis.version_change import VersionChange, pack_of, version_change_effects
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row, stack
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import EmptyState, plain_label, secondary_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -50,7 +50,7 @@ class VersionChangeDialog(Dialog):
         self.table = FactTable(context, "eraFindings")
         self.table.setAccessibleName(context.text(msg("New and resolved findings")))
         headings = msg_in("column", "Change"), msg("Rule"), msg("Description")
-        self.table.facts.show([Cell(context.text(heading)) for heading in headings], ())
+        self.table.facts.show([FactCell(context.text(heading)) for heading in headings], ())
         text = msg("No findings are added or resolved.")
         self._stack = stack(self.table, EmptyState(context, "shield-check", msg("Same findings"), text))
         self._build(name)
@@ -73,7 +73,9 @@ class VersionChangeDialog(Dialog):
         if self._controller.run(AddDerivedDesign(made, self._context.text(label))):
             added = self._controller.project.designs[-1]
             self._controller.show_design(added.id)
-            self._controller.notify(Notice(msg("“{label}” was added as a variant.", label=added.label), Severity.DONE))
+            self._controller.notify(
+                Notice(msg("“{label}” was added as a variant.", label=added.label), NoticeSeverity.DONE)
+            )
             self.accept()
 
     # Layout
@@ -94,7 +96,7 @@ class VersionChangeDialog(Dialog):
             CHANNEL, job, self._show_result, name=msg("Checking the design on another Windows version")
         )
 
-    def _show_result(self, outcome: Outcome[VersionChange]) -> None:
+    def _show_result(self, outcome: JobOutcome[VersionChange]) -> None:
         found = outcome.value
         if found is None:
             return
@@ -111,17 +113,17 @@ class VersionChangeDialog(Dialog):
         self._stack.setCurrentIndex(0 if rows else 1)
         self._fit_table()
 
-    def _row(self, finding: Finding, *, comes: bool) -> Row:
+    def _row(self, finding: Finding, *, comes: bool) -> FactRow:
         text = self._context.text
         description = text(finding.message)
         word = msg_in("finding", "new") if comes else msg_in("finding", "resolved")
         role = Role.FAILED if comes else Role.ONLINE
         hint = f"{description}\n{text(finding.remedy)}\n{text(finding.source_text)}"
-        return Row(
+        return FactRow(
             (
-                Cell(text(word), role, letter="+" if comes else "−", background=role),
-                Cell(finding.rule, bold=True),
-                Cell(description, hint=hint, wraps=True),
+                FactCell(text(word), role, letter="+" if comes else "−", background=role),
+                FactCell(finding.rule, bold=True),
+                FactCell(description, hint=hint, wraps=True),
             )
         )
 

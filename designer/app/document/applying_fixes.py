@@ -1,7 +1,7 @@
 """Apply a fix, and say what it changed and what that costs."""
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import Command
 
@@ -11,4 +11,4 @@ def apply_fix(controller: DocumentController, fix: Command, cost: Message | None
     done = msg("Applied: {fix}.", fix=fix.label(controller.project))
     controller.break_merging()
     if controller.run(fix):
-        controller.notify(Notice(done, Severity.DONE, cost, msg("Undo"), controller.undo))
+        controller.notify(Notice(done, NoticeSeverity.DONE, cost, msg("Undo"), controller.undo))

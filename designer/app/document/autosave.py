@@ -9,9 +9,9 @@ from pathlib import Path
 
 from PySide6.QtCore import QDateTime, QElapsedTimer, QObject, QStandardPaths, QTimer, Signal
 
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.model.project import Project
@@ -98,7 +98,7 @@ class Autosave(QObject):
             self._failure_reported = True
             text = msg("Autosave cannot write a recovery copy: {reason}.", reason=reason_of(error))
             hint = msg("Save the project: unsaved changes would be lost in a crash.")
-            self._controller.notify(Notice(text, Severity.ERROR, hint))
+            self._controller.notify(Notice(text, NoticeSeverity.ERROR, hint))
 
     def discard(self) -> None:
         """Move the unsaved changes to the discarded work after the user chose not to save."""
@@ -122,7 +122,7 @@ class Autosave(QObject):
         if not self._controller.is_clean:
             self._count_edit()  # generated or imported, so not in any file yet
 
-    def _count(self, change: Change) -> None:
+    def _count(self, change: DocumentChange) -> None:
         self._count_edit()
 
     def _count_edit(self) -> None:

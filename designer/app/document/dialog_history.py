@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QObject
 
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.editing.undo.command import Command
 
 
@@ -46,7 +46,7 @@ class DialogHistory(QObject):
             self._controller.redo()
             self._is_stepping = False
 
-    def _follow(self, change: Change) -> None:
+    def _follow(self, change: DocumentChange) -> None:
         if change.initiator is self:
             self._newest = change.after
         elif not self._is_stepping:

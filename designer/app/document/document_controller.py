@@ -36,7 +36,7 @@ class Mode(StrEnum):
 
 
 @record
-class Change:
+class DocumentChange:
     """A change of the document: the values before and after, their difference and the initiator.
 
     ``initiator`` lets a view ignore the echo of its own edit; it is compared by identity.
@@ -82,7 +82,7 @@ class DocumentController(QObject):
     """
 
     document_changed = Signal(object)
-    """A :class:`Change`."""
+    """A :class:`DocumentChange`."""
     history_changed = Signal(object)
     """A :class:`HistoryState`."""
     design_shown = Signal(str)
@@ -362,7 +362,7 @@ class DocumentController(QObject):
         after = self.project
         if after is not before:
             self.open_field.draft = None
-            change = Change(before, after, diff(before, after), initiator)
+            change = DocumentChange(before, after, diff(before, after), initiator)
             is_outdated = change.alters(self._design_id)
             if is_outdated:  # set before selection listeners look up findings
                 self._judgement = replace(self._judgement, is_stale=True)

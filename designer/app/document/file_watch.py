@@ -8,7 +8,7 @@ from pathlib import Path
 from PySide6.QtCore import QDateTime, QObject, QSysInfo, Qt, QTimer, Signal
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.persistence.files import load
@@ -139,7 +139,7 @@ def _warning(other: Holder) -> Notice:
         machine=other.machine,
         since=since,
     )
-    return Notice(message, Severity.WARNING, stands=True)
+    return Notice(message, NoticeSeverity.WARNING, stands=True)
 
 
 def _user() -> str:

@@ -7,8 +7,8 @@ from functools import partial
 from PySide6.QtCore import QObject, QTimer
 
 from designer.analysis.finding import Finding, Severity
-from designer.app.document.document_controller import Change, CheckResult, DocumentController
-from designer.app.runtime.background import Outcome, TaskRunner
+from designer.app.document.document_controller import CheckResult, DocumentChange, DocumentController
+from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.base.texts import msg
 from designer.editing.unfinished import finished, missing_steps
 from designer.model.design import Design
@@ -45,7 +45,7 @@ class LiveChecks(QObject):
         name = msg("Checking the design") if len(design.vms) > _MANY_VMS else None
         self._tasks.submit(CHANNEL, job, self._show, name=name)
 
-    def _follow(self, change: Change) -> None:
+    def _follow(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):
             self._delay.start(0)
 
@@ -53,7 +53,7 @@ class LiveChecks(QObject):
         # Start the delay from the event loop: at startup the window is still being built.
         QTimer.singleShot(0, self, partial(self._delay.start, OPENED_MS))
 
-    def _show(self, outcome: "Outcome[CheckResult]") -> None:
+    def _show(self, outcome: "JobOutcome[CheckResult]") -> None:
         if outcome.value is not None and outcome.value.design_id == self._controller.design_id:
             self._controller.set_judgement(outcome.value)
 

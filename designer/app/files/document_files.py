@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import display_name
 from designer.app.files.external_changes import ExternalChanges
-from designer.app.files.project_loader import ProjectLoader, Request, Wanted
+from designer.app.files.project_loader import LoadRequest, ProjectLoader, Wanted
 from designer.app.files.project_saver import ProjectSaver
 from designer.app.services.context import AppContext
 from designer.model.project import Project
@@ -26,7 +26,7 @@ class DocumentFiles(QObject):
     closing_cancelled = Signal()
     """The user cancelled, or saving failed."""
     beside_wanted = Signal(object)
-    """Carries a :class:`Request` to open in a new tab. Emitted only if :attr:`has_tabs`."""
+    """Carries a :class:`LoadRequest` to open in a new tab. Emitted only if :attr:`has_tabs`."""
     discarding = Signal()
     """The user chose not to save the document, which is about to be closed or replaced."""
 
@@ -49,33 +49,33 @@ class DocumentFiles(QObject):
     # Opening
 
     def new_blank(self) -> None:
-        self._open(Request(Wanted.BLANK))
+        self._open(LoadRequest(Wanted.BLANK))
 
     def new_from(self, wanted: Project | Blueprint | None) -> None:
         """Start the wizard's project, a project with the blueprint's design, or an empty one for None."""
         if isinstance(wanted, Project):
             self.open_made(wanted)
         else:
-            self._open(Request(Wanted.BLUEPRINT, blueprint=wanted) if wanted else Request(Wanted.BLANK))
+            self._open(LoadRequest(Wanted.BLUEPRINT, blueprint=wanted) if wanted else LoadRequest(Wanted.BLANK))
 
     def open_sample(self, name: str) -> None:
         """Open a copy of a sample, without a file."""
-        self._open(Request(Wanted.SAMPLE, name=name))
+        self._open(LoadRequest(Wanted.SAMPLE, name=name))
 
     def open_made(self, project: Project) -> None:
         """Open an imported or salvaged project as unsaved."""
-        self._open(Request(Wanted.MADE, project=project))
+        self._open(LoadRequest(Wanted.MADE, project=project))
 
     def open_recovered(self, found: Recoverable) -> None:
         """Open recovered or discarded work as unsaved."""
-        self._open(Request(Wanted.RECOVERED, found=found))
+        self._open(LoadRequest(Wanted.RECOVERED, found=found))
 
     def ask_open(self) -> None:
         self.saver.questions.ask_open_path(self.open_file)
 
     def open_file(self, path: str) -> None:
         """Open the file in a new tab, or in place of the current document."""
-        self._open(Request(Wanted.PATH, name=path))
+        self._open(LoadRequest(Wanted.PATH, name=path))
 
     def open_at_once(self, path: Path) -> bool:
         """Open the file here without prompting, and return whether that succeeded."""
@@ -84,7 +84,7 @@ class DocumentFiles(QObject):
     def reload(self) -> None:
         """Reload the file from disk, after prompting about unsaved changes."""
         if self._controller.path is not None:
-            self._guard(partial(self.loader.load, Request(Wanted.PATH, name=str(self._controller.path))))
+            self._guard(partial(self.loader.load, LoadRequest(Wanted.PATH, name=str(self._controller.path))))
 
     # Saving
 
@@ -112,7 +112,7 @@ class DocumentFiles(QObject):
         """Prompt about unsaved changes, then emit ``closing_agreed`` or ``closing_cancelled``."""
         self._guard(self.closing_agreed.emit)
 
-    def _open(self, request: Request) -> None:
+    def _open(self, request: LoadRequest) -> None:
         if self.has_tabs and self._controller.is_open:
             self.beside_wanted.emit(request)
         else:

@@ -10,7 +10,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import display_name
 from designer.app.document.file_watch import FileWatch
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.persistence.files import load
@@ -63,7 +63,7 @@ class ExternalChanges(QObject):
 
     def report_changed(self) -> None:
         message = msg("Another program has changed {name}.", name=display_name(self._controller, self._context))
-        notice = Notice(message, Severity.WARNING, action_text=msg("Reload"), action=self._reload, stands=True)
+        notice = Notice(message, NoticeSeverity.WARNING, action_text=msg("Reload"), action=self._reload, stands=True)
         self._controller.notify(replace(notice, other_text=msg("Compare…"), other=self.compare, holds=self.is_changed))
 
     def report_missing(self) -> None:
@@ -71,7 +71,7 @@ class ExternalChanges(QObject):
             "{name} was deleted or moved, or its drive is unavailable. The project is still open here.",
             name=display_name(self._controller, self._context),
         )
-        notice = Notice(message, Severity.WARNING, None, msg("Save as…"), self._save_as, stands=True)
+        notice = Notice(message, NoticeSeverity.WARNING, None, msg("Save as…"), self._save_as, stands=True)
         self._controller.notify(replace(notice, holds=self.is_missing))
         self.missing_reported.emit()
 

@@ -15,7 +15,7 @@ from designer.app.document.file_names import plain_stem
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_saver import ProjectSaver, add_to_recent
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import sample_bytes
 from designer.assets.samples import SAMPLES
 from designer.base.errors import DesignerError
@@ -42,7 +42,7 @@ class Wanted(Enum):
 
 
 @record
-class Request:
+class LoadRequest:
     """A document to load; ``name`` is a sample's name or a file's path."""
 
     what: Wanted
@@ -76,7 +76,7 @@ class ProjectLoader(QObject):
         self._external = external
         self._open_salvaged = open_salvaged
 
-    def load(self, request: Request) -> None:
+    def load(self, request: LoadRequest) -> None:
         match request.what:
             case Wanted.BLANK:
                 self._controller.adopt(AddEmptyDesign(platform=Platform()).apply(Project()), None)
@@ -129,7 +129,7 @@ class ProjectLoader(QObject):
         self._controller.is_sample = True
         summary = next((sample.shows for sample in SAMPLES if sample.name == name), None)
         if summary is not None:
-            self._controller.notify(Notice(summary, Severity.INFO))
+            self._controller.notify(Notice(summary, NoticeSeverity.INFO))
 
     def _load_recovered(self, found: Recoverable) -> None:
         """Attach the work to its file, unless saving would overwrite later changes to that file."""
@@ -142,7 +142,9 @@ class ProjectLoader(QObject):
                 "{name} has changed since this work began, so the work was restored as an unsaved project.",
                 name=overtaken.name,
             )
-            self._controller.notify(Notice(message, Severity.WARNING, None, msg("Save as…"), self._saver.ask_save))
+            self._controller.notify(
+                Notice(message, NoticeSeverity.WARNING, None, msg("Save as…"), self._saver.ask_save)
+            )
 
     def _report_failure(self, path: Path, refusal: DesignerError) -> None:
         notice = notice_of(refusal)

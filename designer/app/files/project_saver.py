@@ -13,7 +13,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import display_name, plain_stem
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.app.services.preferences import Preferences
 from designer.assets.loader import PROJECT_SUFFIX
 from designer.base.errors import ProjectUnwritable
@@ -87,12 +87,12 @@ class ProjectSaver(QObject):
         except ProjectUnwritable as refusal:
             # Most hints advise saving elsewhere, so offer that.
             text = msg("Save as…")
-            self._controller.notify(Notice(refusal.message, Severity.ERROR, refusal.hint, text, self.ask_save))
+            self._controller.notify(Notice(refusal.message, NoticeSeverity.ERROR, refusal.hint, text, self.ask_save))
             self._confirm_next_save()
             return False
         self._mark_saved(path)
         if self._confirms_next_save:
-            self._controller.notify(Notice(msg("{name} has been saved.", name=path.name), Severity.DONE))
+            self._controller.notify(Notice(msg("{name} has been saved.", name=path.name), NoticeSeverity.DONE))
             self._confirms_next_save = False
         add_to_recent(self._context.preferences, path)
         return True
@@ -109,7 +109,7 @@ class ProjectSaver(QObject):
         except ProjectUnwritable as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        self._controller.notify(Notice(msg("A copy was saved as {name}.", name=target.name), Severity.DONE))
+        self._controller.notify(Notice(msg("A copy was saved as {name}.", name=target.name), NoticeSeverity.DONE))
 
     def autosave(self) -> None:
         """Write the document's file if the preferences ask for it, but never over an external change.
@@ -172,7 +172,7 @@ class ProjectSaver(QObject):
             return False
         message = msg("{name} is open in another tab, so nothing was saved.", name=path.name)
         hint = msg("Close that tab, or choose another name.")
-        self._controller.notify(Notice(message, Severity.ERROR, hint, msg("Save as…"), ask_again))
+        self._controller.notify(Notice(message, NoticeSeverity.ERROR, hint, msg("Save as…"), ask_again))
         self._confirm_next_save()
         return True
 

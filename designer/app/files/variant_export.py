@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QFileDialog, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import ExtensionSync, stem_of_variant
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, export_notice, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
@@ -58,13 +58,14 @@ class VariantExport(QObject):
         if job is None:
             known = (".svg", ".pdf", ".png", ".drawio", ".graphml")
             self._notify(
-                msg("{name} must have one of the extensions {known}.", name=target.name, known=known), Severity.ERROR
+                msg("{name} must have one of the extensions {known}.", name=target.name, known=known),
+                NoticeSeverity.ERROR,
             )
             return
         name = msg("Writing {name}", name=target.name)
         self._context.tasks.submit(f"export {target}", job, partial(self._save, target), name=name)
 
-    def _save(self, target: Path, outcome: Outcome[_Export]) -> None:
+    def _save(self, target: Path, outcome: JobOutcome[_Export]) -> None:
         if outcome.value is None:
             if outcome.refusal is not None and not outcome.is_cancelled:
                 self._controller.notify(notice_of(outcome.refusal))
@@ -74,7 +75,9 @@ class VariantExport(QObject):
             write_atomically(content, target)
         except OSError as error:
             reason = error.strerror or ""
-            self._notify(msg("{name} could not be written: {reason}.", name=target.name, reason=reason), Severity.ERROR)
+            self._notify(
+                msg("{name} could not be written: {reason}.", name=target.name, reason=reason), NoticeSeverity.ERROR
+            )
             return
         self._controller.notify(
             export_notice(msg("The diagram was exported to {name}.", name=target.name), warnings, target)
@@ -114,5 +117,5 @@ class VariantExport(QObject):
         dialog.fileSelected.connect(self.write)
         dialog.open()
 
-    def _notify(self, message: Message, severity: Severity) -> None:
+    def _notify(self, message: Message, severity: NoticeSeverity) -> None:
         self._controller.notify(Notice(message, severity))

@@ -11,11 +11,11 @@ from PySide6.QtWidgets import QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
 from designer.app import layouts
-from designer.app.document.document_controller import Change, CheckResult, DocumentController
+from designer.app.document.document_controller import CheckResult, DocumentChange, DocumentController
 from designer.app.layouts import STRETCH, container, scroll_area
 from designer.app.panels.sizing_table import SizingTable
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg, msg_in
 from designer.base.units import memory_text, percent_text
@@ -51,7 +51,7 @@ class CapacityTable(QWidget):
             (msg("VMs"), True),
             (msg("After a site failure"), False),
         )
-        self.table.facts.show(tuple(Cell(context.text(name), right=right) for name, right in names), ())
+        self.table.facts.show(tuple(FactCell(context.text(name), right=right) for name, right in names), ())
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.sizes = SizingTable(context)
         self._build()
@@ -103,7 +103,7 @@ class CapacityTable(QWidget):
         scroll.setAccessibleName(self.table.accessibleName())
         self.setLayout(layouts.column(scroll))
 
-    def _on_document_changed(self, change: Change) -> None:
+    def _on_document_changed(self, change: DocumentChange) -> None:
         if change.before.prices != change.after.prices:
             self._when_seen.ask()
 
@@ -112,40 +112,40 @@ class CapacityTable(QWidget):
         if not judgement.is_stale:
             self._when_seen.ask()
 
-    def _row(self, design: Design, node: Node) -> Row:
+    def _row(self, design: Design, node: Node) -> FactRow:
         text, number = self._context.text, self._context.translator.number
         vms = design.vms_on(node.id)
         wanted = sum(target_mib(vm.memory) + vm.memory.overhead_mib for vm in vms)
         tight = wanted > node.available_mib
-        return Row(
+        return FactRow(
             (
-                Cell(node.name, bold=True, hint=design.name_of(node.site)),
-                Cell(design.name_of(node.site), Role.DIM),
-                Cell(text(memory_text(node.memory_mib)), right=True),
-                Cell(text(memory_text(node.kept_by_parent_mib)), Role.DIM, right=True),
-                Cell(text(memory_text(node.available_mib)), right=True),
-                Cell(text(memory_text(wanted)), Role.FAILED if tight else Role.TEXT, right=True, bold=tight),
-                Cell(number(len(vms)), right=True),
+                FactCell(node.name, bold=True, hint=design.name_of(node.site)),
+                FactCell(design.name_of(node.site), Role.DIM),
+                FactCell(text(memory_text(node.memory_mib)), right=True),
+                FactCell(text(memory_text(node.kept_by_parent_mib)), Role.DIM, right=True),
+                FactCell(text(memory_text(node.available_mib)), right=True),
+                FactCell(text(memory_text(wanted)), Role.FAILED if tight else Role.TEXT, right=True, bold=tight),
+                FactCell(number(len(vms)), right=True),
                 self._after_loss(design, node),
             ),
             node.id,
         )
 
-    def _after_loss(self, design: Design, node: Node) -> Cell:
+    def _after_loss(self, design: Design, node: Node) -> FactCell:
         lost = lost_site(design, node)
         if lost is None:
-            return Cell("–", Role.FAINT)
+            return FactCell("–", Role.FAINT)
         shares, waiting = carried_after_loss(design, node, lost)
         worst = max((share.pressure_percent for share in shares), default=0)
         here = msg("{roles} here", roles=role_counts(design.vm(share.vm) for share in shares))
         if waiting:
             unplaced = msg("{roles} not placed", roles=role_counts(map(design.vm, waiting)))
             message = msg("{here}, {waiting}", here=here, waiting=unplaced)
-            return Cell(self._context.text(message), Role.FAILED, bold=True, wraps=True)
+            return FactCell(self._context.text(message), Role.FAILED, bold=True, wraps=True)
         if worst <= 100:
-            return Cell(self._context.text(msg("{here}, no memory pressure", here=here)), Role.DIM, wraps=True)
+            return FactCell(self._context.text(msg("{here}, no memory pressure", here=here)), Role.DIM, wraps=True)
         message = msg("{here}, memory pressure up to {share}", here=here, share=percent_text(worst))
-        return Cell(self._context.text(message), Role.PENDING, wraps=True)
+        return FactCell(self._context.text(message), Role.PENDING, wraps=True)
 
     def _select(self, index: QModelIndex) -> None:
         key = (self.table if index.model() is self.table.facts else self.sizes).key_at(index)

@@ -9,7 +9,7 @@ from PySide6.QtGui import QDragMoveEvent, QDropEvent, QHelpEvent, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.commands.removal_keys import holds_elements
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.formatting.descriptions import SITE_ROLES, icon_of, spoken, tip_of, title_of
 from designer.app.layouts import column
 from designer.app.panels.tree_drop import drop_of
@@ -88,7 +88,7 @@ class ModelTree(QWidget):
         controller.selection_changed.connect(self._show_selection)
         self._sync()
 
-    def _on_document_changed(self, change: Change) -> None:
+    def _on_document_changed(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):
             self._when_seen.ask()
 

@@ -5,7 +5,7 @@ from PySide6.QtGui import QResizeEvent
 
 from designer.analysis.bom.sizing import SizingRow, line_sizes, purchase_sizes
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
@@ -24,7 +24,7 @@ class SizingTable(FactTable):
         self.setAccessibleName(context.text(msg("Links, CPUs, licences and costs")))
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         names = msg("Links and licences"), msg("Value"), msg("Basis")
-        self.facts.show(tuple(Cell(context.text(name)) for name in names), ())
+        self.facts.show(tuple(FactCell(context.text(name)) for name in names), ())
         self._fit()
 
     def show_design(self, design: Design | None, prices: PriceList = NO_PRICES) -> None:
@@ -37,14 +37,14 @@ class SizingTable(FactTable):
         if event.size().width() != event.oldSize().width():
             self._fit()
 
-    def _row(self, sized: SizingRow) -> Row:
+    def _row(self, sized: SizingRow) -> FactRow:
         title, reason = self._context.text(sized.title), self._context.text(sized.reason)
-        value = Cell("–", Role.FAINT)
+        value = FactCell("–", Role.FAINT)
         if sized.value is not None:
             role = Role.FAILED if sized.is_short else Role.TEXT
-            value = Cell(self._context.text(sized.value), role, bold=True, wraps=True)
-        return Row(
-            (Cell(title, hint=title, wraps=True), value, Cell(reason, Role.DIM, hint=reason, wraps=True)),
+            value = FactCell(self._context.text(sized.value), role, bold=True, wraps=True)
+        return FactRow(
+            (FactCell(title, hint=title, wraps=True), value, FactCell(reason, Role.DIM, hint=reason, wraps=True)),
             next(iter(sized.subjects), ""),
         )
 

@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.layouts import column, grows, row
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, hint_label, separator
 from designer.app.widgets.verdicts import verdict_cell
@@ -27,14 +27,14 @@ from designer.resilience.cluster.votes import (
     reachable_witness_vote,
     witness_vote_configured,
 )
-from designer.resilience.evaluation.matrix import Row as LossRow
+from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.matrix import row as row_of
 
 _NARROW = 1100
 _SITE, _OUTCOME = 1, 3
 _CHANNEL = "vote-losses"
 
-_Failures = tuple[Design, tuple[tuple[str, LossRow], ...]]
+_Failures = tuple[Design, tuple[tuple[str, Row], ...]]
 
 
 class VoteTable(QWidget):
@@ -51,19 +51,19 @@ class VoteTable(QWidget):
         text = context.text
         self.members.facts.show(
             (
-                Cell(text(msg("Member"))),
-                Cell(text(msg("Site"))),
-                Cell(text(msg_in("votes", "Configured")), right=True),
-                Cell(text(msg_in("votes", "Current")), right=True),
+                FactCell(text(msg("Member"))),
+                FactCell(text(msg("Site"))),
+                FactCell(text(msg_in("votes", "Configured")), right=True),
+                FactCell(text(msg_in("votes", "Current")), right=True),
             ),
             (),
         )
         self.losses.facts.show(
             (
-                Cell(text(msg("Failure of"))),
-                Cell(text(msg("Votes left")), right=True),
-                Cell(text(msg("Needed")), right=True),
-                Cell(text(msg("Outcome"))),
+                FactCell(text(msg("Failure of"))),
+                FactCell(text(msg("Votes left")), right=True),
+                FactCell(text(msg("Needed")), right=True),
+                FactCell(text(msg("Outcome"))),
             ),
             (),
         )
@@ -133,7 +133,7 @@ class VoteTable(QWidget):
         self._show_reason()
         self._when_seen.ask()
 
-    def _show_losses(self, outcome: Outcome[_Failures]) -> None:
+    def _show_losses(self, outcome: JobOutcome[_Failures]) -> None:
         if outcome.value is not None:
             design, found = outcome.value
             self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in found))
@@ -144,18 +144,18 @@ class VoteTable(QWidget):
         if not judgement.is_stale:
             self._when_seen.ask()
 
-    def _members(self, design: Design, *, is_named: bool) -> tuple[Row, ...]:
+    def _members(self, design: Design, *, is_named: bool) -> tuple[FactRow, ...]:
         """List one cluster's voters. Its total bears its name if there is another cluster."""
         votes, title = initial_votes(design), design.cluster.name if is_named else msg_in("sum", "Total")
         counted, number = dict(votes.nodes), self._context.translator.number
         given = sum(node.votes for node in design.nodes) + witness_vote_configured(design)
         rows = [
-            Row(
+            FactRow(
                 (
-                    Cell(node.name, hint=design.name_of(node.site)),
-                    Cell(design.name_of(node.site), Role.DIM),
-                    Cell(number(node.votes), Role.DIM, right=True),
-                    Cell(number(counted.get(node.id, 0)), right=True, bold=True),
+                    FactCell(node.name, hint=design.name_of(node.site)),
+                    FactCell(design.name_of(node.site), Role.DIM),
+                    FactCell(number(node.votes), Role.DIM, right=True),
+                    FactCell(number(counted.get(node.id, 0)), right=True, bold=True),
                 ),
                 node.id,
             )
@@ -164,34 +164,34 @@ class VoteTable(QWidget):
         if design.witness is not None:
             where = design.name_of(design.witness.site) if design.witness.site else "–"
             cells = (
-                Cell(design.witness.name, hint=f"{design.witness.name} · {where}"),
-                Cell(where, Role.DIM),
-                Cell(number(witness_vote_configured(design)), Role.DIM, right=True),
-                Cell(number(reachable_witness_vote(design)), right=True, bold=True),
+                FactCell(design.witness.name, hint=f"{design.witness.name} · {where}"),
+                FactCell(where, Role.DIM),
+                FactCell(number(witness_vote_configured(design)), Role.DIM, right=True),
+                FactCell(number(reachable_witness_vote(design)), right=True, bold=True),
             )
-            rows.append(Row(cells, design.witness.id))
+            rows.append(FactRow(cells, design.witness.id))
         total = msg("{need} of {total} needed", need=votes.need, total=votes.total)
         rows.append(
-            Row(
+            FactRow(
                 (
-                    Cell(self._context.text(title), bold=True, hint=self._context.text(total)),
-                    Cell(self._context.text(total), Role.DIM),
-                    Cell(number(given), Role.DIM, right=True),
-                    Cell(number(initial_quorum(design).gathered), right=True, bold=True),
+                    FactCell(self._context.text(title), bold=True, hint=self._context.text(total)),
+                    FactCell(self._context.text(total), Role.DIM),
+                    FactCell(number(given), Role.DIM, right=True),
+                    FactCell(number(initial_quorum(design).gathered), right=True, bold=True),
                 )
             )
         )
         return tuple(rows)
 
-    def _loss(self, design: Design, event: str, found: LossRow) -> Row:
+    def _loss(self, design: Design, event: str, found: Row) -> FactRow:
         verdict = found.verdict
         number = self._context.translator.number
         self._reasons[event] = verdict.reason
-        return Row(
+        return FactRow(
             (
-                Cell(self._context.text(found.title)),
-                Cell(number(verdict.quorum.gathered), right=True, bold=True),
-                Cell(number(verdict.quorum.need), Role.DIM, right=True),
+                FactCell(self._context.text(found.title)),
+                FactCell(number(verdict.quorum.gathered), right=True, bold=True),
+                FactCell(number(verdict.quorum.need), Role.DIM, right=True),
                 verdict_cell(self._context, design, verdict, event),
             ),
             event,
@@ -209,7 +209,7 @@ def _evaluate_failures(design: Design) -> _Failures:
     return design, tuple((event, row_of(design, event)) for event in _events(design))
 
 
-def _failures_within_sites(design: Design) -> Iterator[tuple[str, LossRow]]:
+def _failures_within_sites(design: Design) -> Iterator[tuple[str, Row]]:
     """Yield the loss of a node and of the witness in each cluster: its own votes, and the whole design's outcome."""
     for cluster in voting_clusters(design):
         for event in (f"node:{cluster.nodes[0].id}", *(("witness",) if cluster.witness else ())):

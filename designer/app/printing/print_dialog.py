@@ -12,16 +12,16 @@ from PySide6.QtPrintSupport import (  # noqa: TID251 - pages are set elsewhere; 
 )
 from PySide6.QtWidgets import QDialog, QFileDialog, QProgressBar, QWidget
 
-from designer.app.canvas.screenshots import ImageExport, Subject
+from designer.app.canvas.screenshots import ImageExport, ImageSubject
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, STRETCH, column, container, form, grows, row, stack
 from designer.app.modes.document.document_job import ReadyDocument, exported, generate_pdf
 from designer.app.modes.document.page_preview import PagePreview
 from designer.app.printing.print_job import PrintJob, preselect_paper
 from designer.app.printing.print_request import DiagramPrintRequest, picture_pages
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, plain_label, push_button, section_head
@@ -29,15 +29,15 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.report.profile import Profile
-from designer.report.sheets import Paper
+from designer.report.sheets import SheetSize
 
 CHANNEL = "print"
 _MAX_SHEETS_ACROSS = 6
 _SIDE = 288
 _SUBJECTS = {
-    Subject.VARIANT: msg("This variant"),
-    Subject.VIEW: msg("Visible area"),
-    Subject.SELECTION: msg("Selected elements"),
+    ImageSubject.VARIANT: msg("This variant"),
+    ImageSubject.VIEW: msg("Visible area"),
+    ImageSubject.SELECTION: msg("Selected elements"),
 }
 
 
@@ -51,7 +51,7 @@ class PrintDialog(Dialog):
         pictures: ImageExport,
         ready: ReadyDocument,
         *,
-        subject: Subject | None,
+        subject: ImageSubject | None,
         parent: QWidget,
     ) -> None:
         super().__init__(parent, "print", context.text(msg("Print")))
@@ -90,7 +90,7 @@ class PrintDialog(Dialog):
         except DesignerError as refusal:
             self._show_status(refusal.message, Role.FAILED)
             return
-        self._controller.notify(Notice(msg("PDF saved to {name}.", name=target.name), Severity.DONE))
+        self._controller.notify(Notice(msg("PDF saved to {name}.", name=target.name), NoticeSeverity.DONE))
         self.accept()
 
     def ask_printer(self) -> None:
@@ -146,7 +146,7 @@ class PrintDialog(Dialog):
 
     def _build_paper(self) -> QWidget:
         self.paper, self.across = ChoiceBox(), ChoiceBox()
-        for paper in Paper:
+        for paper in SheetSize:
             self.paper.addItem(paper.value, paper.value)
         self.across.addItem(self._context.text(msg("on one sheet")), 1)
         for number in range(2, _MAX_SHEETS_ACROSS + 1):
@@ -157,7 +157,7 @@ class PrintDialog(Dialog):
         self._paper_options = container(form(*fields, margins=(0, 8, 0, 0), spacing=(FROM_STYLE, 6)))
         return self._paper_options
 
-    def _fill(self, subject: Subject | None) -> None:
+    def _fill(self, subject: ImageSubject | None) -> None:
         if self._controller.design is not None:
             for candidate, text in _SUBJECTS.items():
                 if self._pictures.has(candidate):
@@ -176,32 +176,32 @@ class PrintDialog(Dialog):
     def _generate_pages(self) -> None:
         """Generate the pages for the selection, reusing the document if Document mode has already generated it."""
         chosen = self.subject.currentData()
-        is_picture = chosen in set(Subject)
+        is_picture = chosen in set(ImageSubject)
         self._paper_options.setVisible(is_picture)
         self._context.tasks.forget(CHANNEL)
         name = msg("Generating the pages")
         if is_picture:
             self._context.preferences.paper = self.paper.currentData()
             self._show_waiting()
-            job = partial(picture_pages, self._picture_order(Subject(chosen)))
+            job = partial(picture_pages, self._picture_order(ImageSubject(chosen)))
             self._context.tasks.submit(CHANNEL, job, self._show_pages, name=name)
             return
         order = replace(self._ready.order, profile=Profile(chosen))
         if order == self._ready.order and self._ready.data:
-            self._show_pages(Outcome(self._ready.data))
+            self._show_pages(JobOutcome(self._ready.data))
             return
         self._show_waiting()
         job = partial(generate_pdf, self._controller.project, order)
         self._context.tasks.submit(CHANNEL, job, self._show_pages, name=name, heavy=True)
 
-    def _picture_order(self, subject: Subject) -> DiagramPrintRequest:
+    def _picture_order(self, subject: ImageSubject) -> DiagramPrintRequest:
         scene, view = self._pictures.taken(subject)
         title, design = self._controller.project.title, self._controller.design
         label = design.label if design is not None else ""
         heading = f"{title} – {label}" if title and label and label != title else title or label
         language = self._context.translator.language
         return DiagramPrintRequest(
-            scene, view, heading, Paper(self.paper.currentData()), self.across.currentData(), language
+            scene, view, heading, SheetSize(self.paper.currentData()), self.across.currentData(), language
         )
 
     def _show_waiting(self) -> None:
@@ -210,7 +210,7 @@ class PrintDialog(Dialog):
         self._data = b""
         self._update_controls()
 
-    def _show_pages(self, outcome: Outcome[bytes]) -> None:
+    def _show_pages(self, outcome: JobOutcome[bytes]) -> None:
         if outcome.value is None:
             reason = outcome.refusal.message if outcome.refusal else msg("The computation ended unexpectedly.")
             self._refused.set_text(self._context, msg("The pages cannot be generated"), reason)
@@ -260,7 +260,7 @@ class PrintDialog(Dialog):
         if run is None:
             return
         if is_good:
-            self._controller.notify(Notice(msg("Sent to the printer."), Severity.DONE))
+            self._controller.notify(Notice(msg("Sent to the printer."), NoticeSeverity.DONE))
             self.accept()
         else:
             self._show_status(msg("Printing failed. Check that the printer is ready, or save as PDF."), Role.FAILED)
@@ -273,4 +273,4 @@ class PrintDialog(Dialog):
 def _default_paper() -> str:
     """Return the default paper size of the system locale."""
     is_american = QLocale.system().measurementSystem() is QLocale.MeasurementSystem.ImperialUSSystem
-    return Paper.LETTER.value if is_american else Paper.A4.value
+    return SheetSize.LETTER.value if is_american else SheetSize.A4.value

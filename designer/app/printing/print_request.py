@@ -5,7 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Language
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
-from designer.report.sheets import Paper, on_paper
+from designer.report.sheets import SheetSize, on_paper
 
 
 @record
@@ -15,7 +15,7 @@ class DiagramPrintRequest:
     scene: Scene
     view: Rect | None
     title: str
-    paper: Paper
+    paper: SheetSize
     across: int
     language: Language
 

@@ -39,7 +39,7 @@ _POLL_MS = 25
 
 
 @record
-class Outcome(Generic[Result]):
+class JobOutcome(Generic[Result]):
     """The result of a job: a value, an expected error, or the traceback of an unexpected one."""
 
     value: Result | None = None
@@ -62,7 +62,7 @@ class _Delivery:
     runner: "ReferenceType[TaskRunner]"
     channel: str
     ticket: int
-    outcome: Outcome[Any]
+    outcome: JobOutcome[Any]
     broken: Executor | None = None
     """The executor whose process has died, if any."""
     is_interim: bool = False
@@ -201,7 +201,7 @@ class TaskRunner(QObject):
         self._names: dict[str, Message] = {}
         self._numbers: dict[str, int] = {}
         self._lasting: set[str] = set()
-        self._waiting: dict[str, Callable[[Outcome[Any]], None]] = {}
+        self._waiting: dict[str, Callable[[JobOutcome[Any]], None]] = {}
         self._watching: dict[str, Callable[[Any], None]] = {}
         self._poll = QTimer(self, interval=_POLL_MS)
         self._poll.timeout.connect(self._read_interims)
@@ -230,7 +230,7 @@ class TaskRunner(QObject):
         self,
         channel: str,
         job: Callable[..., Result],
-        done: Callable[[Outcome[Result]], None],
+        done: Callable[[JobOutcome[Result]], None],
         *,
         interim: Callable[[Any], None] | None = None,
         name: Message | None = None,
@@ -283,7 +283,7 @@ class TaskRunner(QObject):
         self._lasting.discard(channel)
         self.forget(channel)
         if done is not None and not _is_receiver_deleted(done):
-            done(Outcome(refusal=DesignerError(_CANCELLED, msg("The task was cancelled."))))
+            done(JobOutcome(refusal=DesignerError(_CANCELLED, msg("The task was cancelled."))))
 
     def shown_progress(self) -> float | None:
         """Return the progress of the job that the status bar names, if it reports any."""
@@ -361,7 +361,7 @@ class TaskRunner(QObject):
 
     def _teller(self, channel: str) -> Callable[[object], None]:
         """Return the function to which the channel's newest job passes its interim results."""
-        address = _Delivery(ref(self), channel, self._tickets[channel], Outcome(), is_interim=True)
+        address = _Delivery(ref(self), channel, self._tickets[channel], JobOutcome(), is_interim=True)
         tell = partial(_tell, _dispatcher().arrived.emit, address)
         if channel not in self._numbers:
             return tell
@@ -395,7 +395,7 @@ class TaskRunner(QObject):
 
 
 def _tell(emit: Callable[[object], None], address: _Delivery, value: object) -> None:
-    emit(replace(address, outcome=Outcome(value=value)))
+    emit(replace(address, outcome=JobOutcome(value=value)))
 
 
 def _is_receiver_deleted(done: Callable[..., None]) -> bool:
@@ -429,12 +429,12 @@ class _Callback:
             self._emit(_Delivery(self._runner, self._channel, self._ticket, outcome, broken))
 
 
-def _outcome(future: "Future[Any]") -> Outcome[Any] | None:
+def _outcome(future: "Future[Any]") -> JobOutcome[Any] | None:
     try:
-        return Outcome(value=future.result())
+        return JobOutcome(value=future.result())
     except CancelledError:
         return None
     except DesignerError as refusal:
-        return Outcome(refusal=refusal)
+        return JobOutcome(refusal=refusal)
     except Exception:  # noqa: BLE001 - exceptions travel in the outcome; the runner reports them
-        return Outcome(fault=traceback.format_exc())
+        return JobOutcome(fault=traceback.format_exc())

@@ -47,15 +47,15 @@ def is_taken(paths: Sequence[Path]) -> bool:
     is_first = acquire_instance_lock(address)
     if is_first and sys.platform != "win32" and not Path(address).exists():
         return False
-    from designer.app.runtime.single_instance import Answer, forward_files  # noqa: PLC0415 - it needs Qt
+    from designer.app.runtime.single_instance import InstanceResponse, forward_files  # noqa: PLC0415 - it needs Qt
 
     until = time.monotonic() + _START_TIMEOUT_S
-    while (answer := forward_files(paths, address)) is Answer.NOBODY:
+    while (answer := forward_files(paths, address)) is InstanceResponse.NOBODY:
         if is_first or time.monotonic() > until:
             return False
         time.sleep(_POLL_INTERVAL_S)
         is_first = acquire_instance_lock(address)
-    return answer is Answer.TAKEN
+    return answer is InstanceResponse.TAKEN
 
 
 def acquire_instance_lock(address: str) -> bool:

@@ -21,7 +21,7 @@ _MAX_REQUEST_BYTES = 1 << 20
 _TOKEN = "XDG_ACTIVATION_TOKEN"  # noqa: S105 - the name of a window activation variable, not a secret
 
 
-class Answer(Enum):
+class InstanceResponse(Enum):
     """The response of the running instance."""
 
     TAKEN = "taken"
@@ -73,12 +73,12 @@ class InstanceServer(QObject):
         self.called.emit(paths)
 
 
-def forward_files(paths: Sequence[Path], address: str) -> Answer:
+def forward_files(paths: Sequence[Path], address: str) -> InstanceResponse:
     """Send the files to the instance listening at ``address`` and return its response."""
     socket = QLocalSocket()
     socket.connectToServer(address)
     if not socket.waitForConnected(_PATIENCE_MS):
-        return Answer.NOBODY
+        return InstanceResponse.NOBODY
     _allow_foreground()
     call = {
         "paths": [str(path.absolute()) for path in paths],
@@ -89,7 +89,7 @@ def forward_files(paths: Sequence[Path], address: str) -> Answer:
     socket.flush()
     is_taken = socket.waitForReadyRead(_PATIENCE_MS) and socket.readAll().data() == _TAKEN
     socket.abort()
-    return Answer.TAKEN if is_taken else Answer.SILENT
+    return InstanceResponse.TAKEN if is_taken else InstanceResponse.SILENT
 
 
 def _has_listener(address: str) -> bool:

@@ -25,7 +25,7 @@ _NEAREST, _MIN_SIMILARITY = 8, 0.7
 
 
 @record
-class Entry:
+class PaletteEntry:
     """A search result. ``search`` is the folded text to match; ``reason`` explains why it is disabled."""
 
     text: str
@@ -69,7 +69,7 @@ def score(needle: str, hay: str) -> int | None:
     return _SUBSEQUENCE_SCORE + gaps if gaps < 3 * len(needle) else None
 
 
-def matching(typed: str, entries: Iterable[Entry]) -> list[Entry]:
+def matching(typed: str, entries: Iterable[PaletteEntry]) -> list[PaletteEntry]:
     """Return the matching entries, best first, in a stable order.
 
     Enter must not run another command instead of the one named. A disabled entry therefore comes first if its full name
@@ -90,12 +90,12 @@ def matching(typed: str, entries: Iterable[Entry]) -> list[Entry]:
     return [entry for _, entry in found[:_MAX_RESULTS]]
 
 
-def _is_named(entry: Entry, needle: str) -> bool:
+def _is_named(entry: PaletteEntry, needle: str) -> bool:
     """Whether the entry is disabled and ``needle`` is its full name in either language."""
     return bool(entry.reason) and needle in (name.removesuffix("...") for name in entry.search.split(" · "))
 
 
-def nearest(typed: str, entries: Iterable[Entry]) -> list[Entry]:
+def nearest(typed: str, entries: Iterable[PaletteEntry]) -> list[PaletteEntry]:
     """Return the entries whose words are closest to a mistyped query."""
     pool = list(entries)
     known = sorted({word for entry in pool for word in entry.search.split()})
@@ -117,8 +117,8 @@ class CommandPalette(QFrame):
         self._window = parent
         self.setObjectName("popup")
         self._context = context
-        self._entries: list[Entry] = []
-        self._shown: list[Entry] = []
+        self._entries: list[PaletteEntry] = []
+        self._shown: list[PaletteEntry] = []
         self._recent: list[str] = []
         self._previous_focus: QWidget | None = None
         self.sought = ""
@@ -151,7 +151,7 @@ class CommandPalette(QFrame):
         """The texts of the current results, best first."""
         return tuple(entry.text for entry in self._shown)
 
-    def open_with(self, entries: Iterable[Entry], typed: str = "") -> None:
+    def open_with(self, entries: Iterable[PaletteEntry], typed: str = "") -> None:
         """Open at the top centre of the window with these entries."""
         self._entries = sorted(entries, key=self._recency)
         focus = QApplication.focusWidget()
@@ -166,7 +166,7 @@ class CommandPalette(QFrame):
         self.raise_()
         self._field.setFocus(Qt.FocusReason.ShortcutFocusReason)
 
-    def set_entries(self, entries: Iterable[Entry]) -> None:
+    def set_entries(self, entries: Iterable[PaletteEntry]) -> None:
         """Replace the entries, keeping the query and the selected result."""
         row = self._row()
         chosen = self._shown[row].text if row >= 0 else ""
@@ -285,7 +285,7 @@ class CommandPalette(QFrame):
         has_former = former is not None and isValid(former) and former.isVisible()
         (former if former is not None and has_former else self._window).setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def _recency(self, entry: Entry) -> int:
+    def _recency(self, entry: PaletteEntry) -> int:
         return self._recent.index(entry.text) if entry.text in self._recent else len(self._recent)
 
 

@@ -11,7 +11,7 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet, ActionSpec, key_text
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.formatting.descriptions import icon_of, kind_of, place_of, title_of
-from designer.app.search.command_palette import Entry, folded, matching
+from designer.app.search.command_palette import PaletteEntry, folded, matching
 from designer.app.services.context import AppContext
 from designer.app.widgets.severities import severity_pixmap
 from designer.assets.samples import SAMPLES
@@ -63,7 +63,7 @@ class SearchIndex(QObject):
         self._actions = actions
         self._canvas = canvas
 
-    def entries(self) -> tuple[Entry, ...]:
+    def entries(self) -> tuple[PaletteEntry, ...]:
         """Return all entries, actions first."""
         return (
             *self._action_entries(),
@@ -89,13 +89,13 @@ class SearchIndex(QObject):
         found[following % len(found)].run()
         return True
 
-    def _action_entries(self) -> Iterator[Entry]:
+    def _action_entries(self) -> Iterator[PaletteEntry]:
         for action_id in self._actions.ids():
             if action_id in _HIDDEN:
                 continue
             spec, reason = self._actions.spec(action_id), self._actions.reason(action_id)
             text = self._context.text(spec.text)
-            yield Entry(
+            yield PaletteEntry(
                 text,
                 folded(
                     " · ".join(translator(language).render(word) for word in _words(spec) for language in LANGUAGES)
@@ -106,16 +106,18 @@ class SearchIndex(QObject):
                 reason="" if reason is None else self._context.text(reason),
             )
 
-    def _palette_entries(self) -> Iterator[Entry]:
+    def _palette_entries(self) -> Iterator[PaletteEntry]:
         """Yield the presets and the other palette entries that have no action."""
         reason = self._actions.reason("insert.node")
         for placeable in self._canvas.placer.offered:
             if reason is None and not placeable.action:
                 text = self._context.text(msg("Add {what}", what=placeable.text))
                 place = partial(self._canvas.use_place, placeable)
-                yield Entry(text, folded(f"{text} {placeable.id}"), place, icon=self._context.icon(placeable.icon))
+                yield PaletteEntry(
+                    text, folded(f"{text} {placeable.id}"), place, icon=self._context.icon(placeable.icon)
+                )
 
-    def _element_entries(self) -> Iterator[Entry]:
+    def _element_entries(self) -> Iterator[PaletteEntry]:
         design = self._controller.design
         for element in () if design is None else design.elements():
             assert design is not None
@@ -126,9 +128,9 @@ class SearchIndex(QObject):
             item = self._canvas.picture.symbol_of(element.id)
             facts = "" if item is None or item.hint is None else self._context.text(item.hint)
             search = folded(f"{name} {element.id} {note} {kind_of(element, design).text} {facts}")
-            yield Entry(name, search, partial(self._go_to, (element.id,)), note, icon, element=element.id)
+            yield PaletteEntry(name, search, partial(self._go_to, (element.id,)), note, icon, element=element.id)
 
-    def _elsewhere_entries(self) -> Iterator[Entry]:
+    def _elsewhere_entries(self) -> Iterator[PaletteEntry]:
         """Yield the elements that exist only in other variants."""
         shown = self._controller.design
         known = set() if shown is None else set(shown.by_id)
@@ -146,9 +148,9 @@ class SearchIndex(QObject):
                 )
                 go = partial(self._go_to, (element.id,), design.id)
                 icon = self._context.icon(icon_of(element))
-                yield Entry(name, folded(f"{name} {element.id} {kind} {place}"), go, f"{kind} · {place}", icon)
+                yield PaletteEntry(name, folded(f"{name} {element.id} {kind} {place}"), go, f"{kind} · {place}", icon)
 
-    def _failure_entries(self) -> Iterator[Entry]:
+    def _failure_entries(self) -> Iterator[PaletteEntry]:
         """Yield a "simulate failure" entry for each element, which works without selecting it."""
         from designer.resilience.cluster.fault_syntax import failing, format_target  # noqa: PLC0415 - loads the failure analysis
 
@@ -166,39 +168,43 @@ class SearchIndex(QObject):
                 translator(language).render(word) for word in (title, _FAILURE_WORDS) for language in LANGUAGES
             )
             play = partial(self.event_wanted.emit, design.id, format_target((fault,)))
-            yield Entry(self._context.text(title), folded(words), play, icon=icon)
+            yield PaletteEntry(self._context.text(title), folded(words), play, icon=icon)
 
-    def _variant_entries(self) -> Iterator[Entry]:
+    def _variant_entries(self) -> Iterator[PaletteEntry]:
         for design in self._controller.project.designs:
             text = self._context.text(msg("Variant {label}", label=design.label))
             icon = self._context.icon("sitemap", Role.PRIMARY)
             show = partial(self._controller.show_design, design.id)
-            yield Entry(text, folded(f"{text} {design.id}"), show, icon=icon)
+            yield PaletteEntry(text, folded(f"{text} {design.id}"), show, icon=icon)
 
-    def _problem_entries(self) -> Iterator[Entry]:
+    def _problem_entries(self) -> Iterator[PaletteEntry]:
         icons = {severity: QIcon(severity_pixmap(self._context, severity)) for severity in Severity}
         for finding in self._controller.judgement.findings:
             text = f"{finding.rule}  {self._context.text(finding.message)}"
-            yield Entry(text, folded(f"! {text}"), partial(self._show_finding, finding), icon=icons[finding.severity])
+            yield PaletteEntry(
+                text, folded(f"! {text}"), partial(self._show_finding, finding), icon=icons[finding.severity]
+            )
 
-    def _scenario_entries(self) -> Iterator[Entry]:
+    def _scenario_entries(self) -> Iterator[PaletteEntry]:
         design = self._controller.design
         for scenario in self._controller.project.scenarios:
             if design is not None and scenario.design in {None, design.id}:
                 note = self._context.text(msg("saved scenario"))
                 search = folded(f"> {scenario.name} {scenario.note} {note}")
                 icon = self._context.icon("history")
-                yield Entry(scenario.name, search, partial(self.scenario_wanted.emit, scenario), note, icon)
+                yield PaletteEntry(scenario.name, search, partial(self.scenario_wanted.emit, scenario), note, icon)
 
-    def _sample_entries(self) -> Iterator[Entry]:
+    def _sample_entries(self) -> Iterator[PaletteEntry]:
         for sample in SAMPLES:
             text = self._context.text(msg("Sample: {title}", title=sample.title))
             search = folded(
                 " ".join((text, sample.name, *(translator(language).render(sample.title) for language in LANGUAGES)))
             )
-            yield Entry(text, search, partial(self.sample_wanted.emit, sample.name), icon=self._context.icon("book"))
+            yield PaletteEntry(
+                text, search, partial(self.sample_wanted.emit, sample.name), icon=self._context.icon("book")
+            )
 
-    def _setting_entries(self) -> Iterator[Entry]:
+    def _setting_entries(self) -> Iterator[PaletteEntry]:
         """Yield the boolean settings; running one toggles it."""
         preferences = self._context.preferences
         for name, title in _SWITCHES:
@@ -206,15 +212,17 @@ class SearchIndex(QObject):
             state = self._context.text(msg("on") if is_on else msg("off"))
             words = " ".join(translator(language).render(title) for language in LANGUAGES)
             turn = partial(setattr, preferences, name, not is_on)
-            yield Entry(self._context.text(title), folded(words), turn, state, self._context.icon("settings"))
+            yield PaletteEntry(self._context.text(title), folded(words), turn, state, self._context.icon("settings"))
 
-    def _term_entries(self) -> Iterator[Entry]:
+    def _term_entries(self) -> Iterator[PaletteEntry]:
         icon = self._context.icon("book")
         for term in TERMS:
             title = msg("What is {term}?", term=term.name)
             words = " ".join(translator(language).render(title) for language in LANGUAGES)
             explain = partial(self.term_wanted.emit, term.name)
-            yield Entry(self._context.text(title), folded(f"? {term.name} {words}"), explain, icon=icon, is_term=True)
+            yield PaletteEntry(
+                self._context.text(title), folded(f"? {term.name} {words}"), explain, icon=icon, is_term=True
+            )
 
     def _show_finding(self, finding: Finding) -> None:
         self._go_to(finding.subjects)

@@ -14,7 +14,7 @@ from PySide6.QtGui import QGuiApplication
 
 from designer import __version__
 from designer.app.services.preferences import Preferences
-from designer.app.services.settings_store import Choice, Flag
+from designer.app.services.settings_store import ChoiceSetting, Flag
 from designer.persistence.log_file import log_path, recent_errors
 
 _PACKAGES = ("babel", "networkx", "numpy", "openpyxl", "pillow", "pydantic", "pypdfium2", "python-docx", "reportlab")
@@ -62,5 +62,5 @@ def _settings(preferences: Preferences) -> Iterator[str]:
     """Yield the flags and fixed choices. Free text and lists hold names and paths."""
     yield f"language={preferences.language}"
     for name, setting in vars(Preferences).items():
-        if isinstance(setting, Flag | Choice):
+        if isinstance(setting, Flag | ChoiceSetting):
             yield f"{name}={getattr(preferences, name)}"

@@ -14,7 +14,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg_in, sentences
 
 
-class Severity(StrEnum):
+class NoticeSeverity(StrEnum):
     """The severity of a notice; the value names the symbol drawn with it."""
 
     DONE = "done"
@@ -34,7 +34,7 @@ class Notice:
     """
 
     message: Message
-    severity: Severity = Severity.INFO
+    severity: NoticeSeverity = NoticeSeverity.INFO
     hint: Message | None = None
     action_text: Message | None = None
     action: Callable[[], None] | None = None
@@ -47,16 +47,18 @@ class Notice:
     @property
     def outlasts_changes(self) -> bool:
         """Whether the notice remains after the document or the current variant changes."""
-        return self.stands or (self.severity is Severity.ERROR and not self.of_edit)
+        return self.stands or (self.severity is NoticeSeverity.ERROR and not self.of_edit)
 
 
 def notice_of(error: DesignerError) -> Notice:
-    return Notice(error.message, Severity.ERROR, error.hint, of_edit=isinstance(error, EditRefused))
+    return Notice(error.message, NoticeSeverity.ERROR, error.hint, of_edit=isinstance(error, EditRefused))
 
 
 def export_notice(done: Message, warnings: tuple[Message, ...], path: Path | None = None) -> Notice:
     """Confirm an export, as a warning if there is anything to warn of, and offer to open its file."""
-    notice = Notice(sentences(done, *warnings), Severity.WARNING) if warnings else Notice(done, Severity.DONE)
+    notice = (
+        Notice(sentences(done, *warnings), NoticeSeverity.WARNING) if warnings else Notice(done, NoticeSeverity.DONE)
+    )
     return (
         notice if path is None else replace(notice, action_text=msg_in("file", "Open"), action=partial(open_file, path))
     )

@@ -9,7 +9,7 @@ from pathlib import Path
 from PySide6.QtCore import QByteArray, QObject, QSettings, QSize, Qt, Signal
 from PySide6.QtGui import QGuiApplication
 
-from designer.app.services.settings_store import Choice, Flag, Names, SettingsStore, Text, TextMap
+from designer.app.services.settings_store import ChoiceSetting, Flag, Names, SettingsStore, TextMap, TextSetting
 from designer.base.texts import LANGUAGES, Language
 
 SIZES = (100, 110, 125, 150, 175, 200)
@@ -29,7 +29,7 @@ class Theme(StrEnum):
     DARK = "dark"
 
 
-class Band(StrEnum):
+class RubberBandMode(StrEnum):
     """What a rubber band selects."""
 
     BY_DIRECTION = "by-direction"
@@ -38,7 +38,7 @@ class Band(StrEnum):
 
     def touches(self, *, is_leftward: bool) -> bool:
         """Whether elements that the band only intersects are selected too."""
-        return is_leftward if self is Band.BY_DIRECTION else self is Band.TOUCHED
+        return is_leftward if self is RubberBandMode.BY_DIRECTION else self is RubberBandMode.TOUCHED
 
 
 class Preferences(QObject):
@@ -46,8 +46,8 @@ class Preferences(QObject):
 
     changed = Signal(str)
 
-    theme = Choice[Theme](_THEME, Theme, default=Theme.SYSTEM)
-    size_percent = Choice[int]("window/size", SIZES, default=100)
+    theme = ChoiceSetting[Theme](_THEME, Theme, default=Theme.SYSTEM)
+    size_percent = ChoiceSetting[int]("window/size", SIZES, default=100)
     """The UI scale factor; Qt reads it only at startup."""
     reduced_motion = Flag("window/reduced-motion", default=False)
     knows_tour = Flag("window/knows-tour", default=False)
@@ -60,33 +60,33 @@ class Preferences(QObject):
     single_keys = Flag("canvas/single-keys", default=True)
     """Whether single letters place elements and choose tools on the canvas."""
     snap = Flag("canvas/snap", default=True)
-    band = Choice[Band]("canvas/band", Band, default=Band.BY_DIRECTION)
+    band = ChoiceSetting[RubberBandMode]("canvas/band", RubberBandMode, default=RubberBandMode.BY_DIRECTION)
     grid = Flag("canvas/grid", default=True)
     minimap = Flag("canvas/minimap", default=False)
     rulers = Flag("canvas/rulers", default=False)
 
-    problem_order = Text("problems/order")
+    problem_order = TextSetting("problems/order")
     own_keys = TextMap("keyboard/own")
     """Custom shortcuts by action id; an empty string removes an action's shortcut."""
-    author = Text("person/name")
+    author = TextSetting("person/name")
     """The name used in waivers and documents."""
-    paper = Text("print/paper")
+    paper = TextSetting("print/paper")
     """The paper size last used to print a diagram."""
-    word_template = Text("document/word_template")
+    word_template = TextSetting("document/word_template")
     """The path of the company's Word file whose styles a Word export takes."""
 
     recent = Names("files/recent")
     """Paths of recently opened or saved projects, newest first; they may no longer exist."""
     pinned = Names("files/pinned", reported_as="recent")
     """Paths that stay at the top of the recent list, in the order of pinning."""
-    last_folder = Text("files/folder")
+    last_folder = TextSetting("files/folder")
     writes_through = Flag("files/writes_through", default=False)
     """Whether autosave also writes the project's own file, not only the recovery copy."""
     reopens = Flag("files/reopens", default=False)
     """Whether the last session's projects are reopened at startup."""
     session = Names("files/session")
     """Paths of the last session's projects, in tab order."""
-    session_front = Text("files/session_front", reported_as="session")
+    session_front = TextSetting("files/session_front", reported_as="session")
     """The path of its active project, if any."""
 
     def __init__(self, settings: QSettings, parent: QObject | None = None) -> None:

@@ -114,7 +114,7 @@ class Flag(Setting[bool]):
         return store.flag(self._key, default=self._default)
 
 
-class Text(Setting[str]):
+class TextSetting(Setting[str]):
     """A string, empty by default."""
 
     def _read(self, store: SettingsStore) -> str:
@@ -141,7 +141,7 @@ class TextMap(Setting[dict[str, str]]):
         return json.dumps(value)
 
 
-class Choice(Setting[Value]):
+class ChoiceSetting(Setting[Value]):
     """One of ``choices``; any other stored value reads as the default."""
 
     def __init__(self, key: str, choices: Iterable[Value], *, default: Value) -> None:

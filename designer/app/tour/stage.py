@@ -12,7 +12,7 @@ from designer.app.services.context import AppContext
 from designer.editing.next_steps import NextStep, next_steps
 
 
-class Stage:
+class TourStage:
     """A stateless view of the window for the tour."""
 
     def __init__(

@@ -3,13 +3,13 @@
 from collections.abc import Callable
 from functools import partial
 
-from designer.app.tour.stage import Stage
+from designer.app.tour.stage import TourStage
 from designer.base.record import record
 from designer.base.texts import Message, msg
 
 
 @record
-class Step:
+class TourStep:
     """One card of the tour. ``target`` is the object name of the widget to highlight, if any.
 
     ``help`` performs the step for the user. Without it and ``is_done``, the button only advances.
@@ -19,24 +19,24 @@ class Step:
     text: Message
     button: Message
     target: str
-    is_done: Callable[[Stage], bool] | None = None
-    help: Callable[[Stage], None] | None = None
+    is_done: Callable[[TourStage], bool] | None = None
+    help: Callable[[TourStage], None] | None = None
 
 
-def _drawing(title: Message, text: Message, entry: str, *parts: str) -> Step:
+def _drawing(title: Message, text: Message, entry: str, *parts: str) -> TourStep:
     """Build a step that asks for a palette entry, and is done with the next steps that have the ids ``parts``."""
-    is_done, draw = partial(Stage.has_drawn, parts=parts), partial(Stage.draw, parts=parts)
-    return Step(title, text, msg("Do it for me"), f"palette:{entry}", is_done, draw)
+    is_done, draw = partial(TourStage.has_drawn, parts=parts), partial(TourStage.draw, parts=parts)
+    return TourStep(title, text, msg("Do it for me"), f"palette:{entry}", is_done, draw)
 
 
-STEPS: tuple[Step, ...] = (
-    Step(
+STEPS: tuple[TourStep, ...] = (
+    TourStep(
         msg("Draw a cluster in two minutes"),
         msg("The tour draws a small two-site cluster with you, and then moves a VM between the sites."),
         msg("Start"),
         "",
-        Stage.is_open,
-        Stage.open_empty,
+        TourStage.is_open,
+        TourStage.open_empty,
     ),
     _drawing(
         msg("Draw two sites"),
@@ -70,15 +70,15 @@ STEPS: tuple[Step, ...] = (
         "witness",
         "votes",
     ),
-    Step(
+    TourStep(
         msg("Play a live migration"),
         msg("The design is complete. See what moving the VM to the other site does to its memory and disks."),
         msg("Play it"),
         "migration",
-        Stage.is_simulating,
-        Stage.migrate,
+        TourStage.is_simulating,
+        TourStage.migrate,
     ),
-    Step(
+    TourStep(
         msg("Hand it over"),
         msg(
             "Export writes the design document or this animation, and Compare weighs variants against each other. "

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication, QMainWindow
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.tour.card import Ring, TourCard
-from designer.app.tour.stage import Stage
+from designer.app.tour.stage import TourStage
 from designer.app.tour.steps import STEPS
 from designer.base.texts import msg
 
@@ -22,7 +22,7 @@ class Tour(QObject):
     ended = Signal()
     """The card is gone, and focus must be restored."""
 
-    def __init__(self, context: AppContext, stage: Stage, window: QMainWindow) -> None:
+    def __init__(self, context: AppContext, stage: TourStage, window: QMainWindow) -> None:
         super().__init__(window)
         self._context = context
         self._stage = stage

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QHeaderView, QTreeWidget, QTreeWidgetItem
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Row
+from designer.app.widgets.fact_table import FactRow
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Face, Role
 
@@ -44,7 +44,7 @@ class CheckList(QTreeWidget):
             self.headerItem().setTextAlignment(at, _RIGHT)
         self.itemChanged.connect(self._report)
 
-    def show_rows(self, rows: Sequence[Row], unticked: Container[str], *, is_fixed: bool = False) -> None:
+    def show_rows(self, rows: Sequence[FactRow], unticked: Container[str], *, is_fixed: bool = False) -> None:
         """Show the rows, keeping the current one if their number is unchanged. ``is_fixed`` omits the check boxes."""
         with QSignalBlocker(self):
             if len(rows) != self.topLevelItemCount():

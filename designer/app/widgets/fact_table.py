@@ -34,7 +34,7 @@ _ROW_EDGE, _HEAD_EDGE = 8, 10
 
 
 @record
-class Cell:
+class FactCell:
     """A table cell with already translated text.
 
     ``letter`` is a bold prefix. With ``background``, both are drawn on a badge of that colour, so that colour is
@@ -57,28 +57,28 @@ class Cell:
 
 
 @record
-class Row:
+class FactRow:
     """A table row and the key that identifies it."""
 
-    cells: tuple[Cell, ...]
+    cells: tuple[FactCell, ...]
     key: str = ""
 
 
 class FactModel(QAbstractTableModel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._headings: tuple[Cell, ...] = ()
-        self._rows: tuple[Row, ...] = ()
+        self._headings: tuple[FactCell, ...] = ()
+        self._rows: tuple[FactRow, ...] = ()
         self._wrapped_headings: dict[int, str] = {}
 
-    def show(self, headings: Sequence[Cell], rows: Sequence[Row]) -> None:
+    def show(self, headings: Sequence[FactCell], rows: Sequence[FactRow]) -> None:
         """Replace the headings and all rows."""
         self.beginResetModel()
         self._headings, self._rows = tuple(headings), tuple(rows)
         self._wrapped_headings = {}
         self.endResetModel()
 
-    def change(self, rows: Sequence[Row]) -> None:
+    def change(self, rows: Sequence[FactRow]) -> None:
         """Replace the rows, keeping the selection and scroll position if their number is unchanged."""
         if len(rows) != len(self._rows):
             self.show(self._headings, rows)
@@ -102,11 +102,11 @@ class FactModel(QAbstractTableModel):
         return max((len(found) for found in lines.values()), default=1)
 
     @property
-    def headings(self) -> tuple[Cell, ...]:
+    def headings(self) -> tuple[FactCell, ...]:
         return self._headings
 
     @property
-    def rows(self) -> tuple[Row, ...]:
+    def rows(self) -> tuple[FactRow, ...]:
         return self._rows
 
     def rowCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
@@ -131,7 +131,7 @@ class FactModel(QAbstractTableModel):
             return self._wrapped_headings[section]
         return self._cell_data(self._headings[section], role)
 
-    def _cell_data(self, cell: Cell, role: int) -> Any:  # noqa: ANN401 - Qt's variant
+    def _cell_data(self, cell: FactCell, role: int) -> Any:  # noqa: ANN401 - Qt's variant
         if role == Qt.ItemDataRole.DisplayRole:
             return f"{cell.letter} {cell.text}".strip() if cell.letter else cell.text
         if role == Qt.ItemDataRole.ToolTipRole:
@@ -156,7 +156,7 @@ class FactDelegate(QStyledItemDelegate):
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
         cell = index.data(CELL_ROLE)
-        if not isinstance(cell, Cell):
+        if not isinstance(cell, FactCell):
             return
         cell = self.displayed(cell)
         area: QRect = option.rect
@@ -174,29 +174,29 @@ class FactDelegate(QStyledItemDelegate):
 
     def sizeHint(self, option: QStyleOptionViewItem, index: Index) -> QSize:
         cell = index.data(CELL_ROLE)
-        return QSize(self.needed_width(cell), ROW) if isinstance(cell, Cell) else super().sizeHint(option, index)
+        return QSize(self.needed_width(cell), ROW) if isinstance(cell, FactCell) else super().sizeHint(option, index)
 
-    def displayed(self, cell: Cell) -> Cell:
+    def displayed(self, cell: FactCell) -> FactCell:
         """Return the cell as currently painted: with its full or its brief text."""
         is_brief = self.has_brief_figures if cell.wraps else self.is_brief
         return replace(cell, text=cell.brief) if is_brief and cell.brief else cell
 
-    def needed_width(self, cell: Cell) -> int:
+    def needed_width(self, cell: FactCell) -> int:
         """Return the width at which the cell fits on one line."""
         text = QFontMetrics(self._bold if cell.bold else self._font).horizontalAdvance(cell.text)
         note = QFontMetrics(self._small).horizontalAdvance(cell.note) + _GAP if cell.note else 0
         return text + note + self._non_text_width(cell) + 2
 
-    def lines_in(self, cell: Cell, width: int) -> tuple[str, ...]:
+    def lines_in(self, cell: FactCell, width: int) -> tuple[str, ...]:
         """Return the cell's current text wrapped to this column width."""
         font, most = self._bold if cell.bold else self._font, _MAX_LINES if cell.wraps else 1
         return wrap_text(self.displayed(cell).text, font, room=width - self._non_text_width(cell), most=most)
 
-    def _non_text_width(self, cell: Cell) -> int:
+    def _non_text_width(self, cell: FactCell) -> int:
         letter = QFontMetrics(self._bold).horizontalAdvance(cell.letter) + _LETTER_GAP if cell.letter else 0
         return letter + (2 * _BADGE_GAP + 4 if cell.background is not None else 2 * _GAP)
 
-    def _paint_cell(self, painter: QPainter, area: QRectF, cell: Cell, *, chosen: bool) -> None:
+    def _paint_cell(self, painter: QPainter, area: QRectF, cell: FactCell, *, chosen: bool) -> None:
         inner = area.adjusted(_GAP, 0, -_GAP, -1)
         if cell.background is not None:
             badge = area.adjusted(2, 3, -2, -4)

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QLabel, QPushButton, QSizePoli
 from designer.app.layouts import FROM_STYLE, row
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import icon_button, styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
@@ -20,10 +20,10 @@ _TIMEOUT_MS = 8000
 _NARROWEST, _HEIGHT = 480, 25
 _PLACEMENT_EVENTS = frozenset({QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.Move, QEvent.Type.Resize})
 _LOOKS = {
-    Severity.DONE: ("circle-check", Role.ONLINE),
-    Severity.INFO: ("info-circle", Role.PRIMARY),
-    Severity.WARNING: ("alert-triangle", Role.PENDING),
-    Severity.ERROR: ("alert-octagon", Role.FAILED),
+    NoticeSeverity.DONE: ("circle-check", Role.ONLINE),
+    NoticeSeverity.INFO: ("info-circle", Role.PRIMARY),
+    NoticeSeverity.WARNING: ("alert-triangle", Role.PENDING),
+    NoticeSeverity.ERROR: ("alert-octagon", Role.FAILED),
 }
 
 
@@ -102,7 +102,7 @@ class NoticeStrip(QFrame):
         self.raise_()
         announce(self, self._text.text())
         asks = notice.other_text is not None
-        if asks or notice.stands or notice.severity is Severity.ERROR:
+        if asks or notice.stands or notice.severity is NoticeSeverity.ERROR:
             self._leave.stop()
         else:
             self._leave.start()

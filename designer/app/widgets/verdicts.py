@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from types import MappingProxyType
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell
+from designer.app.widgets.fact_table import FactCell
 from designer.assessment.outcome_words import Judgement, impact_of, outcome_impact
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
-from designer.comparison.criterion import Cell as Figure
+from designer.comparison.criterion import CriterionValue
 from designer.drawing.graphics.ink import Role
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
@@ -21,25 +21,25 @@ TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
 )
 
 
-def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, key: str) -> Cell:
+def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, key: str) -> FactCell:
     """Return the cell for an event in a design; a dash if the event does not apply.
 
     The tooltip gives all qualifiers, the reason, the RTO, the data loss and the VMs that do not start.
     """
     if verdict is None:
         hint = context.text(msg("This event does not apply to this variant."))
-        return Cell("–", Role.FAINT, hint=hint, key=key)
+        return FactCell("–", Role.FAINT, hint=hint, key=key)
     impact = impact_of(design, verdict)
     hint = "\n".join(context.text(line) for line in (impact.text, verdict.reason, *hint_facts(design, verdict)))
     role, note = TONE_ROLES[impact.tone], context.text(impact.notes[0] if impact.notes else "")
-    return Cell(context.text(impact.label), role, hint=hint, background=role, key=key, wraps=True, note=note)
+    return FactCell(context.text(impact.label), role, hint=hint, background=role, key=key, wraps=True, note=note)
 
 
-def outcome_cell(context: AppContext, figure: Figure, key: str) -> Cell:
+def outcome_cell(context: AppContext, figure: CriterionValue, key: str) -> FactCell:
     """Return the cell for a criterion whose value is an outcome."""
     plain = outcome_impact(Outcome(str(figure.value)))
     label, role = context.text(figure.told or plain.label), TONE_ROLES[figure.judgement or plain.tone]
-    return Cell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, key=key, wraps=True)
+    return FactCell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, key=key, wraps=True)
 
 
 def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:

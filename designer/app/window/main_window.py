@@ -41,7 +41,7 @@ from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.widgets.notice_strip import NoticeStrip
-from designer.app.window.mode_switch import ModeSwitch
+from designer.app.window.mode_switch import ModeController
 from designer.app.window.pages import Pages
 from designer.app.window.panel_handlers import PanelHandlers
 from designer.app.window.part_opener import PartOpener
@@ -169,10 +169,10 @@ class MainWindow(QMainWindow):
     @cached_property
     def tour(self) -> "Tour":
         """The guided tour over this window."""
-        from designer.app.tour.stage import Stage  # noqa: PLC0415 - the tour is rarely run
+        from designer.app.tour.stage import TourStage  # noqa: PLC0415 - the tour is rarely run
         from designer.app.tour.tour import Tour  # noqa: PLC0415 - the tour is rarely run
 
-        tour = Tour(self._context, Stage(self._controller, self._context, self.actions_set, self), self)
+        tour = Tour(self._context, TourStage(self._controller, self._context, self.actions_set, self), self)
         tour.ended.connect(self._modes.focus_page)
         return tour
 
@@ -233,7 +233,7 @@ class MainWindow(QMainWindow):
 
     def _build_modes(self) -> None:
         controller, preferences = self._controller, self._context.preferences
-        modes = self._modes = ModeSwitch(
+        modes = self._modes = ModeController(
             controller, preferences, self.pages, panels=self.panels, presenter=self.presenter, centre=self._column
         )
         modes.variant_bars = (self.variants, self._line)

@@ -10,7 +10,7 @@ from designer.app.services.preferences import Preferences
 from designer.app.window.pages import Pages
 
 
-class ModeSwitch(QObject):
+class ModeController(QObject):
     """Follows the mode, the opening of a project and the presentation."""
 
     switched = Signal()

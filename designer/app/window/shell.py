@@ -17,11 +17,11 @@ from designer.app.action_handlers.importing import ImportHandlers
 from designer.app.dialogs.recovering.unsaved import UnsavedDialog, UnsavedProject
 from designer.app.document.autosave import find_unsaved_work, recovery_folder
 from designer.app.document.document_controller import Mode
-from designer.app.files.project_loader import Request, Wanted
+from designer.app.files.project_loader import LoadRequest, Wanted
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.desktop import write_to_console
 from designer.app.runtime.instance_lock import release_instance_lock
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
@@ -103,7 +103,7 @@ class Shell(QObject):
             opened.notify_recovered_work()
         shown.offer_recovery(left_behind)
 
-    def open_beside(self, request: Request) -> None:
+    def open_beside(self, request: LoadRequest) -> None:
         """Open the document in a new tab, or activate the tab that already has the file."""
         if request.what is Wanted.PATH and (there := self._workspace_of(Path(request.name))) is not None:
             self.show(there)
@@ -188,7 +188,7 @@ class Shell(QObject):
     def start_tour(self) -> None:
         """Start the tour, on an empty canvas in a new tab if a project is open."""
         if self._shown is not None and self._shown.controller.is_open:
-            self.open_beside(Request(Wanted.BLANK))
+            self.open_beside(LoadRequest(Wanted.BLANK))
         if self._shown is not None:
             self._shown.window.tour.begin()
 
@@ -214,7 +214,7 @@ class Shell(QObject):
             workspace.recovery.write_now()
         message = msg("An internal error occurred. Your work has been preserved; save it under a new name.")
         for workspace in self._workspaces:
-            workspace.controller.notify(Notice(message, Severity.ERROR))
+            workspace.controller.notify(Notice(message, NoticeSeverity.ERROR))
 
     def stop(self) -> None:
         """Release the process's socket and locks on a clean exit."""

@@ -7,7 +7,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.preferences import Preferences, default_window_size
-from designer.app.window.mode_switch import ModeSwitch
+from designer.app.window.mode_switch import ModeController
 
 STATE_VERSION = 2
 """Qt ignores a dock state that was saved with another version."""
@@ -23,7 +23,7 @@ class WindowLayout(QObject):
         controller: DocumentController,
         preferences: Preferences,
         *,
-        modes: ModeSwitch,
+        modes: ModeController,
     ) -> None:
         super().__init__(window)
         self._window = window

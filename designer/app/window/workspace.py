@@ -16,7 +16,7 @@ from designer.app.document.file_watch import FileWatch
 from designer.app.document.live_checks import LiveChecks
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.context import AppContext, build_context
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.preferences import Preferences
 from designer.app.services.qt_texts import QtTexts
 from designer.app.widgets.theme import apply_theme, style_window
@@ -103,7 +103,7 @@ class Workspace(QObject):
         if found := find_unsaved_work(self._recovery_folder, frozenset()):
             self._list_recovered(found)
         else:
-            self.controller.notify(Notice(msg("There is no unsaved work to recover."), Severity.DONE))
+            self.controller.notify(Notice(msg("There is no unsaved work to recover."), NoticeSeverity.DONE))
 
     def notify_recovered_work(self) -> None:
         """Notify the user if there is recovered work for the file just opened."""
@@ -132,7 +132,7 @@ class Workspace(QObject):
         self._offer_later(msg("You can restore the unsaved work later from File, Recovered work."), waiting)
 
     def _offer_later(self, message: Message, waiting: tuple[Recoverable, ...]) -> None:
-        notice = Notice(message, Severity.WARNING, None, msg("Recovered work…"), self.show_recovered, stands=True)
+        notice = Notice(message, NoticeSeverity.WARNING, None, msg("Recovered work…"), self.show_recovered, stands=True)
         self.controller.notify(replace(notice, holds=lambda: any(work.journal.exists() for work in waiting)))
 
     def show_discarded(self) -> None:
@@ -296,7 +296,7 @@ class Workspace(QObject):
             )
         hint = msg("It is kept for {days} days: File, Discarded work.", days=DAYS_KEPT)
         self.controller.notify(
-            Notice(message, Severity.DONE, hint, msg("Undo"), partial(self._undo_discard, kept), stands=True)
+            Notice(message, NoticeSeverity.DONE, hint, msg("Undo"), partial(self._undo_discard, kept), stands=True)
         )
         self.window.strip.prune_persistent()
         self._offer_discarded()

@@ -11,7 +11,14 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.cli.console import Console, rounded
 from designer.cli.usage import Options, shortened
-from designer.engine.verify.calibration import Calibration, Figures, Group, Measurement, Prediction, calibrate
+from designer.engine.verify.calibration import (
+    Calibration,
+    Figures,
+    Measurement,
+    MeasurementGroup,
+    Prediction,
+    calibrate,
+)
 from designer.persistence.files import reason_of
 from designer.persistence.windows_files import check_name
 
@@ -244,7 +251,7 @@ def _summary_cells(figures: Figures, target: Message | str, title: Message) -> t
     return (f"{figures.predicted}/{figures.rows}", *errors, target, title)
 
 
-def _target_text(group: Group) -> Message | str:
+def _target_text(group: MeasurementGroup) -> Message | str:
     if group.target_mean_pct is None:
         return "–"
     mean = Decimal(group.target_mean_pct, 0)

@@ -17,9 +17,9 @@ from designer.cli.console import Console, rounded
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, Ranking, compare, rank
-from designer.comparison.criterion import Cell, Criterion, Value, with_its_unit
+from designer.comparison.criterion import Criterion, CriterionValue, Value, with_its_unit
 from designer.comparison.recommend import architects_choice
-from designer.comparison.summary.key_rows import Answer, KeyRow, key_caveats, key_rows
+from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.model.project import Project
 from designer.persistence.files import load
 from designer.resilience.cluster.outcome import Outcome
@@ -181,7 +181,7 @@ def _print_overview(comparison: Comparison | Ranking, console: Console) -> None:
         console.say(caveat)
 
 
-def _answer_text(answer: Answer, width: int, console: Console) -> str:
+def _answer_text(answer: OverviewAnswer, width: int, console: Console) -> str:
     text = msg("× {value}", value=answer.text) if answer.tone is Judgement.BAD else answer.text
     lines = wrap(console.text(text), width)
     if answer.note is not None:
@@ -252,7 +252,7 @@ def _print_legend(comparison: Comparison, console: Console) -> None:
         console.table((msg("outcome"), msg("impact on the VMs")), rows)
 
 
-def _cell_text(cell: Cell, unit: str) -> Message | str:
+def _cell_text(cell: CriterionValue, unit: str) -> Message | str:
     """Format a value with its unit; mark an insufficient value or a missed target with a cross."""
     if cell.value is None:
         return "–"

@@ -7,7 +7,7 @@ from designer.cli.console import Console
 from designer.cli.executors import add_executor_option, parallel_map
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, whole
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.verify.explore import MOST_VMS, Findings, explore_task, tasks, with_first_vms
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster
@@ -91,7 +91,7 @@ def _print_result(design: Design, findings: Findings, console: Console) -> None:
     )
     console.line("")
     rows: list[tuple[Message | str, ...]] = [
-        (str(count), RUN_OUTCOME[Outcome(name)]) for name, count in findings.outcomes
+        (str(count), RUN_OUTCOME[RunOutcome(name)]) for name, count in findings.outcomes
     ]
     console.table((msg("runs"), msg("outcome")), rows, right=(0,))
     console.line("")

@@ -27,7 +27,7 @@ from designer.inventory.draft import Draft, ImportOptions, Line
 from designer.inventory.formats import FORMATS, mapping_of, read
 from designer.inventory.import_summary import describe
 from designer.inventory.inventory import Subject
-from designer.inventory.kinds import Format, Kind
+from designer.inventory.kinds import Format, InventoryKind
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.model.defaults.names import default_names_in
@@ -82,7 +82,7 @@ def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.inventory)
     name = shortened_name(arguments.inventory)
     contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large))
-    kind = None if arguments.kind == _AUTO else Kind(arguments.kind)
+    kind = None if arguments.kind == _AUTO else InventoryKind(arguments.kind)
     file_format, reading = read(contents, kind, column_choices(arguments))
     options = ImportOptions(
         primary=tuple(arguments.primary),

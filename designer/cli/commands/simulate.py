@@ -12,7 +12,7 @@ from designer.cli.projects import PreparedOutput, add_project_options, open_desi
 from designer.cli.scenario import add_scenario_options, scenario_from
 from designer.cli.usage import Options
 from designer.engine.kernel.state import REPLICA, VmCondition
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.run import run as run_scenario
 from designer.engine.serialize import run_json, trace_lines
 from designer.film.replica_captions import protection_texts
@@ -71,7 +71,7 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
         console.say(_totals(timeline, has_roles=has_roles))
     for note in (*protection_texts(timeline.end), *_notes(design, timeline)):
         console.say(note)
-    if timeline.outcome is Outcome.COMPLETED and timeline.is_lasting:
+    if timeline.outcome is RunOutcome.COMPLETED and timeline.is_lasting:
         console.say(
             msg("The move completed, but a later failure took roles down.")
             if has_roles
@@ -111,7 +111,7 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
         notes.append(msg("The times of Hyper-V Replica and its data loss are estimates from the design's settings."))
     if timeline.rounds:
         notes += [saving_note(design), caveats_note(design, Result.MIGRATION)]
-    if timeline.outcome is Outcome.RECOVERED:
+    if timeline.outcome is RunOutcome.RECOVERED:
         notes.append(caveats_note(design, Result.RECOVERY))
     elif not timeline.rounds:
         notes.append(caveats_note(design, Result.SURVIVAL))

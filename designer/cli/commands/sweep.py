@@ -10,7 +10,7 @@ from designer.cli.console import Console, rounded
 from designer.cli.executors import add_executor_option, parallel_map
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, UsageError, one_of
-from designer.comparison.sweep import Point, Sweep, evaluate_shape, sweep_of
+from designer.comparison.sweep import Sweep, SweepPoint, evaluate_shape, sweep_of
 from designer.comparison.trade_off import DOWNTIME, SERVERS
 from designer.model.design import Design
 from designer.model.products import product_named, products_of
@@ -46,7 +46,7 @@ def run(arguments: Namespace, console: Console) -> int:
     project, design = open_design(arguments.file, arguments.design)
     primary, secondary = arguments.max
     wanted = shapes(design, primary, secondary, arguments.storage)
-    points: list[Point] = []
+    points: list[SweepPoint] = []
     for number, point in enumerate(
         parallel_map(
             partial(evaluate_shape, design, typed=project.reliability, prices=project.prices),
@@ -106,7 +106,7 @@ def _document(design: Design, most: tuple[int, int], sweep: Sweep, console: Cons
     }
 
 
-def _point(number: int, point: Point, in_front: bool, console: Console) -> dict[str, object]:  # noqa: FBT001 - a field
+def _point(number: int, point: SweepPoint, in_front: bool, console: Console) -> dict[str, object]:  # noqa: FBT001 - a field
     shape = point.shape
     return {
         "n": number,
@@ -153,7 +153,7 @@ def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
     console.say(sweep.price_reason)
 
 
-def _row(point: Point) -> tuple[Message | str, ...]:
+def _row(point: SweepPoint) -> tuple[Message | str, ...]:
     return (
         f"{point.shape.label}, {product_named(point.shape.storage).label}"
         if point.shape.storage
@@ -169,7 +169,7 @@ def _row(point: Point) -> tuple[Message | str, ...]:
     )
 
 
-def _cell_text(point: Point, measure: str) -> Message | str:
+def _cell_text(point: SweepPoint, measure: str) -> Message | str:
     value = point.value(measure)
     if value is None:
         return "–"

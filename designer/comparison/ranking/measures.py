@@ -16,7 +16,7 @@ from designer.model.site import SiteRole
 from designer.storage.racks import SiteText, worded_for
 
 
-class Topic(StrEnum):
+class OverviewTopic(StrEnum):
     """The rows of the overview, in display order."""
 
     TARGETS = "targets"
@@ -37,7 +37,7 @@ class Topic(StrEnum):
 class Measure:
     """``claim`` says, without a subject, how a variant with this ``figure`` is ahead; ``shown`` formats the figure."""
 
-    topic: Topic
+    topic: OverviewTopic
     figure: Callable[[Assessment], float]
     claim: Callable[[Assessment], Message | SiteText]
     shown: Callable[[float], Message] | None = None
@@ -84,7 +84,7 @@ def licence_measure(variants: Sequence[Assessment]) -> Measure:
         if True in by_core
         else ("licences", msg("needs fewer licences"))
     )
-    return Measure(Topic.HARDWARE, attrgetter(f"hardware.{figure}"), lambda _: claim, _number)
+    return Measure(OverviewTopic.HARDWARE, attrgetter(f"hardware.{figure}"), lambda _: claim, _number)
 
 
 def _number(value: float) -> Message:
@@ -95,7 +95,7 @@ def _number(value: float) -> Message:
 class _FailureRow:
     """Builds the measures of a row that shows one kind of failure; ``when`` names it in a subordinate clause."""
 
-    topic: Topic
+    topic: OverviewTopic
     worst: Callable[[Assessment], WorstCase | None]
     when: Message | SiteText
 
@@ -166,34 +166,36 @@ def _site_then_node(variant: Assessment) -> WorstCase | None:
     return variant.singles.worst_case(FailureKind.SITE) if effect is None else WorstCase((effect,))
 
 
-_NODE = _FailureRow(Topic.NODE, lambda variant: variant.singles.worst_case(FailureKind.NODE), msg("when a node fails"))
+_NODE = _FailureRow(
+    OverviewTopic.NODE, lambda variant: variant.singles.worst_case(FailureKind.NODE), msg("when a node fails")
+)
 _SITE = _FailureRow(
-    Topic.SITE,
+    OverviewTopic.SITE,
     lambda variant: variant.singles.worst_case(FailureKind.SITE),
     SiteText(msg("when a site is lost"), msg("when a rack is lost")),
 )
 _LINK = _FailureRow(
-    Topic.LINK, lambda variant: variant.singles.worst_case(FailureKind.LINK), msg("when a link or switch fails")
+    OverviewTopic.LINK, lambda variant: variant.singles.worst_case(FailureKind.LINK), msg("when a link or switch fails")
 )
 _SITE_THEN_NODE = _FailureRow(
-    Topic.SITE_THEN_NODE,
+    OverviewTopic.SITE_THEN_NODE,
     _site_then_node,
     SiteText(msg("when a site and then a node fail"), msg("when a rack and then a node fail")),
 )
 
 MEMORY = Measure(
-    Topic.HARDWARE,
+    OverviewTopic.HARDWARE,
     attrgetter("hardware.memory_mib"),
     lambda _: msg("needs less memory"),
     lambda mib: memory_text(int(mib)),
 )
-SERVERS = Measure(Topic.HARDWARE, attrgetter("hardware.nodes"), lambda _: msg("has fewer servers"), _number)
+SERVERS = Measure(OverviewTopic.HARDWARE, attrgetter("hardware.nodes"), lambda _: msg("has fewer servers"), _number)
 OFF_AFTER_SITE_AND_NODE = _SITE_THEN_NODE.off()
 OUTCOMES: tuple[Measure, ...] = (
     *_NODE.in_kind(),
     *_SITE.in_kind(),
     Measure(
-        Topic.HEADROOM,
+        OverviewTopic.HEADROOM,
         memory_fit,
         lambda _: SiteText(
             msg("has more memory for the VMs when a site is lost"),
@@ -202,13 +204,13 @@ OUTCOMES: tuple[Measure, ...] = (
     ),
     *_LINK.in_kind(),
     OFF_AFTER_SITE_AND_NODE,
-    Measure(Topic.DOWNTIME, downtime_s, lambda _: msg("has less annual downtime"), time_text),
+    Measure(OverviewTopic.DOWNTIME, downtime_s, lambda _: msg("has less annual downtime"), time_text),
     *_NODE.in_degree(),
     *_SITE.in_degree(),
     *_LINK.in_degree(),
     _LINK.pause(),
     Measure(
-        Topic.HEADROOM,
+        OverviewTopic.HEADROOM,
         lambda variant: -free_percent(variant),
         lambda _: msg("has more memory headroom"),
         lambda used: percent_text(-used),

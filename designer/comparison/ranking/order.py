@@ -9,7 +9,7 @@ from designer.analysis.bom.parts import OWN_DISKS, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
-from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, Topic, licence_measure
+from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, OverviewTopic, licence_measure
 from designer.model.policy import FailureCase
 
 
@@ -71,14 +71,14 @@ def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
     return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.total > theirs.total else set()
 
 
-def row_figures(topic: Topic, variant: Assessment) -> tuple[float, ...]:
+def row_figures(topic: OverviewTopic, variant: Assessment) -> tuple[float, ...]:
     """Sort key for one row of outcomes."""
     return tuple(measure.figure(variant) for measure in OUTCOMES if measure.topic is topic)
 
 
 def better_outcomes(variant: Assessment, rival: Assessment) -> tuple[Measure, ...]:
     """Return the measure by which a variant wins each row of outcomes, the most important first."""
-    deciding: dict[Topic, Measure] = {}
+    deciding: dict[OverviewTopic, Measure] = {}
     for measure in OUTCOMES:
         if measure.figure(variant) != measure.figure(rival):
             deciding.setdefault(measure.topic, measure)

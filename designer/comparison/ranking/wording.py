@@ -14,7 +14,7 @@ from designer.comparison.ranking.measures import (
     MEMORY,
     OFF_AFTER_SITE_AND_NODE,
     SERVERS,
-    Topic,
+    OverviewTopic,
     has_third_site,
     licence_measure,
 )
@@ -43,17 +43,19 @@ _OTHER_PARTS = {
 }
 
 
-def deciding_sentence(order: Sequence[Assessment]) -> tuple[Topic, Message]:
+def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
     """Say why the first variant is ahead of the second, and in which row."""
     first, *rivals = order
     label = first.design.label
     if not rivals:
-        return Topic.TARGETS, status_sentence(first)
+        return OverviewTopic.TARGETS, status_sentence(first)
     rival = rivals[0]
     if first.idle_count < rival.idle_count:
-        return Topic.WARNINGS, msg("{label} ranks first because VMs of the other variants cannot run.", label=label)
+        return OverviewTopic.WARNINGS, msg(
+            "{label} ranks first because VMs of the other variants cannot run.", label=label
+        )
     if missed_counts(first) < missed_counts(rival):
-        return Topic.TARGETS, _by_targets(first, rivals)
+        return OverviewTopic.TARGETS, _by_targets(first, rivals)
     topic, claim = _claim_among_equals(first, rival, order)
     equals = tuple(variant.design.label for variant in order if standing(variant)[:-1] == standing(first)[:-1])
     is_pair = equals == (label, rival.design.label)
@@ -64,12 +66,16 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[Topic, Message]:
             if is_pair
             else msg("{labels} all meet every target", labels=equals)
         )
-    if topic in {Topic.COST, Topic.HARDWARE} and better_outcomes(first, rival) and not better_outcomes(rival, first):
+    if (
+        topic in {OverviewTopic.COST, OverviewTopic.HARDWARE}
+        and better_outcomes(first, rival)
+        and not better_outcomes(rival, first)
+    ):
         claim = msg("{claim} and does no worse in any failure", claim=claim)
     if not is_pair:
         names: dict[str, Message | str] = {"tie": tie, "label": label, "rival": rival.design.label, "claim": claim}
         return topic, msg("{tie}, but {label} is ahead of {rival}: it {claim}.", **names)
-    if topic not in {Topic.WARNINGS, Topic.COST, Topic.HARDWARE}:
+    if topic not in {OverviewTopic.WARNINGS, OverviewTopic.COST, OverviewTopic.HARDWARE}:
         is_priced = first.purchase.is_comparable(rival.purchase)
         tie = (
             msg("{tie} at the same cost", tie=tie)
@@ -188,14 +194,16 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment]) -> Message:
     return msg("No variant meets every target; {label} comes closest because, unlike {rival}, it {claim}.", **names)
 
 
-def _claim_among_equals(first: Assessment, rival: Assessment, order: Sequence[Assessment]) -> tuple[Topic, Message]:
+def _claim_among_equals(
+    first: Assessment, rival: Assessment, order: Sequence[Assessment]
+) -> tuple[OverviewTopic, Message]:
     if len(first.errors) < len(rival.errors):
-        return Topic.WARNINGS, _lacks_errors(first, rival)
+        return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
     if first.purchase.is_cheaper(rival.purchase):
-        return Topic.COST, _costs_less(first, rival)
+        return OverviewTopic.COST, _costs_less(first, rival)
     measure = deciding_measure(first, rival, order)
     if measure is None:
-        return Topic.TARGETS, msg("stands first in the project")
+        return OverviewTopic.TARGETS, msg("stands first in the project")
     claims = [measure.advantage(first, rival)]
     if measure is MEMORY and SERVERS.is_ahead(first, rival):
         claims.append(SERVERS.advantage(first, rival))

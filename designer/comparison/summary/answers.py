@@ -35,7 +35,7 @@ _CASES: dict[FailureCase, Message | SiteText] = {
 
 
 @record
-class Answer:
+class OverviewAnswer:
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
@@ -49,7 +49,7 @@ class Answer:
     is_best: bool = False
 
 
-def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -> Answer:
+def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -> OverviewAnswer:
     """Word and rate the worst failure of one kind."""
     if worst is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
@@ -82,7 +82,7 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         left_out,
         msg("misses the RTO") if is_late else None,
     )
-    return Answer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
+    return OverviewAnswer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:
@@ -110,63 +110,63 @@ def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
     )
 
 
-def targets(variant: Assessment) -> Answer:
+def targets(variant: Assessment) -> OverviewAnswer:
     checks, missed = variant.stated_targets, variant.missed_targets
     if variant.idle_count:
-        return Answer(msg("VMs cannot run"), never_running_text(variant.idle_count), None, Judgement.BAD)
+        return OverviewAnswer(msg("VMs cannot run"), never_running_text(variant.idle_count), None, Judgement.BAD)
     if not checks:
         return _blank(msg("No targets are set."))
     reason = sentences(*map(_result_sentence, missed or checks))
     if not missed:
-        return Answer(msg("All met"), reason, None, Judgement.GOOD)
+        return OverviewAnswer(msg("All met"), reason, None, Judgement.GOOD)
     note = joined(*dict.fromkeys(_missed_name(variant, check) for check in missed))
     event = next((check.effect.event for check in missed if check.effect is not None), "")
-    return Answer(msg_n("{n} missed", "{n} missed", len(missed)), reason, note, Judgement.BAD, event)
+    return OverviewAnswer(msg_n("{n} missed", "{n} missed", len(missed)), reason, note, Judgement.BAD, event)
 
 
-def hardware(variant: Assessment, variants: Sequence[Assessment]) -> Answer:
+def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
     servers = variant.hardware
     reason = sentences(msg("{what}.", what=servers.size_text), metrics.licences(variant.design).reason)
     third = msg("a third site") if has_third_site(variant) and not all(map(has_third_site, variants)) else None
-    return Answer(servers.brief_text, reason, joined(servers.licence_text, third))
+    return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third))
 
 
-def cost(variant: Assessment, variants: Sequence[Assessment]) -> Answer:
+def cost(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
     """A total that omits what the others include would look cheap, so it is not shown."""
     figure = variant.cost
     reason = cost_reason(variant.design, figure)
     if figure is None:
-        return Answer(msg("Not priced"), reason)
+        return OverviewAnswer(msg("Not priced"), reason)
     purchases = [other.purchase for other in variants if other.cost is not None]
     if variant.purchase.lacks_prices_of(purchases):
-        return Answer(msg("Not fully priced"), reason)
+        return OverviewAnswer(msg("Not fully priced"), reason)
     total, period = money_text(figure.total, figure.currency), msg_n("over {n} year", "over {n} years", figure.years)
     note = joined(period, msg("example prices") if figure.is_example else None)
-    return Answer(total if figure.is_complete else msg("at least {share}", share=total), reason, note)
+    return OverviewAnswer(total if figure.is_complete else msg("at least {share}", share=total), reason, note)
 
 
-def site_then_node(variant: Assessment) -> Answer:
+def site_then_node(variant: Assessment) -> OverviewAnswer:
     effect = variant.site_then_node
     if effect is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
     if off := len(effect.left_off) + len(effect.left_out):
         by_hand = msg("the others are started by hand") if effect.down_count > len(effect.left_off) else None
-        return Answer(_off_text(off), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
+        return OverviewAnswer(_off_text(off), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
-    return Answer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
+    return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
 
 
-def site_switch(variant: Assessment) -> Answer:
+def site_switch(variant: Assessment) -> OverviewAnswer:
     switch = variant.site_switch
     if switch is None:
         return _blank(msg("The design has one site."))
     if switch.downtime_s is None:
-        return Answer(msg("Not possible"), switch.reason, None, Judgement.DOUBTFUL)
+        return OverviewAnswer(msg("Not possible"), switch.reason, None, Judgement.DOUBTFUL)
     text = msg("Live migration") if switch.is_live else msg("Shutdown and boot")
-    return Answer(text, switch.reason, msg("{time} for each VM", time=time_text(switch.downtime_s)))
+    return OverviewAnswer(text, switch.reason, msg("{time} for each VM", time=time_text(switch.downtime_s)))
 
 
-def link_need(variant: Assessment) -> Answer:
+def link_need(variant: Assessment) -> OverviewAnswer:
     need = variant.link_need
     if need is None:
         return _blank(msg("Nothing is replicated."))
@@ -184,10 +184,10 @@ def link_need(variant: Assessment) -> Answer:
         assumed if need.is_assumed else None,
     )
     text = msg("about {rate}", rate=rate) if need.is_assumed else rate
-    return Answer(text, reason, latency if limit is not None or variant.design.replica else None)
+    return OverviewAnswer(text, reason, latency if limit is not None or variant.design.replica else None)
 
 
-def headroom(variant: Assessment) -> Answer:
+def headroom(variant: Assessment) -> OverviewAnswer:
     room, target = variant.headroom, variant.design.cluster.targets.headroom_percent
     if room is None:
         return _blank(msg("No VM runs after a node or site failure."))
@@ -195,21 +195,21 @@ def headroom(variant: Assessment) -> Answer:
     text = msg("{percent} free", percent=percent_text(free)) if free else msg("No free memory")
     reason = verdict_text(variant.design, room)
     if room.meets(target):
-        return Answer(text, reason)
+        return OverviewAnswer(text, reason)
     note = None if target is None else msg("target of {target} missed", target=percent_text(target))
     if target is None and memory_fit(variant) is Fit.ENOUGH:
         note = msg("the VMs run with less memory")
     if memory_fit(variant) in {Fit.SQUEEZED, Fit.STARVED}:
         note = msg("VMs get less than they demand")
-    return Answer(text, reason, note, Judgement.DOUBTFUL if target is None else Judgement.BAD)
+    return OverviewAnswer(text, reason, note, Judgement.DOUBTFUL if target is None else Judgement.BAD)
 
 
-def downtime(variant: Assessment) -> Answer:
+def downtime(variant: Assessment) -> OverviewAnswer:
     if variant.downtime is None or variant.idle_count:
         return _blank(msg("Not compared"))
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
-    return Answer(
+    return OverviewAnswer(
         msg("{time} a year", time=time_text(downtime_s(variant))),
         variant.derived(metrics.downtime_cell).reason,
         with_remarks(note, variant.approximations),
@@ -217,12 +217,12 @@ def downtime(variant: Assessment) -> Answer:
     )
 
 
-def errors(variant: Assessment) -> Answer:
+def errors(variant: Assessment) -> OverviewAnswer:
     titles = variant.errors
     if not titles:
-        return Answer(msg("No errors"), msg("No errors"))
+        return OverviewAnswer(msg("No errors"), msg("No errors"))
     reason = sentences(*(msg("{cause}.", cause=title) for title in titles))
-    return Answer(msg_n("{n} error", "{n} errors", len(titles)), reason, joined(*titles), Judgement.BAD)
+    return OverviewAnswer(msg_n("{n} error", "{n} errors", len(titles)), reason, joined(*titles), Judgement.BAD)
 
 
 def _missed_name(variant: Assessment, check: TargetCheck) -> Message:
@@ -244,5 +244,5 @@ def _off_text(count: int) -> Message:
     return msg_n("{n} VM stays off", "{n} VMs stay off", count)
 
 
-def _blank(reason: Message) -> Answer:
-    return Answer(msg("{value}", value="–"), reason)
+def _blank(reason: Message) -> OverviewAnswer:
+    return OverviewAnswer(msg("{value}", value="–"), reason)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, msg
-from designer.comparison.summary.answers import Answer, failure_answer
+from designer.comparison.summary.answers import OverviewAnswer, failure_answer
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.planning.storage_choice import is_unstretched
@@ -15,7 +15,7 @@ from designer.resilience.cluster.outcome import AUTOMATIC
 _KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
 
 
-def if_this_fails(design: Design) -> tuple[Answer, ...]:
+def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
     """Return the answers for a node, a site, a link or switch and an array or drive, in this order.
 
     While no VM can run, every failure would have no impact, so the answers are left unrated. Nor is an outage
@@ -28,7 +28,9 @@ def if_this_fails(design: Design) -> tuple[Answer, ...]:
     singles = single_effects(design)
     answers = {kind: failure_answer(design, kind, singles.worst_case(kind)) for kind in _KINDS}
     if not design.network_links and not (design.is_single_site and is_unstretched(design)):
-        answers[FailureKind.LINK] = Answer(msg("No link yet"), msg("Link two sites to see what a link failure does."))
+        answers[FailureKind.LINK] = OverviewAnswer(
+            msg("No link yet"), msg("Link two sites to see what a link failure does.")
+        )
     missing = next((step for step in missing_steps(design) if step.id != "witness"), None)
     if missing is None:
         return tuple(answers.values())
@@ -44,5 +46,5 @@ def is_site_failover_automatic(design: Design) -> bool:
     return all(effect.is_automatic or effect.outcome in AUTOMATIC for effect in effects)
 
 
-def _unrated(text: Message, reason: Message) -> tuple[Answer, ...]:
-    return (Answer(text, reason),) * len(_KINDS)
+def _unrated(text: Message, reason: Message) -> tuple[OverviewAnswer, ...]:
+    return (OverviewAnswer(text, reason),) * len(_KINDS)

@@ -13,18 +13,18 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text, rounded_s, two_digits
 from designer.comparison.compare import Comparison, Ranking
-from designer.comparison.ranking.measures import MEMORY, Topic, licence_measure
+from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
 from designer.comparison.ranking.order import row_figures, standing
 from designer.comparison.summary import answers
-from designer.comparison.summary.answers import Answer
+from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
 from designer.model.project_data.prices import PriceList
 from designer.storage.racks import SiteText, worded_for
 
 __all__ = [
-    "Answer",
     "KeyRow",
-    "Topic",
+    "OverviewAnswer",
+    "OverviewTopic",
     "design_caveats",
     "first_rows",
     "key_caveats",
@@ -33,7 +33,15 @@ __all__ = [
 ]
 
 
-_BETWEEN_SITES = frozenset({Topic.LINK, Topic.SITE_THEN_NODE, Topic.SITE_SWITCH, Topic.LINK_NEED, Topic.HEADROOM})
+_BETWEEN_SITES = frozenset(
+    {
+        OverviewTopic.LINK,
+        OverviewTopic.SITE_THEN_NODE,
+        OverviewTopic.SITE_SWITCH,
+        OverviewTopic.LINK_NEED,
+        OverviewTopic.HEADROOM,
+    }
+)
 """The rows that a single site would win only because it has no second site to fail over to."""
 
 
@@ -41,10 +49,10 @@ _BETWEEN_SITES = frozenset({Topic.LINK, Topic.SITE_THEN_NODE, Topic.SITE_SWITCH,
 class KeyRow:
     """``scope`` says in lower case what exactly is measured; ``answers`` are in column order, or none if pending."""
 
-    topic: Topic
+    topic: OverviewTopic
     title: Message
     scope: Message
-    answers: tuple[Answer, ...]
+    answers: tuple[OverviewAnswer, ...]
 
 
 def key_rows(comparison: Comparison | Ranking, *, with_suggestion: bool = False) -> tuple[KeyRow, ...]:
@@ -59,14 +67,16 @@ def key_rows(comparison: Comparison | Ranking, *, with_suggestion: bool = False)
 
 def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ...]:
     """Return the rows before any failure is evaluated: only hardware and cost have answers."""
-    pending = set(Topic) - {Topic.HARDWARE, Topic.COST}
+    pending = set(OverviewTopic) - {OverviewTopic.HARDWARE, OverviewTopic.COST}
     return _rows([Assessment(design, prices=prices) for design in designs], pending)
 
 
 def rows_before_downtime(variants: Sequence[Assessment]) -> tuple[KeyRow, ...]:
     """Return the rows that need no availability model; the others have no answers."""
     needs_downtime = any(variant.design.cluster.targets.availability_percent is not None for variant in variants)
-    return _rows(variants, {Topic.DOWNTIME, Topic.TARGETS} if needs_downtime else {Topic.DOWNTIME})
+    return _rows(
+        variants, {OverviewTopic.DOWNTIME, OverviewTopic.TARGETS} if needs_downtime else {OverviewTopic.DOWNTIME}
+    )
 
 
 def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
@@ -109,15 +119,15 @@ def unequal_vms_note(designs: Sequence[Design]) -> Message | None:
     return None
 
 
-def _rows(variants: Sequence[Assessment], pending: Collection[Topic] = ()) -> tuple[KeyRow, ...]:
+def _rows(variants: Sequence[Assessment], pending: Collection[OverviewTopic] = ()) -> tuple[KeyRow, ...]:
     designs = [variant.design for variant in variants]
     are_alike = len({(design.is_stretched, design.is_single_site) for design in designs}) < 2
     omitted = {
-        Topic.SITE_SWITCH: are_alike,
-        Topic.LINK_NEED: are_alike,
-        Topic.SITE_THEN_NODE: bool(designs) and all(design.is_single_site for design in designs),
-        Topic.COST: all(variant.cost is None for variant in variants),
-        Topic.WARNINGS: Topic.TARGETS in pending or not _errors_decide(variants),
+        OverviewTopic.SITE_SWITCH: are_alike,
+        OverviewTopic.LINK_NEED: are_alike,
+        OverviewTopic.SITE_THEN_NODE: bool(designs) and all(design.is_single_site for design in designs),
+        OverviewTopic.COST: all(variant.cost is None for variant in variants),
+        OverviewTopic.WARNINGS: OverviewTopic.TARGETS in pending or not _errors_decide(variants),
     }
     rows = _row_table(variants)
     return tuple(
@@ -136,7 +146,9 @@ def _errors_decide(variants: Sequence[Assessment]) -> bool:
     return len(set(map(standing, variants))) > len({standing(variant)[:-1] for variant in variants})
 
 
-def _with_best(topic: Topic, variants: Sequence[Assessment], cells: Sequence[Answer]) -> tuple[Answer, ...]:
+def _with_best(
+    topic: OverviewTopic, variants: Sequence[Assessment], cells: Sequence[OverviewAnswer]
+) -> tuple[OverviewAnswer, ...]:
     """Mark the best cells, unless all are equal or even the best is bad."""
     keys = _sort_keys(topic, variants)
     ranked = [key for key, variant in zip(keys, variants, strict=True) if _can_be_best(topic, variant)]
@@ -147,30 +159,32 @@ def _with_best(topic: Topic, variants: Sequence[Assessment], cells: Sequence[Ans
     )
 
 
-def _can_be_best(topic: Topic, variant: Assessment) -> bool:
+def _can_be_best(topic: OverviewTopic, variant: Assessment) -> bool:
     """Failures flatter a variant whose VMs do not run."""
     if variant.design.is_single_site and topic in _BETWEEN_SITES:
         return False
-    return bool(variant.design.nodes) and (topic in {Topic.HARDWARE, Topic.COST} or not variant.idle_count)
+    return bool(variant.design.nodes) and (
+        topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} or not variant.idle_count
+    )
 
 
-def _sort_keys(topic: Topic, variants: Sequence[Assessment]) -> Sequence[tuple[float, ...]]:
-    if topic is Topic.HARDWARE:
+def _sort_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> Sequence[tuple[float, ...]]:
+    if topic is OverviewTopic.HARDWARE:
         return [(licence_measure(variants).figure(variant), MEMORY.figure(variant)) for variant in variants]
-    if topic is Topic.COST:
+    if topic is OverviewTopic.COST:
         is_known = all(variant.purchase.is_comparable(variants[0].purchase) for variant in variants)
         return [(variant.purchase.total * is_known,) for variant in variants]
-    if topic is Topic.SITE_SWITCH:
+    if topic is OverviewTopic.SITE_SWITCH:
         times = (None if variant.site_switch is None else variant.site_switch.downtime_s for variant in variants)
         return [(inf if time_s is None else rounded_s(time_s),) for time_s in times]
-    if topic is Topic.LINK_NEED:
+    if topic is OverviewTopic.LINK_NEED:
         return [
             (inf if variant.link_need is None else two_digits(variant.link_need.mbit).value,) for variant in variants
         ]
     return [row_figures(topic, variant) for variant in variants]
 
 
-def _failure(kind: FailureKind, variant: Assessment) -> Answer:
+def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:
     """Only what is doubtful or bad gets a sign."""
     answer = answers.failure_answer(variant.design, kind, variant.singles.worst_case(kind))
     return replace(answer, tone=None) if answer.tone is Judgement.GOOD else answer
@@ -178,32 +192,32 @@ def _failure(kind: FailureKind, variant: Assessment) -> Answer:
 
 def _row_table(
     variants: Sequence[Assessment],
-) -> dict[Topic, tuple[Message | SiteText, Message | SiteText, Callable[[Assessment], Answer]]]:
+) -> dict[OverviewTopic, tuple[Message | SiteText, Message | SiteText, Callable[[Assessment], OverviewAnswer]]]:
     """Return the title, the scope and the cell of each row."""
     worst, has_one_site = msg("worst case"), any(variant.design.is_single_site for variant in variants)
     return {
-        Topic.TARGETS: (msg("Targets"), msg("any single failure"), answers.targets),
-        Topic.HARDWARE: (
+        OverviewTopic.TARGETS: (msg("Targets"), msg("any single failure"), answers.targets),
+        OverviewTopic.HARDWARE: (
             msg("Hardware"),
             msg("all servers") if has_one_site else SiteText(msg("both sites"), msg("both racks")),
             partial(answers.hardware, variants=variants),
         ),
-        Topic.COST: (msg("Cost"), msg("as entered"), partial(answers.cost, variants=variants)),
-        Topic.NODE: (msg("A node fails"), worst, partial(_failure, FailureKind.NODE)),
-        Topic.SITE: (
+        OverviewTopic.COST: (msg("Cost"), msg("as entered"), partial(answers.cost, variants=variants)),
+        OverviewTopic.NODE: (msg("A node fails"), worst, partial(_failure, FailureKind.NODE)),
+        OverviewTopic.SITE: (
             SiteText(msg("A site is lost"), msg("A rack is lost")),
             worst,
             partial(_failure, FailureKind.SITE),
         ),
-        Topic.LINK: (msg("A link or switch fails"), worst, partial(_failure, FailureKind.LINK)),
-        Topic.SITE_THEN_NODE: (
+        OverviewTopic.LINK: (msg("A link or switch fails"), worst, partial(_failure, FailureKind.LINK)),
+        OverviewTopic.SITE_THEN_NODE: (
             SiteText(msg("A site, then a node"), msg("A rack, then a node")),
             worst,
             answers.site_then_node,
         ),
-        Topic.SITE_SWITCH: (msg("Planned site switch"), msg("estimated"), answers.site_switch),
-        Topic.LINK_NEED: (msg("Link needed"), msg("for replication"), answers.link_need),
-        Topic.HEADROOM: (msg("Memory headroom"), msg("after the worst failure"), answers.headroom),
-        Topic.DOWNTIME: (msg("Downtime per VM"), msg("estimated"), answers.downtime),
-        Topic.WARNINGS: (msg("Design errors"), msg("not waived"), answers.errors),
+        OverviewTopic.SITE_SWITCH: (msg("Planned site switch"), msg("estimated"), answers.site_switch),
+        OverviewTopic.LINK_NEED: (msg("Link needed"), msg("for replication"), answers.link_need),
+        OverviewTopic.HEADROOM: (msg("Memory headroom"), msg("after the worst failure"), answers.headroom),
+        OverviewTopic.DOWNTIME: (msg("Downtime per VM"), msg("estimated"), answers.downtime),
+        OverviewTopic.WARNINGS: (msg("Design errors"), msg("not waived"), answers.errors),
     }

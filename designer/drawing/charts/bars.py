@@ -51,7 +51,7 @@ class Hatch(StrEnum):
 
 
 @record
-class Kind:
+class BarSeries:
     """A series: its title, colour and hatching."""
 
     title: Message | str
@@ -75,10 +75,10 @@ class BarChart:
     """Bars with common series and a common axis, labelled with ``unit``."""
 
     bars: tuple[Bar, ...]
-    kinds: tuple[Kind, ...]
+    kinds: tuple[BarSeries, ...]
     axis: Axis
     unit: Message | str
-    unlisted: tuple[Kind, ...] = ()
+    unlisted: tuple[BarSeries, ...] = ()
     """The kinds that the legend leaves out."""
 
 
@@ -103,7 +103,7 @@ def stacked_bars(lettering: Lettering, chart: BarChart, width: float) -> Scene:
     return ordered(items)
 
 
-CUT = Kind(msg("not to scale"), Role.FAINT, Hatch.CUT)
+CUT = BarSeries(msg("not to scale"), Role.FAINT, Hatch.CUT)
 """Legend entry for the break in a truncated bar."""
 
 
@@ -124,7 +124,7 @@ def hatching(rect: Rect, hatch: Hatch) -> Path | None:
     return line(joined(polyline(pair) for pair in lines), Role.PANEL, 1.2) if lines else None
 
 
-def filled(rect: Rect, kind: Kind) -> tuple[Mark, ...]:
+def filled(rect: Rect, kind: BarSeries) -> tuple[Mark, ...]:
     """Fill the rectangle with a series' colour and hatching."""
     lines = hatching(rect, kind.hatch)
     fill = area(rectangle(rect), kind.role)
@@ -146,7 +146,7 @@ def scale(lettering: Lettering, axis: Axis, unit: Message | str, track: Rect) ->
     return _item("scale", "", (*marks, unit_label), SITE_Z - 1)
 
 
-def legend(lettering: Lettering, kinds: Sequence[Kind], at: Point, width: float) -> SceneItem:
+def legend(lettering: Lettering, kinds: Sequence[BarSeries], at: Point, width: float) -> SceneItem:
     """Draw the legend, wrapped to the width."""
     marks: list[Mark] = []
     x, y = at.x, at.y

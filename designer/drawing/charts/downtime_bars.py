@@ -7,7 +7,7 @@ from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import CLASSES, minutes_text
 from designer.base.texts import Message, msg
 from designer.drawing.charts.axis import Axis, linear_axis
-from designer.drawing.charts.bars import Bar, BarChart, Hatch, Kind, stacked_bars
+from designer.drawing.charts.bars import Bar, BarChart, BarSeries, Hatch, stacked_bars
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
@@ -22,7 +22,7 @@ _LOOKS = {
     "restart": (Role.ONLINE, Hatch.LEVEL),
     "planned": (Role.OFFLINE, Hatch.CROSSED),
 }
-KINDS = tuple(Kind(title, *_LOOKS[name]) for name, title in CLASSES.items())
+KINDS = tuple(BarSeries(title, *_LOOKS[name]) for name, title in CLASSES.items())
 """The downtime classes, most severe first."""
 
 

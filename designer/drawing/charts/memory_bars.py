@@ -6,16 +6,16 @@ from designer.analysis.figures.memory import NodeMemory
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.charts.axis import linear_axis
-from designer.drawing.charts.bars import Bar, BarChart, Hatch, Kind, stacked_bars
+from designer.drawing.charts.bars import Bar, BarChart, BarSeries, Hatch, stacked_bars
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
 
 KINDS = (
-    Kind(msg("VM demand"), Role.PRIMARY),
-    Kind(msg("Dynamic Memory buffer"), Role.SECONDARY, Hatch.LEVEL),
-    Kind(msg_in("memory", "free"), Role.OFFLINE, Hatch.UPRIGHT),
-    Kind(msg("memory shortfall"), Role.FAILED, Hatch.RISING),
+    BarSeries(msg("VM demand"), Role.PRIMARY),
+    BarSeries(msg("Dynamic Memory buffer"), Role.SECONDARY, Hatch.LEVEL),
+    BarSeries(msg_in("memory", "free"), Role.OFFLINE, Hatch.UPRIGHT),
+    BarSeries(msg("memory shortfall"), Role.FAILED, Hatch.RISING),
 )
 """The first three add up to the memory available to VMs; the first and last to their demand."""
 _BUFFER = 1
@@ -53,5 +53,5 @@ def _figure(memory: NodeMemory, buffer_mib: int) -> Message:
     return msg("{needed} + {buffer} of {available}\u00a0GiB", needed=needed, buffer=buffer, available=available)
 
 
-def _hint(kind: Kind, value: int, memory: NodeMemory) -> Message:
+def _hint(kind: BarSeries, value: int, memory: NodeMemory) -> Message:
     return msg("{what}: {memory}. {why}", what=kind.title, memory=memory_text(value), why=memory.reason)

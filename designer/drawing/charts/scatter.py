@@ -39,7 +39,7 @@ class Dot:
 
 
 @record
-class Field:
+class PlotAxes:
     """The two axes and their titles."""
 
     across: Axis
@@ -48,7 +48,7 @@ class Field:
     up_title: Message | str
 
 
-def scatter(lettering: Lettering, dots: Sequence[Dot], field: Field, width: float, height: float) -> Scene:  # noqa: PLR0917 - a size is two numbers
+def scatter(lettering: Lettering, dots: Sequence[Dot], field: PlotAxes, width: float, height: float) -> Scene:  # noqa: PLR0917 - a size is two numbers
     """Draw the plot at this size, with y increasing upwards."""
     frame = Rect(_LEFT, _TOP, max(60.0, width - _LEFT - _RIGHT), max(40.0, height - _TOP - _BOTTOM))
     placed = [(dot, _place(dot, field, frame)) for dot in dots]
@@ -63,7 +63,7 @@ def scatter(lettering: Lettering, dots: Sequence[Dot], field: Field, width: floa
     return ordered(items)
 
 
-def _place(dot: Dot, field: Field, frame: Rect) -> Point:
+def _place(dot: Dot, field: PlotAxes, frame: Rect) -> Point:
     across, up = field.across.share(dot.x), field.up.share(dot.y)
     return Point(frame.x + frame.width * across, frame.bottom - frame.height * up)
 
@@ -109,7 +109,7 @@ def _names(lettering: Lettering, front: Sequence[tuple[Dot, Point]], frame: Rect
     return items
 
 
-def _axes(lettering: Lettering, field: Field, frame: Rect) -> SceneItem:
+def _axes(lettering: Lettering, field: PlotAxes, frame: Rect) -> SceneItem:
     marks: list[Mark] = []
     for tick in field.up.ticks:
         y = frame.bottom - frame.height * field.up.share(tick)

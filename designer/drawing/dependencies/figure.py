@@ -30,7 +30,7 @@ _BUILT_IN, _ADDED = Stroke(Role.DIM, 2.4), Stroke(Role.DIM, 1.2, (5.0, 2.5))
 
 
 @record
-class Part:
+class DependencyItem:
     """What an item of the scene stands for.
 
     ``clause`` is an index into the resource's dependencies; ``provider`` is set on a line that ends at a box.
@@ -52,12 +52,12 @@ class TreeFigure:
     """A scene, and the meaning of its items by key."""
 
     scene: Scene
-    parts: Mapping[str, Part]
+    parts: Mapping[str, DependencyItem]
 
 
 @record
 class _Line:
-    part: Part
+    part: DependencyItem
     start: str
     end: str
     is_built_in: bool
@@ -73,7 +73,7 @@ def tree_figure(
     lines = [edge for resource in reversed(tree.resources) for edge in _lines(resource)]
     vertices, items, parts = [], [], {edge.part.key: edge.part for edge in lines}
     for resource in tree.resources:
-        rank, box = _RANKS * levels[resource.id], Part("box", resource.id)
+        rank, box = _RANKS * levels[resource.id], DependencyItem("box", resource.id)
         height = 14 + _LEADING * (len(_name_lines(lettering, resource, Point(0, 0))) + 1)
         vertices.append(Vertex(box.key, rank, _BOX_WIDTH, height))
         parts[box.key] = box
@@ -83,7 +83,7 @@ def tree_figure(
     layers = lay_out(vertices, [(edge.start, edge.end) for edge in lines])
     for resource in tree.resources:
         hint = tree.describe(resource)
-        for part in (Part("box", resource.id), *_junctions(resource)):
+        for part in (DependencyItem("box", resource.id), *_junctions(resource)):
             rect = layers.places[part.key]
             marks = (
                 _box(lettering, resource, rect, is_marked=resource.id in marked)
@@ -124,28 +124,31 @@ def _levels(tree: DependencyTree) -> dict[str, int]:
     return levels
 
 
-def _junctions(resource: ResourceBox) -> Iterator[Part]:
+def _junctions(resource: ResourceBox) -> Iterator[DependencyItem]:
     if len(resource.dependencies) > 1:
-        yield Part("and", resource.id)
+        yield DependencyItem("and", resource.id)
     for index, clause in enumerate(resource.dependencies):
         if len(clause.providers) > 1:
-            yield Part("or", resource.id, index)
+            yield DependencyItem("or", resource.id, index)
 
 
 def _lines(resource: ResourceBox) -> Iterator[_Line]:
-    stem = Part("box", resource.id).key
+    stem = DependencyItem("box", resource.id).key
     if len(resource.dependencies) > 1:
         is_built_in = any(clause.is_built_in for clause in resource.dependencies)
-        yield _Line(Part("line", resource.id), stem, Part("and", resource.id).key, is_built_in)
-        stem = Part("and", resource.id).key
+        yield _Line(DependencyItem("line", resource.id), stem, DependencyItem("and", resource.id).key, is_built_in)
+        stem = DependencyItem("and", resource.id).key
     for index, clause in enumerate(resource.dependencies):
         start = stem
         if len(clause.providers) > 1:
-            start = Part("or", resource.id, index).key
-            yield _Line(Part("line", resource.id, index), stem, start, clause.is_built_in)
+            start = DependencyItem("or", resource.id, index).key
+            yield _Line(DependencyItem("line", resource.id, index), stem, start, clause.is_built_in)
         for provider in clause.providers:
             yield _Line(
-                Part("line", resource.id, index, provider), start, Part("box", provider).key, clause.is_built_in
+                DependencyItem("line", resource.id, index, provider),
+                start,
+                DependencyItem("box", provider).key,
+                clause.is_built_in,
             )
 
 
@@ -173,7 +176,7 @@ def _number(lettering: Lettering, text: str, centre: Point, radius: float = 11.0
     )
 
 
-def _junction(lettering: Lettering, part: Part, rect: Rect) -> tuple[Mark, ...]:
+def _junction(lettering: Lettering, part: DependencyItem, rect: Rect) -> tuple[Mark, ...]:
     """AND is a solid rectangle and OR a hollow pill; both carry their word."""
     at = Point(rect.centre.x, baseline(rect.centre.y, _JUNCTION.size))
     if part.kind == "and":

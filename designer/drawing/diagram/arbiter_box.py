@@ -14,7 +14,7 @@ from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.site import RADIUS, title_text
 from designer.drawing.symbols.witness import kind_name, mediator_facts
 from designer.model.design import Design
@@ -87,7 +87,7 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
 
 
 def box_items(
-    box: ArbiterBox, rect: Rect, condition: Condition, lettering: Lettering, *, votes: Message | None
+    box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lettering, *, votes: Message | None
 ) -> Iterator[SceneItem]:
     """Yield the frame with the place and the ``votes``, and the name of each arbiter."""
     failed = [arbiter for arbiter in box.arbiters if condition.health_of(arbiter.id) is Health.DOWN]

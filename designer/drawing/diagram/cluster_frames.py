@@ -10,7 +10,7 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
-from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.link import LinkKind, stroke_of
 from designer.drawing.symbols.pill import label, label_height
 from designer.drawing.symbols.site import RADIUS
@@ -32,7 +32,7 @@ def site_caption(design: Design, site: Site) -> Message | None:
     return msg_in("a site", "production") if site.role is SiteRole.PRIMARY else msg_in("a site", "standby")
 
 
-def replicas_off(design: Design, condition: Condition) -> Counter[str]:
+def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
     if design.replica is None or not (clusters := clusters_of(design)).standby.nodes:
         return Counter()

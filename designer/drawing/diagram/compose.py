@@ -27,9 +27,9 @@ from designer.drawing.symbols import site as sites
 from designer.drawing.symbols import vm as chips
 from designer.drawing.symbols.display_state import (
     AS_DESIGNED,
-    Condition,
+    DisplayState,
     Health,
-    VmCondition,
+    VmDisplayState,
     VmStatus,
     standby_key,
     status_name,
@@ -95,7 +95,7 @@ def compose(
     translator: Translator,
     *,
     options: PictureOptions = DEFAULT_OPTIONS,
-    condition: Condition = AS_DESIGNED,
+    condition: DisplayState = AS_DESIGNED,
 ) -> Scene:
     """Build the scene of a design, or of a simulated moment if a condition is given. A pure function.
 
@@ -132,7 +132,7 @@ class _SceneBuilder:
 
     design: Design
     placing: Placing
-    condition: Condition
+    condition: DisplayState
     lettering: Lettering
     options: PictureOptions
     groups: NodeGroups
@@ -337,8 +337,8 @@ class _SceneBuilder:
         return StorageCards(self.design, self.placing, self.condition, self.lettering)
 
     @cached_property
-    def _vm_conditions(self) -> list[tuple[VirtualMachine, VmCondition]]:
-        at_home = {node.id: VmCondition(node.id) for node in self.design.nodes}
+    def _vm_conditions(self) -> list[tuple[VirtualMachine, VmDisplayState]]:
+        at_home = {node.id: VmDisplayState(node.id) for node in self.design.nodes}
         return [(vm, self.condition.vms.get(vm.id) or at_home[vm.node]) for vm in self.design.vms]
 
     def _vms_by_node(self) -> dict[str, list[_HostedVm]]:

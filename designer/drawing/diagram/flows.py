@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.drawing.diagram.links import Wiring
+from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.graphics.geometry import Point, Rect, rounded_polyline
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
-from designer.drawing.routes.routing import Router, port
-from designer.drawing.symbols.display_state import Condition, Flow
+from designer.drawing.routes.routing import LinkRouter, port
+from designer.drawing.symbols.display_state import DisplayState, MemoryTransfer
 from designer.drawing.symbols.link import flow_marks
 
 _DEPTH = 40.0
@@ -19,7 +19,7 @@ _HEAD = 44.0
 """Height of a site's header, including the LAN bus below its name."""
 
 
-def flow_items(wiring: Wiring, condition: Condition) -> Iterator[SceneItem]:
+def flow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneItem]:
     """Yield the lines and labels of all flows between drawn nodes."""
     cards = wiring.placing.cards
     moving = [flow for flow in condition.flows if flow.source != flow.target]
@@ -34,7 +34,7 @@ def flow_items(wiring: Wiring, condition: Condition) -> Iterator[SceneItem]:
     yield from wiring.items[before:]
 
 
-def _line(wiring: Wiring, flow: Flow, points: Sequence[Point]) -> SceneItem:
+def _line(wiring: LinkPainter, flow: MemoryTransfer, points: Sequence[Point]) -> SceneItem:
     role = Role.PENDING if flow.is_io else Role.PRIMARY
     marks = flow_marks(rounded_polyline(points, _CORNER), points, flow.share, role=role)
     wiring.add_label(flow.vm, (flow.label,), points, role=role)
@@ -42,7 +42,7 @@ def _line(wiring: Wiring, flow: Flow, points: Sequence[Point]) -> SceneItem:
     return SceneItem(f"{flow.vm}:flow", flow.vm, FLOW_Z, marks, outline, bounds_of(marks), is_line=True)
 
 
-def _path(router: Router, source: Rect, target: Rect, number: int) -> tuple[Point, ...]:
+def _path(router: LinkRouter, source: Rect, target: Rect, number: int) -> tuple[Point, ...]:
     """Route down from the source, across below both cards and up into the target, avoiding other symbols."""
     start = port(source, "bottom", _SHARE if source.x < target.x else 1 - _SHARE)
     end = port(target, "bottom", 1 - _SHARE if source.x < target.x else _SHARE)

@@ -7,7 +7,7 @@ from itertools import chain
 
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
-from designer.drawing.diagram.links import BUS_RISE, Wiring, down_texts, link_hint
+from designer.drawing.diagram.links import BUS_RISE, LinkPainter, down_texts, link_hint
 from designer.drawing.diagram.replica_arrow import carrying_link
 from designer.drawing.graphics.geometry import (
     Point,
@@ -20,7 +20,7 @@ from designer.drawing.graphics.scene import LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
     LEVEL_SIDES,
     OPPOSITE,
-    Port,
+    LinkAnchor,
     Side,
     port,
     through,
@@ -40,7 +40,7 @@ _LAN_PORT_SHARES: dict[Side, float] = {"top": 0.5, "left": 0.25, "right": 0.25, 
 """Position of the LAN port on each side of a node, clear of the SAN port at the bottom centre."""
 
 
-def wire_lan(wiring: Wiring) -> None:
+def wire_lan(wiring: LinkPainter) -> None:
     """Draw the routes between two sites as one line, unless they differ in what the picture has to show."""
     between: dict[frozenset[str], list[NetworkLink]] = {}
     for link in wiring.design.network_links:
@@ -52,7 +52,7 @@ def wire_lan(wiring: Wiring) -> None:
             _wire_line(wiring, shared, lane)
 
 
-def _wire_line(wiring: Wiring, links: Sequence[NetworkLink], lane: int) -> None:
+def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> None:
     link = links[0]
     roles = {role for each in links for network in each.networks for role in wiring.design.network(network).roles}
     kind = LinkKind.HEARTBEAT if roles == {NetworkRole.HEARTBEAT} else LinkKind.LAN
@@ -92,26 +92,26 @@ def _label_texts(links: Sequence[NetworkLink]) -> tuple[Message | str, ...]:
     return msg("LAN {routes}", routes=each), each, name
 
 
-def _network_ports(wiring: Wiring, link: NetworkLink, lane: int) -> tuple[Port, Port]:
+def _network_ports(wiring: LinkPainter, link: NetworkLink, lane: int) -> tuple[LinkAnchor, LinkAnchor]:
     first, second = wiring.placing.sites[link.a], wiring.placing.sites[link.b]
     if first.right < second.x or second.right < first.x:
         to_right = first.right < second.x
         y_first, y_second = _bus_level(wiring, link.a, first, lane), _bus_level(wiring, link.b, second, lane)
         sides: tuple[Side, Side] = ("right", "left") if to_right else ("left", "right")
         xs = (first.right, second.x) if to_right else (first.x, second.right)
-        return Port(Point(xs[0], y_first), sides[0]), Port(Point(xs[1], y_second), sides[1])
+        return LinkAnchor(Point(xs[0], y_first), sides[0]), LinkAnchor(Point(xs[1], y_second), sides[1])
     shift = 0.5 + 0.15 * lane
     down = first.centre.y < second.centre.y
     return port(first, "bottom" if down else "top", shift), port(second, "top" if down else "bottom", shift)
 
 
-def _bus_level(wiring: Wiring, site_id: str, site: Rect, lane: int) -> float:
+def _bus_level(wiring: LinkPainter, site_id: str, site: Rect, lane: int) -> float:
     rows = _rows(wiring, site_id)
     level = rows[0][0] - _rise(site, rows[0][1][0]) if rows else site.y + 40.0
     return min(max(level, site.y + 12), site.bottom - 12) + lane * max(_LINK_STEP, label_height(wiring.lettering) + 6)
 
 
-def _to_bus(wiring: Wiring, site_id: str, gate: Port) -> tuple[Point, ...]:
+def _to_bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[Point, ...]:
     """Return the path that joins a further route to the LAN inside the site."""
     level = _bus_level(wiring, site_id, wiring.placing.sites[site_id], 0)
     riser = gate.point.x + (-_RISER_INSET if gate.side == "right" else _RISER_INSET)
@@ -124,7 +124,7 @@ def _rise(site: Rect, card: Rect) -> float:
     return BUS_RISE + min(room, BUS_RISE) if card.width == NODE_WIDTH else max(BUS_RISE, room)
 
 
-def _rows(wiring: Wiring, site_id: str) -> list[tuple[float, list[Rect]]]:
+def _rows(wiring: LinkPainter, site_id: str) -> list[tuple[float, list[Rect]]]:
     """Group the site's nodes into rows, top first: each row's upper edge and its cards from left to right."""
     rows: list[tuple[float, list[Rect]]] = []
     cards = [
@@ -138,7 +138,7 @@ def _rows(wiring: Wiring, site_id: str) -> list[tuple[float, list[Rect]]]:
     return [(top, sorted(row, key=lambda card: card.x)) for top, row in rows]
 
 
-def _bus(wiring: Wiring, site_id: str, gate: Port) -> tuple[tuple[Point, ...], ...]:
+def _bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[tuple[Point, ...], ...]:
     """Route the LAN inside a site: a riser from the gate, a bus above each row and a drop to each node.
 
     A blocked node is reached from another row's bus or by its own route, so every node is connected.
@@ -167,7 +167,7 @@ def _bus(wiring: Wiring, site_id: str, gate: Port) -> tuple[tuple[Point, ...], .
     return tuple(pieces)
 
 
-def _detour(wiring: Wiring, gate: Port, card: Rect, levels: Iterable[float]) -> tuple[Point, ...]:
+def _detour(wiring: LinkPainter, gate: LinkAnchor, card: Rect, levels: Iterable[float]) -> tuple[Point, ...]:
     """Route from the gate along the first bus that reaches the node, else around the symbols."""
     for level in (*levels, card.y - BUS_RISE):
         way = _from_gate(gate, level, card.centre.x, card.y)
@@ -176,9 +176,9 @@ def _detour(wiring: Wiring, gate: Port, card: Rect, levels: Iterable[float]) -> 
     return _route_around(wiring, gate, card)
 
 
-def _route_around(wiring: Wiring, gate: Port, card: Rect) -> tuple[Point, ...]:
+def _route_around(wiring: LinkPainter, gate: LinkAnchor, card: Rect) -> tuple[Point, ...]:
     """Route from the gate to the first reachable side of the node, else to its top through the obstacles."""
-    start = Port(gate.point, OPPOSITE[gate.side])
+    start = LinkAnchor(gate.point, OPPOSITE[gate.side])
     sides: tuple[Side, ...] = ("top", gate.side, start.side, "bottom")
     # Branches of one LAN may overlap, so none is reserved until all are routed.
     ways = (wiring.router.cheapest([(start, port(card, side, _LAN_PORT_SHARES[side]))]) for side in sides)
@@ -192,7 +192,7 @@ def _inner_marks(points: tuple[Point, ...], stroke: Stroke) -> tuple[Mark, ...]:
     return line_marks(rounded_polyline(points, CORNER / 2), stroke)
 
 
-def _from_gate(gate: Port, level: float, x: float, top: float) -> tuple[Point, ...]:
+def _from_gate(gate: LinkAnchor, level: float, x: float, top: float) -> tuple[Point, ...]:
     """Return the path from a site's gate to a bus, along it and down to a node."""
     if level == gate.point.y:
         return gate.point, Point(x, level), Point(x, top)

@@ -4,14 +4,14 @@ Most edits change only a name or a value, and routing and label placement domina
 """
 
 from designer.drawing.diagram.lan_lines import wire_lan
-from designer.drawing.diagram.links import Wiring
+from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.diagram.replica_arrow import carrying_link
 from designer.drawing.diagram.replication_lines import wire_replication
 from designer.drawing.diagram.san_lines import wire_sans
 from designer.drawing.diagram.storage_links import wire_storage
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.display_state import DisplayState
 from designer.model.design import Design
 from designer.topology.carriers import carried_links
 
@@ -23,7 +23,7 @@ class _Cache:
     """Recent wirings, newest first. The tuple is replaced as a whole, which makes it thread-safe."""
 
     def __init__(self) -> None:
-        self.wirings: tuple[Wiring, ...] = ()
+        self.wirings: tuple[LinkPainter, ...] = ()
 
 
 _CACHE = _Cache()
@@ -32,11 +32,11 @@ _CACHE = _Cache()
 def wired(
     design: Design,
     placing: Placing,
-    condition: Condition,
+    condition: DisplayState,
     lettering: Lettering,
     *,
     revealed: frozenset[str] = frozenset(),
-) -> Wiring:
+) -> LinkPainter:
     """Return all links of the design, routed and labelled. The caller may add to the result."""
     for known in _CACHE.wirings:
         if (
@@ -47,13 +47,13 @@ def wired(
             and _routing_inputs(known.design) == _routing_inputs(design)
         ):
             return known.renamed(design)
-    fresh = Wiring(design, placing, condition, lettering, revealed=revealed)
+    fresh = LinkPainter(design, placing, condition, lettering, revealed=revealed)
     wire(fresh)
     _CACHE.wirings = (fresh.renamed(design), *_CACHE.wirings[: _CACHE_SIZE - 1])
     return fresh
 
 
-def wire(wiring: Wiring) -> None:
+def wire(wiring: LinkPainter) -> None:
     """Route and label every link, in an order that keeps crossings few."""
     wire_lan(wiring)
     wire_sans(wiring)
@@ -61,7 +61,7 @@ def wire(wiring: Wiring) -> None:
     wire_storage(wiring)
 
 
-def _link_states(condition: Condition) -> tuple[object, ...]:
+def _link_states(condition: DisplayState) -> tuple[object, ...]:
     """Return the part of a condition that links show; most steps of a simulation change only VMs."""
     return condition.health, condition.pairs, condition.progress, condition.replica
 

@@ -22,9 +22,9 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
-    Router,
+    LinkRouter,
 )
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, stroke_of
 from designer.drawing.symbols.pill import label, label_height, label_width
 from designer.model.design import Design
@@ -39,14 +39,14 @@ _LINE_GROWTH = 0.75
 
 
 @dataclass(slots=True)
-class Wiring:
+class LinkPainter:
     """Collects the lines and labels of one design. ``revealed`` are the elements whose details are drawn."""
 
     design: Design
     placing: Placing
-    condition: Condition
+    condition: DisplayState
     lettering: Lettering
-    router: Router = field(init=False)
+    router: LinkRouter = field(init=False)
     labels: list[Rect] = field(default_factory=list)
     items: list[SceneItem] = field(default_factory=list)
     kinds: set[LinkKind] = field(default_factory=set)
@@ -58,9 +58,9 @@ class Wiring:
             route.link: tuple(Point(float(point.x), float(point.y)) for point in route.waypoints)
             for route in self.design.layout.routes
         }
-        self.router = Router(tuple(self.placing.cards.values()), tuple(self.placing.sites.values()))
+        self.router = LinkRouter(tuple(self.placing.cards.values()), tuple(self.placing.sites.values()))
 
-    def renamed(self, design: Design) -> "Wiring":
+    def renamed(self, design: Design) -> "LinkPainter":
         """Copy the wiring for a design that differs only in the names and values of the connected elements."""
         changed = {new.id for old, new in zip(self.design.nodes, design.nodes, strict=True) if old.name != new.name}
         changed |= {new.id for old, new in zip(self.design.arrays, design.arrays, strict=True) if old.name != new.name}

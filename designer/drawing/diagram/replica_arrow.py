@@ -5,13 +5,13 @@ from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import exact_duration_text, microseconds, rate_text
-from designer.drawing.diagram.links import Wiring, link_hint
+from designer.drawing.diagram.links import LinkPainter, link_hint
 from designer.drawing.graphics.geometry import Point, Rect, around, distance, point_along, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
-from designer.drawing.routes.routing import Port, facing_ports, facing_side, port, port_towards, through
+from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_side, port, port_towards, through
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.design import Design
@@ -36,7 +36,7 @@ def interval_texts(design: Design) -> tuple[Message, Message]:
     return msg("every {time}", time=time), time
 
 
-def arrow_items(wiring: Wiring) -> Iterator[SceneItem]:
+def arrow_items(wiring: LinkPainter) -> Iterator[SceneItem]:
     """Yield the line and its label: the product above, the interval or state on it, and the link below."""
     design, lettering, state = wiring.design, wiring.lettering, wiring.condition.replica
     if (link := carrying_link(design)) is None:
@@ -88,7 +88,7 @@ def _lines(
         yield lettering.line(text, at, style, anchor="middle")
 
 
-def _route(wiring: Wiring, link: NetworkLink) -> tuple[Point, ...]:
+def _route(wiring: LinkPainter, link: NetworkLink) -> tuple[Point, ...]:
     """Join the two sites; side by side, at the level of their nodes."""
     first, second, cards = wiring.placing.sites[link.a], wiring.placing.sites[link.b], wiring.placing.cards
     if waypoints := wiring.waypoints(link.id):
@@ -99,5 +99,5 @@ def _route(wiring: Wiring, link: NetworkLink) -> tuple[Point, ...]:
     )
     y = around([cards[node.id] for node in wiring.design.nodes if node.id in cards] or [first]).centre.y
     if ends[0].point.y == ends[1].point.y and all(site.y < y < site.bottom for site in (first, second)):
-        ends = Port(Point(ends[0].point.x, y), ends[0].side), Port(Point(ends[1].point.x, y), ends[1].side)
+        ends = LinkAnchor(Point(ends[0].point.x, y), ends[0].side), LinkAnchor(Point(ends[1].point.x, y), ends[1].side)
     return wiring.router.cheapest([ends])

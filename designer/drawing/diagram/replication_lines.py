@@ -1,13 +1,13 @@
 """The line of each replication link, with its direction and state."""
 
 from designer.base.texts import msg, msg_in
-from designer.drawing.diagram.links import Wiring, down_texts, link_hint
+from designer.drawing.diagram.links import LinkPainter, down_texts, link_hint
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.geometry import (
     Rect,
 )
 from designer.drawing.routes.routing import (
-    Port,
+    LinkAnchor,
     facing_ports,
     port,
     port_towards,
@@ -18,12 +18,12 @@ from designer.model.link import ReplicationLink
 from designer.topology.carriers import carried_links, is_on_routes, sites_of
 
 
-def wire_replication(wiring: Wiring) -> None:
+def wire_replication(wiring: LinkPainter) -> None:
     for link in carried_links(wiring.design):
         _wire_link(wiring, link)
 
 
-def _wire_link(wiring: Wiring, link: ReplicationLink) -> None:
+def _wire_link(wiring: LinkPainter, link: ReplicationLink) -> None:
     look = ReplicationLook(wiring.design, wiring.condition, link)
     first, second = wiring.placing.cards[link.a], wiring.placing.cards[link.b]
     twins = [other.id for other in wiring.design.replication_links if {other.a, other.b} == {link.a, link.b}]
@@ -48,7 +48,7 @@ def _wire_link(wiring: Wiring, link: ReplicationLink) -> None:
     wiring.add_label(link.id, texts, points, role=stroke.role, cut=is_cut)
 
 
-def _port_pairs(first: Rect, second: Rect, share: float) -> list[tuple[Port, Port]]:
+def _port_pairs(first: Rect, second: Rect, share: float) -> list[tuple[LinkAnchor, LinkAnchor]]:
     """Return the candidate port pairs between two symbols, facing sides first."""
     facing = facing_ports(first, second, share)
     pairs = [] if facing is None else [facing]

@@ -5,7 +5,7 @@ from functools import cached_property
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import milliseconds_text, percent_text
-from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.volume_look import look_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
@@ -21,7 +21,7 @@ class ReplicationLook:
     """One replication link of a design in a condition."""
 
     design: Design
-    condition: Condition
+    condition: DisplayState
     link: ReplicationLink
 
     @cached_property

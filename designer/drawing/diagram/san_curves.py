@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from designer.drawing.diagram.links import BUS_RISE, Wiring, san_hint
+from designer.drawing.diagram.links import BUS_RISE, LinkPainter, san_hint
 from designer.drawing.graphics.geometry import (
     Curve,
     Point,
@@ -15,7 +15,7 @@ from designer.drawing.graphics.scene import LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
     LEVEL_SIDES,
     OPPOSITE,
-    Port,
+    LinkAnchor,
     Side,
     facing_ports,
     port,
@@ -30,7 +30,7 @@ _PORT_MARGIN = 0.22
 _NODE_PORT_STEP = 0.08
 
 
-def san_item(wiring: Wiring, link: SanLink, outline: Curve, *, shown: Curve, cut: Point) -> SceneItem:
+def san_item(wiring: LinkPainter, link: SanLink, outline: Curve, *, shown: Curve, cut: Point) -> SceneItem:
     """Build a host path, of which ``shown`` is drawn. It is red, with a cross at ``cut``, only if its ends run."""
     is_broken = not wiring.is_down(link.node, link.array)
     health = wiring.condition.health_of(link.id) if is_broken else Health.UP
@@ -40,7 +40,7 @@ def san_item(wiring: Wiring, link: SanLink, outline: Curve, *, shown: Curve, cut
     return SceneItem(link.id, link.id, LINE_Z, marks, outline, bounds, is_line=True, hint=hint)
 
 
-def wire_curves(wiring: Wiring, single: Sequence[SanLink]) -> None:
+def wire_curves(wiring: LinkPainter, single: Sequence[SanLink]) -> None:
     ends = _facing_sans(wiring, single)
     hanging = [link for link in single if link.id not in ends]
     places = {link_id: at for order in _san_orders(wiring, hanging).values() for at, link_id in enumerate(order)}
@@ -60,12 +60,12 @@ def wire_curves(wiring: Wiring, single: Sequence[SanLink]) -> None:
         wiring.items.append(san_item(wiring, link, curve, shown=curve, cut=point_along(flat, 0.5)))
 
 
-def _facing_sans(wiring: Wiring, single: Iterable[SanLink]) -> dict[str, tuple[Port, Port]]:
+def _facing_sans(wiring: LinkPainter, single: Iterable[SanLink]) -> dict[str, tuple[LinkAnchor, LinkAnchor]]:
     """Return the ports of the SAN links that can run straight, sideways or up to an array."""
     pairs: dict[tuple[str, str], list[str]] = {}
     for link in single:
         pairs.setdefault((link.node, link.array), []).append(link.id)
-    facing: dict[str, tuple[Port, Port]] = {}
+    facing: dict[str, tuple[LinkAnchor, LinkAnchor]] = {}
     for (node, array), links in pairs.items():
         for number, link_id in enumerate(links, 1):
             share = number / (len(links) + 1)
@@ -80,12 +80,12 @@ def _facing_sans(wiring: Wiring, single: Iterable[SanLink]) -> dict[str, tuple[P
     return facing
 
 
-def _is_array_below(wiring: Wiring, link: SanLink) -> bool:
+def _is_array_below(wiring: LinkPainter, link: SanLink) -> bool:
     """Whether the array is below the node."""
     return wiring.placing.cards[link.array].centre.y >= wiring.placing.cards[link.node].centre.y
 
 
-def _san_choices(wiring: Wiring, link: SanLink, ends: tuple[Port, Port]) -> Wanted:
+def _san_choices(wiring: LinkPainter, link: SanLink, ends: tuple[LinkAnchor, LinkAnchor]) -> Wanted:
     """Return a link's candidate port pairs, preferred first, and its waypoints."""
     node, array, waypoints = (
         wiring.placing.cards[link.node],
@@ -105,7 +105,7 @@ def _san_choices(wiring: Wiring, link: SanLink, ends: tuple[Port, Port]) -> Want
     return (ends, *round_one, (start, port(array, start.side)), (port(node, end.side), end)), ()
 
 
-def _san_orders(wiring: Wiring, links: Iterable[SanLink]) -> dict[tuple[str, bool], list[str]]:
+def _san_orders(wiring: LinkPainter, links: Iterable[SanLink]) -> dict[tuple[str, bool], list[str]]:
     """Return the SAN link ids at the top and bottom of each array, in port order."""
     ports: dict[tuple[str, bool], list[tuple[tuple[float, float], str]]] = {}
     for link in links:
@@ -114,7 +114,9 @@ def _san_orders(wiring: Wiring, links: Iterable[SanLink]) -> dict[tuple[str, boo
     return {side: [link_id for _, link_id in sorted(on_side)] for side, on_side in ports.items()}
 
 
-def _san_ports(wiring: Wiring, link: SanLink, of_node: list[str], *, place: int, count: int) -> tuple[Port, Port]:
+def _san_ports(
+    wiring: LinkPainter, link: SanLink, of_node: list[str], *, place: int, count: int
+) -> tuple[LinkAnchor, LinkAnchor]:
     """Return the ports of link number ``place`` of ``count`` at its array; ``of_node`` lists its node's links."""
     node, array = wiring.placing.cards[link.node], wiring.placing.cards[link.array]
     shift = (of_node.index(link.id) - (len(of_node) - 1) / 2) * _NODE_PORT_STEP
@@ -123,7 +125,7 @@ def _san_ports(wiring: Wiring, link: SanLink, of_node: list[str], *, place: int,
     return port(node, "bottom" if below else "top", 0.5 + shift), port(array, "top" if below else "bottom", share)
 
 
-def _san_order(wiring: Wiring, link: SanLink, array: Rect) -> tuple[float, float]:
+def _san_order(wiring: LinkPainter, link: SanLink, array: Rect) -> tuple[float, float]:
     """Sort key, left to right by where the link descends: below its node, or beside it if that is blocked."""
     node = wiring.placing.cards[link.node]
     if len(wiring.design.san_links) > CROWD:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from designer.base.texts import msg_n
-from designer.drawing.diagram.links import Wiring
+from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.san_curves import san_item, wire_curves
 from designer.drawing.graphics.geometry import (
     Curve,
@@ -20,7 +20,7 @@ from designer.drawing.graphics.marks import bounds_of, dot
 from designer.drawing.graphics.scene import LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
     OPPOSITE,
-    Port,
+    LinkAnchor,
     Side,
     port,
 )
@@ -39,7 +39,7 @@ _TRUNK_SHARE = 0.14
 _Path = tuple[Point, ...]
 
 
-def wire_sans(wiring: Wiring) -> None:
+def wire_sans(wiring: LinkPainter) -> None:
     design, cards = wiring.design, wiring.placing.cards
     links = [link for link in design.san_links if link.node in cards]
     near: dict[str, list[SanLink]] = {}
@@ -64,7 +64,7 @@ def wire_sans(wiring: Wiring) -> None:
             _wire_trunk(wiring, (local, remote), junctions[local], far)
 
 
-def _matters(wiring: Wiring, far: SanLink, near: Sequence[SanLink]) -> bool:
+def _matters(wiring: LinkPainter, far: SanLink, near: Sequence[SanLink]) -> bool:
     """Whether a path to the other site is revealed, is all that a node has left, or is the only thing that failed."""
     if far.id in wiring.revealed:
         return True
@@ -75,7 +75,7 @@ def _matters(wiring: Wiring, far: SanLink, near: Sequence[SanLink]) -> bool:
     return wiring.is_down(far.id) and not wiring.is_down(far.carried_by or "")
 
 
-def _bus_paths(wiring: Wiring, array_id: str, links: Sequence[SanLink]) -> tuple[Point, dict[SanLink, _Path]]:
+def _bus_paths(wiring: LinkPainter, array_id: str, links: Sequence[SanLink]) -> tuple[Point, dict[SanLink, _Path]]:
     """Return where the bus meets the stem of the array, and the paths of the links that can take the bus."""
     cards, siblings = wiring.placing.cards, wiring.design.arrays_in(wiring.design.site_of(array_id))
     array = cards[array_id]
@@ -98,7 +98,7 @@ def _bus_paths(wiring: Wiring, array_id: str, links: Sequence[SanLink]) -> tuple
     return junction, paths
 
 
-def _wire_bus(wiring: Wiring, paths: dict[SanLink, _Path]) -> None:
+def _wire_bus(wiring: LinkPainter, paths: dict[SanLink, _Path]) -> None:
     """Draw each path as far as the first that it meets, so that no dotted lines lie on each other."""
     drawn: list[_Path] = []
     for link, path in sorted(paths.items(), key=lambda item: length_of(item[1])):
@@ -124,11 +124,11 @@ def _lies_on(point: Point, a: Point, b: Point) -> bool:
     return min(a.x, b.x) <= point.x <= max(a.x, b.x) and min(a.y, b.y) <= point.y <= max(a.y, b.y)
 
 
-def _wire_trunk(wiring: Wiring, arrays: tuple[str, str], junction: Point, links: Sequence[SanLink]) -> None:
+def _wire_trunk(wiring: LinkPainter, arrays: tuple[str, str], junction: Point, links: Sequence[SanLink]) -> None:
     """Draw all paths of one site's nodes to the other site's array as one line from their bus."""
     near, far = (wiring.placing.cards[array] for array in arrays)
     side: Side = "right" if near.centre.x < far.centre.x else "left"
-    start, end = Port(junction, side), port(far, OPPOSITE[side], _TRUNK_SHARE)
+    start, end = LinkAnchor(junction, side), port(far, OPPOSITE[side], _TRUNK_SHARE)
     curve = _swerve(junction, end.point, near.right if side == "right" else near.x)
     flat: Sequence[Point] = curve.flattened()[0]
     if not wiring.router.is_free(flat):

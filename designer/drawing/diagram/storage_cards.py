@@ -13,7 +13,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import SceneItem, placed
 from designer.drawing.symbols import array as arrays
 from designer.drawing.symbols import pool as pools
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.volume_look import look_of
 from designer.drawing.symbols.witness import mediator_card, mediator_facts
 from designer.model.array import Array, LunPair
@@ -36,7 +36,7 @@ class StorageCards:
 
     design: Design
     placing: Placing
-    condition: Condition
+    condition: DisplayState
     lettering: Lettering
 
     def items(self) -> Iterator[SceneItem]:
@@ -165,7 +165,7 @@ def pool_facts(design: Design, pool: StoragePool) -> Message:
     )
 
 
-def role_label(design: Design, array_id: str, condition: Condition) -> Message | str:
+def role_label(design: Design, array_id: str, condition: DisplayState) -> Message | str:
     """Return an array's role in its product's words, with counts if it has different roles for different LUNs."""
     luns: Sequence[LunPair] = [lun for lun in design.luns_on(array_id) if lun.r2 is not None]
     luns = [lun for lun in luns if not lacks_preference(lun)]

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import milliseconds_text
 from designer.drawing.diagram.arbiter_box import arbiter_box
-from designer.drawing.diagram.links import Wiring, down_texts
+from designer.drawing.diagram.links import LinkPainter, down_texts
 from designer.drawing.diagram.placement import home_of_witness
 from designer.drawing.graphics.geometry import Point, Rect, point_along, rounded_polyline
 from designer.drawing.graphics.marks import Mark, bounds_of, dot
 from designer.drawing.graphics.scene import LINE_Z, SceneItem
-from designer.drawing.routes.routing import Port, Side, facing_ports, port, port_towards, through
+from designer.drawing.routes.routing import LinkAnchor, Side, facing_ports, port, port_towards, through
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
@@ -20,7 +20,7 @@ from designer.model.pool import StoragePool
 _OUTSIDE = 20.0
 
 
-def wire_storage(wiring: Wiring) -> None:
+def wire_storage(wiring: LinkPainter) -> None:
     """Add these lines to a wiring whose links are routed."""
     for path in wiring.design.witness_paths:
         _wire_witness(wiring, path)
@@ -35,7 +35,7 @@ def path_key(owner_id: str, end_id: str) -> str:
     return f"{owner_id}:{end_id}"
 
 
-def _wire_witness(wiring: Wiring, path: WitnessPath) -> None:
+def _wire_witness(wiring: LinkPainter, path: WitnessPath) -> None:
     design, witness = wiring.design, wiring.design.witness
     if witness is None or path.site == home_of_witness(design):
         return
@@ -57,7 +57,7 @@ def _wire_witness(wiring: Wiring, path: WitnessPath) -> None:
         wiring.add_label(path.id, (facts, delay), points, role=stroke.role)
 
 
-def _witness_ports(site: Rect, card: Rect) -> list[tuple[Port, Port]]:
+def _witness_ports(site: Rect, card: Rect) -> list[tuple[LinkAnchor, LinkAnchor]]:
     if site.y > card.bottom:
         outer: Side = "left" if site.centre.x < card.centre.x else "right"
         return [(port(site, "top"), port(card, outer)), (port(site, "top"), port(card, "bottom"))]
@@ -69,7 +69,7 @@ def _witness_ports(site: Rect, card: Rect) -> list[tuple[Port, Port]]:
     return [(port(site, "left"), port(card, "right"))]
 
 
-def _wire_mediator(wiring: Wiring) -> None:
+def _wire_mediator(wiring: LinkPainter) -> None:
     mediator = wiring.design.mediator
     if mediator is None:
         return
@@ -85,14 +85,14 @@ def _wire_mediator(wiring: Wiring) -> None:
         _add(wiring, LinkKind.MEDIATOR, ends, points, hint=kind_name(LinkKind.MEDIATOR))
 
 
-def _is_cut_alone(wiring: Wiring, ends: tuple[str, str]) -> bool:
+def _is_cut_alone(wiring: LinkPainter, ends: tuple[str, str]) -> bool:
     """Whether an array has lost the mediator, and no failure that the picture shows anyway says why."""
     site = wiring.design.site_of(ends[1])
     paths = (path.id for path in wiring.design.witness_paths if path.site == site)
     return wiring.is_down(path_key(*ends)) and not wiring.is_down(*ends, *paths)
 
 
-def _around(wiring: Wiring, card: Rect, array: Rect, site: Rect) -> tuple[Point, ...]:
+def _around(wiring: LinkPainter, card: Rect, array: Rect, site: Rect) -> tuple[Point, ...]:
     """Route from a card above the site around its outer edge, clear of the inter-site links; empty if blocked."""
     if card.bottom > site.y:
         return ()
@@ -106,7 +106,7 @@ def _around(wiring: Wiring, card: Rect, array: Rect, site: Rect) -> tuple[Point,
     return points
 
 
-def _wire_mirrored_witness(wiring: Wiring) -> None:
+def _wire_mirrored_witness(wiring: LinkPainter) -> None:
     witness, design = wiring.design.witness, wiring.design
     if witness is None or not witness.mirrored or witness.array is None:
         return
@@ -116,7 +116,7 @@ def _wire_mirrored_witness(wiring: Wiring) -> None:
         _add(wiring, LinkKind.WITNESS, (witness.id, array_id), points, hint=msg("Copy of the witness disk"))
 
 
-def _wire_drives(wiring: Wiring, pool: StoragePool) -> None:
+def _wire_drives(wiring: LinkPainter, pool: StoragePool) -> None:
     band = wiring.placing.cards[pool.id]
     members = (node for node in wiring.design.nodes if node.drives and pool.site in {None, node.site})
     for node in (node for node in members if node.id in wiring.placing.cards):
@@ -125,7 +125,7 @@ def _wire_drives(wiring: Wiring, pool: StoragePool) -> None:
         start = port(card, "bottom")
         if not wiring.router.is_free((start.point, Point(x, band.y))):
             x = card.right + CORNER if card.right < band.right else card.x - CORNER
-        end = Port(Point(min(max(x, band.x + CORNER), band.right - CORNER), band.y), "top")
+        end = LinkAnchor(Point(min(max(x, band.x + CORNER), band.right - CORNER), band.y), "top")
         points = wiring.router.cheapest([(start, end)])
         _add(
             wiring,
@@ -136,7 +136,7 @@ def _wire_drives(wiring: Wiring, pool: StoragePool) -> None:
         )
 
 
-def _route(wiring: Wiring, card: Rect, array: Rect, share: float) -> tuple[Point, ...]:
+def _route(wiring: LinkPainter, card: Rect, array: Rect, share: float) -> tuple[Point, ...]:
     """Route from a small card to an array, whose top and inner side are taken by host paths and replication."""
     facing = facing_ports(card, array, share)
     if facing is not None and facing[1].side == "bottom" and wiring.router.is_free([end.point for end in facing]):
@@ -145,7 +145,7 @@ def _route(wiring: Wiring, card: Rect, array: Rect, share: float) -> tuple[Point
     return wiring.router.route([(port(card, side), port(array, "bottom", share))])
 
 
-def _add(wiring: Wiring, kind: LinkKind, ends: tuple[str, str], points: Sequence[Point], *, hint: Message) -> None:
+def _add(wiring: LinkPainter, kind: LinkKind, ends: tuple[str, str], points: Sequence[Point], *, hint: Message) -> None:
     """Add a line that belongs to the first of its ends; it is down with either, and has a cross if only it is."""
     key = path_key(*ends)
     is_cut = wiring.condition.health_of(key) is Health.DOWN

@@ -13,34 +13,41 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.replica_state import replica_arrow
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, redirected_flows, storage_healths
-from designer.drawing.symbols.display_state import Condition, Flow, Health, VmCondition, VmStatus, standby_key
+from designer.drawing.symbols.display_state import (
+    DisplayState,
+    Health,
+    MemoryTransfer,
+    VmDisplayState,
+    VmStatus,
+    standby_key,
+)
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import (
     MOVEMENTS,
     ClusterState,
     FabricCondition,
     NodeCondition,
+    PartHealth,
     Phase,
     ProcedureKind,
+    VmCondition,
 )
-from designer.engine.kernel.state import Health as PartHealth
-from designer.engine.kernel.state import VmCondition as GuestCondition
 from designer.engine.kernel.timeline import Interval, Moment, Timeline
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import is_witness_unreachable
 
 _GUESTS = {
-    GuestCondition.RUNNING: VmStatus.RUNNING,
-    GuestCondition.PAUSED: VmStatus.PAUSED,
-    GuestCondition.PAUSED_CRITICAL: VmStatus.PAUSED,
-    GuestCondition.STALLED: VmStatus.PAUSED,
-    GuestCondition.STARTING: VmStatus.PENDING,
-    GuestCondition.STOPPING: VmStatus.OFFLINE,
-    GuestCondition.SAVING: VmStatus.PAUSED,
-    GuestCondition.SAVED: VmStatus.OFFLINE,
-    GuestCondition.OFF: VmStatus.OFFLINE,
-    GuestCondition.FAILED: VmStatus.FAILED,
+    VmCondition.RUNNING: VmStatus.RUNNING,
+    VmCondition.PAUSED: VmStatus.PAUSED,
+    VmCondition.PAUSED_CRITICAL: VmStatus.PAUSED,
+    VmCondition.STALLED: VmStatus.PAUSED,
+    VmCondition.STARTING: VmStatus.PENDING,
+    VmCondition.STOPPING: VmStatus.OFFLINE,
+    VmCondition.SAVING: VmStatus.PAUSED,
+    VmCondition.SAVED: VmStatus.OFFLINE,
+    VmCondition.OFF: VmStatus.OFFLINE,
+    VmCondition.FAILED: VmStatus.FAILED,
 }
 _NODES = {
     NodeCondition.UP: Health.UP,
@@ -82,16 +89,16 @@ def moment_scene(
     return compose_moment(design, timeline.at(time_us), ruler, translator, options=options)
 
 
-def condition_at(design: Design, moment: Moment) -> Condition:
+def condition_at(design: Design, moment: Moment) -> DisplayState:
     """Convert a simulated moment to display state."""
     return condition_in(design, moment.state, moment.intervals)
 
 
-def condition_in(design: Design, state: ClusterState, intervals: Sequence[Interval] = ()) -> Condition:
+def condition_in(design: Design, state: ClusterState, intervals: Sequence[Interval] = ()) -> DisplayState:
     """Convert a simulated state, and what is in progress in it, to display state."""
     statuses = vm_statuses(state)
-    return Condition(
-        vms={vm.id: VmCondition(vm.node, statuses[vm.id]) for vm in state.vms},
+    return DisplayState(
+        vms={vm.id: VmDisplayState(vm.node, statuses[vm.id]) for vm in state.vms},
         memory_mib={vm.id: vm.assigned_mib for vm in state.vms},
         health=dict(_healths(design, state)),
         pairs={pair.id: pair_look(design, pair) for pair in state.pairs},
@@ -109,7 +116,7 @@ def vm_statuses(state: ClusterState) -> dict[str, VmStatus]:
     """Return each VM's status. The VMs of a lost node are down at once, although the engine has a step for each."""
     lost = {node.id for node in state.nodes if node.condition is NodeCondition.DOWN}
     return {
-        vm.id: VmStatus.FAILED if vm.node in lost and vm.condition is GuestCondition.RUNNING else _GUESTS[vm.condition]
+        vm.id: VmStatus.FAILED if vm.node in lost and vm.condition is VmCondition.RUNNING else _GUESTS[vm.condition]
         for vm in state.vms
     }
 
@@ -183,14 +190,14 @@ def _resync_progress(design: Design, intervals: Sequence[Interval]) -> dict[str,
     return progress
 
 
-def _flows(state: ClusterState, intervals: Iterable[Interval]) -> Iterator[Flow]:
+def _flows(state: ClusterState, intervals: Iterable[Interval]) -> Iterator[MemoryTransfer]:
     for interval in intervals:
         if (
             interval.kind in MOVEMENTS
             and interval.source != interval.target
             and (words := _flow_label(state, interval)) is not None
         ):
-            yield Flow(interval.subject, interval.source, interval.target, words, interval.fraction)
+            yield MemoryTransfer(interval.subject, interval.source, interval.target, words, interval.fraction)
 
 
 def _flow_label(state: ClusterState, interval: Interval) -> Message | None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import msg_n
 from designer.drawing.diagram.storage_links import path_key
-from designer.drawing.symbols.display_state import Flow, Health, PairLook
+from designer.drawing.symbols.display_state import Health, MemoryTransfer, PairLook
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import Act, ClusterState, PairCondition, VmCondition
@@ -50,9 +50,9 @@ def paused_volumes(state: ClusterState) -> frozenset[str]:
     return frozenset((*state.io_pauses, *(stage.pair for move in holding for stage in move.stages if stage.pair)))
 
 
-def redirected_flows(state: ClusterState) -> Iterator[Flow]:
+def redirected_flows(state: ClusterState) -> Iterator[MemoryTransfer]:
     """Yield a flow from each node with running VMs in redirected access to the node that carries their I/O."""
     routes = Counter((vm.node, vm.through) for vm in state.vms if vm.through and vm.condition is VmCondition.RUNNING)
     for (node, through), count in routes.items():
         words = msg_n("redirected I/O · {n} VM", "redirected I/O · {n} VMs", count)
-        yield Flow(f"{node}:{through}", node, through, words, is_io=True)
+        yield MemoryTransfer(f"{node}:{through}", node, through, words, is_io=True)

@@ -51,18 +51,18 @@ Lanes = dict[float, float]
 
 
 @record
-class Port:
+class LinkAnchor:
     """The point and side at which a link leaves a symbol."""
 
     point: Point
     side: Side
 
 
-def port(rect: Rect, side: Side, share: float = 0.5) -> Port:
+def port(rect: Rect, side: Side, share: float = 0.5) -> LinkAnchor:
     """The port at ``share`` of a side's length."""
     if side in {"left", "right"}:
-        return Port(Point(rect.x if side == "left" else rect.right, rect.y + rect.height * share), side)
-    return Port(Point(rect.x + rect.width * share, rect.y if side == "top" else rect.bottom), side)
+        return LinkAnchor(Point(rect.x if side == "left" else rect.right, rect.y + rect.height * share), side)
+    return LinkAnchor(Point(rect.x + rect.width * share, rect.y if side == "top" else rect.bottom), side)
 
 
 _Piece = tuple[float, float, float, float]
@@ -72,7 +72,7 @@ _Channels = tuple[Sequence[float], Sequence[float]]
 """Coordinates available to vertical segments, and to horizontal ones."""
 
 
-class Router:
+class LinkRouter:
     """Greedy router: routes links one at a time around the obstacles, each avoiding the earlier ones."""
 
     def __init__(self, obstacles: Sequence[Rect], sites: Sequence[Rect] = ()) -> None:
@@ -96,9 +96,9 @@ class Router:
                 _strips((box[1], box[3], box) for box in self._boxes),
             )
 
-    def avoiding(self, rectangles: Sequence[Rect]) -> "Router":
+    def avoiding(self, rectangles: Sequence[Rect]) -> "LinkRouter":
         """Return an independent copy of the router with additional obstacles."""
-        wider = Router((*(box[4] for box in self._boxes), *rectangles), self._sites)
+        wider = LinkRouter((*(box[4] for box in self._boxes), *rectangles), self._sites)
         wider._taken = list(self._taken)
         return wider
 
@@ -107,13 +107,13 @@ class Router:
         """The reserved paths, in the order of reservation."""
         return tuple((pieces[0][1], *(end for _, _, end in pieces)) for _, pieces in self._taken)
 
-    def route(self, choices: Sequence[tuple[Port, Port]], *, room: float = 0.0) -> tuple[Point, ...]:
+    def route(self, choices: Sequence[tuple[LinkAnchor, LinkAnchor]], *, room: float = 0.0) -> tuple[Point, ...]:
         """Find the cheapest path over all port pairs and reserve it."""
         points = self.cheapest(choices, room=room)
         self.take(points)
         return points
 
-    def cheapest(self, choices: Sequence[tuple[Port, Port]], *, room: float = 0.0) -> tuple[Point, ...]:
+    def cheapest(self, choices: Sequence[tuple[LinkAnchor, LinkAnchor]], *, room: float = 0.0) -> tuple[Point, ...]:
         """Find the cheapest path over all port pairs, lengthening both stubs by ``room`` if possible."""
         best: tuple[float, tuple[Point, ...]] | None = None
         for start, end in choices:
@@ -167,7 +167,7 @@ class Router:
         for strip in range(int(low // _STRIP), int(high // _STRIP) + 1):
             yield from strips.get(strip, ())
 
-    def _best(self, start: Port, end: Port, room: float) -> tuple[float, tuple[Point, ...]]:
+    def _best(self, start: LinkAnchor, end: LinkAnchor, room: float) -> tuple[float, tuple[Point, ...]]:
         """Return the cheapest free path, else the least blocked one.
 
         Further stubs are tried only while every path found overlaps another link.
@@ -187,7 +187,7 @@ class Router:
                 break
         return best or self._least_blocked(start, end, room)
 
-    def _least_blocked(self, start: Port, end: Port, room: float) -> tuple[float, tuple[Point, ...]]:
+    def _least_blocked(self, start: LinkAnchor, end: LinkAnchor, room: float) -> tuple[float, tuple[Point, ...]]:
         """Return the path that crosses the fewest obstacles among the first few candidates."""
         straight = [(start.point, end.point)] if _faces(start, end) else []
         bundles = (self._bundle(start, end, stubs, self._channels) for stubs in self._stubs(start, end, room))
@@ -195,7 +195,7 @@ class Router:
         costs = [(_plain_cost(points) + self._hits(points) * _HIT_COST, points) for points in paths]
         return min(costs, default=(_HIT_COST * _MAX_BLOCKED_TRIES, (start.point, end.point)))
 
-    def _free_bundles(self, start: Port, end: Port, room: float) -> Iterator[Iterable[tuple[Point, ...]]]:
+    def _free_bundles(self, start: LinkAnchor, end: LinkAnchor, room: float) -> Iterator[Iterable[tuple[Point, ...]]]:
         """Yield candidate paths: the straight one, then a bundle for each unblocked pair of stubs."""
         if _faces(start, end):
             yield [(start.point, end.point)]
@@ -203,7 +203,7 @@ class Router:
             if self._is_clear((start.point, p)) and self._is_clear((q, end.point)):
                 yield self._bundle(start, end, (p, q), self._channels_in_sight((p, q)))
 
-    def _stubs(self, start: Port, end: Port, room: float) -> Iterator[tuple[Point, Point]]:
+    def _stubs(self, start: LinkAnchor, end: LinkAnchor, room: float) -> Iterator[tuple[Point, Point]]:
         for first, last in _STUB_PAIRS[: _STUBS_WHEN_CROWDED if len(self._taken) > _CROWD else None]:
             yield _stub(start, first + room), _stub(end, last + room)
 
@@ -220,7 +220,7 @@ class Router:
         return [x for x in upright if left <= x <= right], [y for y in level if top <= y <= bottom]
 
     def _bundle(
-        self, start: Port, end: Port, stubs: tuple[Point, Point], channels: _Channels
+        self, start: LinkAnchor, end: LinkAnchor, stubs: tuple[Point, Point], channels: _Channels
     ) -> Iterator[tuple[Point, ...]]:
         """Yield the paths from stub to stub, cheapest first."""
         (p, q), levels = stubs, (start.side in LEVEL_SIDES, end.side in LEVEL_SIDES)
@@ -258,7 +258,7 @@ class Router:
         return cost
 
 
-def through(start: Port, waypoints: Sequence[Point], end: Port) -> tuple[Point, ...]:
+def through(start: LinkAnchor, waypoints: Sequence[Point], end: LinkAnchor) -> tuple[Point, ...]:
     """Route orthogonally through manual waypoints, leaving both ports at right angles.
 
     Dynamic programming over headings picks the shortest path with the fewest bends that never doubles back.
@@ -281,7 +281,7 @@ def through(start: Port, waypoints: Sequence[Point], end: Port) -> tuple[Point, 
     return _simplified(min((cost + (0 if key == inwards else _BACK_COST), way) for key, (cost, way) in ways.items())[1])
 
 
-def port_towards(rect: Rect, point: Point, share: float = 0.5) -> Port:
+def port_towards(rect: Rect, point: Point, share: float = 0.5) -> LinkAnchor:
     """Return the port facing the point: aligned with it if the side allows, else at ``share`` of the side."""
     beside = max(rect.x - point.x, point.x - rect.right)
     across = max(rect.y - point.y, point.y - rect.bottom)
@@ -290,13 +290,13 @@ def port_towards(rect: Rect, point: Point, share: float = 0.5) -> Port:
     if beside >= _STUB:
         side: Side = "right" if point.x > rect.right else "left"
         in_line = rect.y + _INSET <= point.y <= rect.bottom - _INSET
-        return Port(Point(port(rect, side).point.x, point.y), side) if in_line else port(rect, side, share)
+        return LinkAnchor(Point(port(rect, side).point.x, point.y), side) if in_line else port(rect, side, share)
     side = "bottom" if point.y > rect.bottom else "top"
     in_line = rect.x + _INSET <= point.x <= rect.right - _INSET
-    return Port(Point(point.x, port(rect, side).point.y), side) if in_line else port(rect, side, share)
+    return LinkAnchor(Point(point.x, port(rect, side).point.y), side) if in_line else port(rect, side, share)
 
 
-def facing_ports(first: Rect, second: Rect, share: float = 0.5) -> tuple[Port, Port] | None:
+def facing_ports(first: Rect, second: Rect, share: float = 0.5) -> tuple[LinkAnchor, LinkAnchor] | None:
     """Return the ports for a straight horizontal or vertical link between two symbols, or None.
 
     ``share`` is the position within the overlap of the two sides.
@@ -306,13 +306,13 @@ def facing_ports(first: Rect, second: Rect, share: float = 0.5) -> tuple[Port, P
         y = low - _INSET + (high - low + 2 * _INSET) * share
         near, other = (first.right, second.x) if first.right < second.x else (first.x, second.right)
         sides: tuple[Side, Side] = ("right", "left") if first.right < second.x else ("left", "right")
-        return Port(Point(near, y), sides[0]), Port(Point(other, y), sides[1])
+        return LinkAnchor(Point(near, y), sides[0]), LinkAnchor(Point(other, y), sides[1])
     low, high = max(first.x, second.x) + _INSET, min(first.right, second.right) - _INSET
     if low <= high and (first.bottom < second.y or second.bottom < first.y):
         x = low - _INSET + (high - low + 2 * _INSET) * share
         near, other = (first.bottom, second.y) if first.bottom < second.y else (first.y, second.bottom)
         sides = ("bottom", "top") if first.bottom < second.y else ("top", "bottom")
-        return Port(Point(x, near), sides[0]), Port(Point(x, other), sides[1])
+        return LinkAnchor(Point(x, near), sides[0]), LinkAnchor(Point(x, other), sides[1])
     return None
 
 
@@ -367,13 +367,13 @@ def _plain_cost(points: tuple[Point, ...]) -> float:
     return length_of(points) + _BEND_COST * (len(points) - 2)
 
 
-def _lower_bound(start: Port, end: Port) -> float:
+def _lower_bound(start: LinkAnchor, end: LinkAnchor) -> float:
     """Lower bound on the cost between the ports, with one point of slack for a nearly straight path."""
     bends = (start.side in LEVEL_SIDES) != (end.side in LEVEL_SIDES)
     return abs(start.point.x - end.point.x) + abs(start.point.y - end.point.y) + _BEND_COST * bends - 1
 
 
-def _stub(start: Port, reach: float) -> Point:
+def _stub(start: LinkAnchor, reach: float) -> Point:
     dx, dy = _OUTWARD[start.side]
     return Point(start.point.x + dx * reach, start.point.y + dy * reach)
 
@@ -397,7 +397,7 @@ def _leg_cost(leg: Sequence[Point], heading: tuple[int, int], *, is_first: bool)
     return cost, heading
 
 
-def _faces(start: Port, end: Port) -> bool:
+def _faces(start: LinkAnchor, end: LinkAnchor) -> bool:
     """Whether a straight line leaves both ports outwards."""
     (sx, sy), (ex, ey) = _OUTWARD[start.side], _OUTWARD[end.side]
     if (sx, sy) != (-ex, -ey):

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from designer.drawing.graphics.geometry import Curve, Point, Rect, around, polyline, rounded_polyline
-from designer.drawing.routes.routing import LEVEL_SIDES, Port, Router, through
+from designer.drawing.routes.routing import LEVEL_SIDES, LinkAnchor, LinkRouter, through
 from designer.drawing.symbols.link import CORNER
 
 CROWD = 64
@@ -16,7 +16,7 @@ _REACH = 40.0
 """Maximum distance of a route from the symbols it avoids, including its clearance."""
 _CACHE_SIZE = 32
 
-Wanted = tuple[tuple[tuple[Port, Port], ...], tuple[Point, ...]]
+Wanted = tuple[tuple[tuple[LinkAnchor, LinkAnchor], ...], tuple[Point, ...]]
 """A SAN link's candidate port pairs, preferred first, and its manual waypoints."""
 _Path = tuple[Point, ...]
 _Route = tuple[Curve, _Path]
@@ -61,7 +61,7 @@ def _islands(spans: Sequence[Rect], cards: Sequence[Rect]) -> Iterator[Rect]:
 def _route_island(
     obstacles: tuple[Rect, ...], taken: tuple[_Path, ...], wanted: tuple[Wanted, ...]
 ) -> tuple[_Route, ...]:
-    router = Router(obstacles)
+    router = LinkRouter(obstacles)
     for path in taken:
         router.take(path)
     ways: list[_Route] = []
@@ -77,7 +77,7 @@ def _route_island(
     return tuple(ways)
 
 
-def _direct_route(start: Port, end: Port, waypoints: tuple[Point, ...]) -> _Route:
+def _direct_route(start: LinkAnchor, end: LinkAnchor, waypoints: tuple[Point, ...]) -> _Route:
     """Return a route without obstacle avoidance: through the waypoints, else a straight line or direct curve."""
     if waypoints:
         flat = through(start, waypoints, end)
@@ -87,12 +87,12 @@ def _direct_route(start: Port, end: Port, waypoints: tuple[Point, ...]) -> _Rout
 
 
 @lru_cache(maxsize=8 * CROWD)
-def sagging_points(start: Port, end: Port) -> _Path:
+def sagging_points(start: LinkAnchor, end: LinkAnchor) -> _Path:
     """Return points along the S-curve between two ports."""
     return tuple(_s_curve(start, end).flattened()[0])
 
 
-def _s_curve(start: Port, end: Port) -> Curve:
+def _s_curve(start: LinkAnchor, end: LinkAnchor) -> Curve:
     """Return an S-curve from a port to a lower one."""
     (x1, y1), (x2, y2) = start.point, end.point
     pull = (y2 - y1) * 0.55

@@ -68,7 +68,7 @@ def status_name(status: VmStatus) -> Message:
 
 
 @record
-class VmCondition:
+class VmDisplayState:
     """The node on which a VM is shown, and its state."""
 
     node: str
@@ -76,7 +76,7 @@ class VmCondition:
 
 
 @record
-class Flow:
+class MemoryTransfer:
     """A VM's memory transfer between two nodes, with its label and progress (``share``, 0 to 1).
 
     With ``is_io`` it is redirected disk I/O instead, and ``vm`` is only a key.
@@ -121,7 +121,7 @@ _look = lru_cache(maxsize=256)(PairLook)
 
 
 @dataclass(frozen=True)
-class Condition:
+class DisplayState:
     """Overrides of the design's state; anything not listed is drawn as designed.
 
     ``vms`` gives VM location and state, ``memory_mib`` their assigned memory, ``health`` the state of sites, nodes,
@@ -136,14 +136,14 @@ class Condition:
     the primary's witness, and ``standby_key(witness.id)`` for the standby's, in ``health`` and in ``votes``.
     """
 
-    vms: Mapping[str, VmCondition] = field(default_factory=dict)
+    vms: Mapping[str, VmDisplayState] = field(default_factory=dict)
     memory_mib: Mapping[str, int] = field(default_factory=dict)
     health: Mapping[str, Health] = field(default_factory=dict)
     pairs: Mapping[str, PairLook] = field(default_factory=dict)
     progress: Mapping[str, float] = field(default_factory=dict)
     votes: Mapping[str, int] = field(default_factory=dict)
     targets: Mapping[str, str] = field(default_factory=dict)
-    flows: tuple[Flow, ...] = ()
+    flows: tuple[MemoryTransfer, ...] = ()
     failed_drives: Mapping[str, int] = field(default_factory=dict)
     paused: frozenset[str] = frozenset()
     replica: ReplicaArrow = field(default_factory=ReplicaArrow)
@@ -157,7 +157,7 @@ class Condition:
         return self.pairs.get(lun.id) or _look(lun.state, lun.r1.array, lun.writable_array)
 
 
-AS_DESIGNED = Condition()
+AS_DESIGNED = DisplayState()
 
 
 def standby_key(witness_id: str) -> str:

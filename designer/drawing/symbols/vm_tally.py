@@ -22,17 +22,19 @@ _COUNTED = (
 
 
 @record
-class Count:
+class StatusCount:
     status: VmStatus
     number: int
     name: Message
 
 
-def tally(statuses: Iterable[VmStatus]) -> tuple[Count, ...]:
+def tally(statuses: Iterable[VmStatus]) -> tuple[StatusCount, ...]:
     """Count the running VMs, and then those of each other state that occurs."""
     counts = Counter[VmStatus](VmStatus.FAILED if status is VmStatus.OFFLINE else status for status in statuses)
     return tuple(
-        Count(status, counts[status], name) for status, name in _COUNTED if counts[status] or status is VmStatus.RUNNING
+        StatusCount(status, counts[status], name)
+        for status, name in _COUNTED
+        if counts[status] or status is VmStatus.RUNNING
     )
 
 

@@ -14,7 +14,7 @@ from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols import site as sites
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.node import Node
@@ -68,7 +68,7 @@ class Frame:
 
     design: Design
     lettering: Lettering
-    condition: Condition
+    condition: DisplayState
     is_compact: bool = False
     is_on_screen: bool = False
 

@@ -38,7 +38,7 @@ _Tab = tuple[Message | str, Role, list[Cable]]
 
 
 @dataclass(frozen=True)
-class HostPaths:
+class HostPathPainter:
     """Draws the nodes and fabrics of a site into its box, whose top is at 0."""
 
     frame: Frame

@@ -20,7 +20,7 @@ from designer.drawing.symbols.link import CORNER, LinkKind, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style
 from designer.drawing.symbols.witness import mediator_card
 from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame
-from designer.drawing.views.host_paths import HostPaths, line_item
+from designer.drawing.views.host_paths import HostPathPainter, line_item
 from designer.drawing.views.volume_sets import VolumeSet, size_text, volume_sets
 from designer.model.array import Array, model_name
 from designer.model.design import Design
@@ -62,7 +62,7 @@ _Row = dict[_Shelf, VolumeSet]
 
 def storage_items(frame: Frame) -> Iterator[SceneItem]:
     """Yield the items of the storage view."""
-    return _StorageView(frame, HostPaths(frame)).items()
+    return _StorageView(frame, HostPathPainter(frame)).items()
 
 
 @dataclass(frozen=True)
@@ -70,7 +70,7 @@ class _StorageView:
     """Sites are columns. The first store of every site is in the first band, the second below it, and so on."""
 
     frame: Frame
-    paths: HostPaths
+    paths: HostPathPainter
 
     def items(self) -> Iterator[SceneItem]:
         top = self.paths.bottom

@@ -10,7 +10,7 @@ from designer.drawing.diagram.legibility import SIMPLE_TEXT, least_text_in
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, ordered
-from designer.drawing.symbols.display_state import AS_DESIGNED, Condition
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
 from designer.drawing.views.frame import Frame
 from designer.drawing.views.network import network_items
 from designer.drawing.views.storage import storage_items
@@ -34,7 +34,7 @@ def compose_view(
     translator: Translator,
     *,
     options: PictureOptions = DEFAULT_OPTIONS,
-    condition: Condition = AS_DESIGNED,
+    condition: DisplayState = AS_DESIGNED,
 ) -> Scene:
     """Build the scene of a view. Its items select the same elements as those of the overview.
 

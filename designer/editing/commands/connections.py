@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
-from designer.editing.support.allowed_connections import LinkKind, lan_end, link_kind
+from designer.editing.support.allowed_connections import ConnectionKind, lan_end, link_kind
 from designer.editing.support.allowed_connections import refusal as joining_refusal
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -79,12 +79,12 @@ class Connect(DesignCommand):
             raise refusal("cannot-connect", reason, self.a, self.b)
         first, second = element_of(design, self.a), element_of(design, self.b)
         match link_kind(first, second):
-            case LinkKind.SAN:
+            case ConnectionKind.SAN:
                 node, array = (self.a, self.b) if isinstance(first, Node) else (self.b, self.a)
                 return _san(design, node, array)
-            case LinkKind.REPLICATION:
+            case ConnectionKind.REPLICATION:
                 return _replication(design, self.a, self.b)
-            case LinkKind.LAN:
+            case ConnectionKind.LAN:
                 return _lan(design, lan_end(first), lan_end(second))
             case _:
                 return _path(design, self.a if isinstance(first, Site) else self.b)
@@ -136,7 +136,7 @@ def ends_of(design: Design, link_id: str) -> tuple[str, ...]:
     return (*ends, target.id) if isinstance(link, WitnessPath) and target is not None else ends
 
 
-def _kind(design: Design, a: str, b: str) -> LinkKind | None:
+def _kind(design: Design, a: str, b: str) -> ConnectionKind | None:
     return link_kind(design.find(a), design.find(b))
 
 

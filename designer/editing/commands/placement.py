@@ -161,12 +161,12 @@ class Edge(StrEnum):
     BOTTOM = "bottom"
 
 
-class Axis(StrEnum):
+class LayoutAxis(StrEnum):
     HORIZONTAL = "horizontal"
     VERTICAL = "vertical"
 
 
-class Spread(StrEnum):
+class DistributionMode(StrEnum):
     """What distribution equalises: the gaps between symbols or the distances between their centres."""
 
     GAPS = "gaps"
@@ -217,8 +217,8 @@ class DistributeElements(BaseCommand):
 
     design_id: str
     element_ids: tuple[str, ...]
-    axis: Axis
-    by: Spread = Spread.GAPS
+    axis: LayoutAxis
+    by: DistributionMode = DistributionMode.GAPS
 
     def label(self, project: Project) -> Message:
         return msg("Distribute {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
@@ -242,8 +242,8 @@ class DistributeElements(BaseCommand):
     def _spread(self, project: Project, element_ids: tuple[str, ...]) -> Project:
         def distributed(design: Design) -> Design:
             found = _movable_boxes(design, element_ids, least=3)
-            horizontal = self.axis is Axis.HORIZONTAL
-            even = _even_gaps if self.by is Spread.GAPS else _even_centres
+            horizontal = self.axis is LayoutAxis.HORIZONTAL
+            even = _even_gaps if self.by is DistributionMode.GAPS else _even_centres
             ways = even(found, horizontal=horizontal)
             return _uncovered(shifted(design, ways), (key for key in ways if any(ways[key])), across=not horizontal)
 
@@ -256,7 +256,7 @@ class DistributeElements(BaseCommand):
     def _extent(self, design: Design) -> int:
         """Return the extent of the symbols along the axis."""
         frame = _frame(_movable_boxes(design, self.element_ids, least=3).values())
-        return frame.width if self.axis is Axis.HORIZONTAL else frame.height
+        return frame.width if self.axis is LayoutAxis.HORIZONTAL else frame.height
 
 
 @record

@@ -19,7 +19,7 @@ from designer.model.workload import VirtualMachine
 from designer.planning.storage_choice import host_paths
 
 
-class LinkKind(StrEnum):
+class ConnectionKind(StrEnum):
     SAN = "san"
     REPLICATION = "replication"
     LAN = "lan"
@@ -27,22 +27,22 @@ class LinkKind(StrEnum):
     CALLOUT = "callout"
 
 
-def link_kind(first: Element | None, second: Element | None) -> LinkKind | None:
+def link_kind(first: Element | None, second: Element | None) -> ConnectionKind | None:
     """Return the type of link between two elements, in either order; None if they cannot be connected."""
     for end, other in ((first, second), (second, first)):
         match end, other:
             case Note(), Site() | Node() | Array() | StoragePool() | Mediator() | Witness() | VirtualMachine():
-                return LinkKind.CALLOUT
+                return ConnectionKind.CALLOUT
             case Node(), Array():
-                return LinkKind.SAN
+                return ConnectionKind.SAN
             case (Array(), Array()) | (StoragePool(), StoragePool()):
-                return LinkKind.REPLICATION
+                return ConnectionKind.REPLICATION
             case Site(), Site():
-                return LinkKind.LAN
+                return ConnectionKind.LAN
             case Node(site=site), Node(site=other_site) if site != other_site:
-                return LinkKind.LAN
+                return ConnectionKind.LAN
             case Site(), Witness() | Mediator():
-                return LinkKind.WITNESS_PATH
+                return ConnectionKind.WITNESS_PATH
     return None
 
 
@@ -59,15 +59,15 @@ def refusal(design: Design, a: str, b: str) -> Message | None:
     if a == b:
         return msg("A link needs two different ends.")
     match link_kind(first, second):
-        case LinkKind.SAN:
+        case ConnectionKind.SAN:
             return _san_refusal(design, first, second)
-        case LinkKind.REPLICATION:
+        case ConnectionKind.REPLICATION:
             return _replication_refusal(design, first, second)
-        case LinkKind.LAN:
+        case ConnectionKind.LAN:
             return _lan_refusal(design, first, second)
-        case LinkKind.WITNESS_PATH:
+        case ConnectionKind.WITNESS_PATH:
             return _path_refusal(design, first, second)
-        case LinkKind.CALLOUT:
+        case ConnectionKind.CALLOUT:
             return _callout_refusal(design, first, second)
         case None:
             return msg(
@@ -82,13 +82,13 @@ def are_connected(design: Design, a: str, b: str) -> bool:
     """Whether the link that a drag between the two elements would draw exists."""
     first, second = design.by_id[a], design.by_id[b]
     match link_kind(first, second):
-        case LinkKind.SAN:
+        case ConnectionKind.SAN:
             return any({link.node, link.array} == {a, b} for link in design.san_links)
-        case LinkKind.REPLICATION:
+        case ConnectionKind.REPLICATION:
             return any({link.a, link.b} == {a, b} for link in design.replication_links)
-        case LinkKind.LAN:
+        case ConnectionKind.LAN:
             return any({link.a, link.b} == {lan_end(first), lan_end(second)} for link in design.network_links)
-        case LinkKind.WITNESS_PATH:
+        case ConnectionKind.WITNESS_PATH:
             return any(path.site in {a, b} for path in design.witness_paths)
         case _:
             return False

@@ -11,7 +11,7 @@ MAX_STEPS = 200
 
 
 @record
-class Step:
+class UndoStep:
     """A named undo step. ``other`` is the project before the step, or after it once the step is undone.
 
     ``about`` holds the ids of the elements that the user was working on.
@@ -27,10 +27,10 @@ class Step:
 class History:
     """The undo and redo stacks, most recent last; the undo stack holds at most :data:`MAX_STEPS` steps."""
 
-    done: list[Step] = field(default_factory=list)
-    undone: list[Step] = field(default_factory=list)
+    done: list[UndoStep] = field(default_factory=list)
+    undone: list[UndoStep] = field(default_factory=list)
     _open: bool = False
-    _displaced: tuple[Project, list[Step]] | None = None
+    _displaced: tuple[Project, list[UndoStep]] | None = None
     """The redo stack that the last edit cleared, with its project; restored if that edit is cancelled."""
 
     def record(
@@ -47,7 +47,7 @@ class History:
             if self.done[-1].other == after:
                 return self._forget_from(len(self.done) - 1)
             return after
-        self.done.append(Step(before, label, merge_key, about))
+        self.done.append(UndoStep(before, label, merge_key, about))
         del self.done[:-MAX_STEPS]
         self._open = True
         return after
@@ -80,8 +80,8 @@ class History:
             self.undone, self._displaced = self._displaced[1], None
         return start
 
-    def _transfer_step(self, source: list[Step], target: list[Step], current: Project) -> Project:
+    def _transfer_step(self, source: list[UndoStep], target: list[UndoStep], current: Project) -> Project:
         self._open = False
         step = source.pop()
-        target.append(Step(current, step.label, step.merge_key, step.about))
+        target.append(UndoStep(current, step.label, step.merge_key, step.about))
         return step.other

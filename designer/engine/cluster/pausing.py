@@ -26,7 +26,7 @@ from designer.engine.narration.pausing import (
     explain_volume_failover,
 )
 from designer.model.array import ReplicationMode
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.failover.durations import fails_over
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us
 from designer.storage.failover_table import CopyAge
@@ -95,10 +95,10 @@ def resume_paused(context: EventContext) -> None:
             _end_pause(context, vm, continues=all(context.pair(lun).writable == array for lun, array in vm.only_copies))
 
 
-def fail_volumes_over(context: EventContext) -> list[tuple[str, Option]]:
+def fail_volumes_over(context: EventContext) -> list[tuple[str, FailoverOption]]:
     """Fail over, in sequence, the volumes that paused VMs wait for; return the cases that need an administrator."""
     plan = context.plan
-    manual: list[tuple[str, Option]] = []
+    manual: list[tuple[str, FailoverOption]] = []
     queue: dict[tuple[str, ...], int] = {}
     for vm in context.with_same_cause(context.plan.residents.paused(context.state)):
         procedure = context.procedure_of(vm.id)
@@ -127,7 +127,7 @@ def _fails_over(context: EventContext, vm_id: str) -> bool:
     )
 
 
-def _fail_over(context: EventContext, vm: VmState, option: Option, *, position: int) -> None:
+def _fail_over(context: EventContext, vm: VmState, option: FailoverOption, *, position: int) -> None:
     """Swap the roles and mount the volume on the option's node; the VM's group does not move."""
     plan, group = context.plan, context.group(vm.id)
     assert group is not None

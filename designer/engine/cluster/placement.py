@@ -7,12 +7,12 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import can_start_on, destination_of, storage_case
 from designer.engine.kernel.state import ON_A_NODE
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.storage_affinity import Claim, Claims
 from designer.resilience.failover.options import after_forced_quorum, keeps_storage, options
 
 
-def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Option, ...]:
+def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[FailoverOption, ...]:
     """Return the options for bringing the VM online, best first, including manual ones; memory is not checked.
 
     A paused node accepts no group, and a LUN that another running VM uses does not fail over. After forced quorum,
@@ -57,12 +57,12 @@ def claims_on(context: EventContext, case: Case, vm_id: str) -> Claims:
     return claims
 
 
-def with_room(context: EventContext, ways: Iterable[Option], vm_id: str) -> tuple[Option, ...]:
+def with_room(context: EventContext, ways: Iterable[FailoverOption], vm_id: str) -> tuple[FailoverOption, ...]:
     """Keep the options whose node has enough memory for the VM (docs/model/memory.md)."""
     return tuple(way for way in ways if can_start_on(context.plan, context.state, vm_id, way.node))
 
 
-def automatic_failover_options(context: EventContext, vm_id: str) -> tuple[Option, ...]:
+def automatic_failover_options(context: EventContext, vm_id: str) -> tuple[FailoverOption, ...]:
     """Return the options for an automatic failover to another node."""
     group = context.require_group(vm_id)
     ways = with_room(context, failover_options(context, storage_case(context.plan, context.state), vm_id), vm_id)

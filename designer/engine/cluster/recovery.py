@@ -42,7 +42,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import held_at_least_mib, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.failover.options import choose_with_anti_affinity, is_started_by_hand, options, owners_of
 from designer.storage.failover_table import RoleAction
 
@@ -109,7 +109,7 @@ def _still_lacks_memory(context: EventContext, case: Case, vm: VirtualMachine, f
     return group is not None and not group.left_by and bool(failover_options(context, case, vm.id))
 
 
-def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> Option | None:
+def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> FailoverOption | None:
     """Choose where to start the VM; if it has to wait, record the reason once and return None."""
     plan = context.plan
     found = failover_options(context, case, vm.id)
@@ -157,7 +157,9 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
     return fitting
 
 
-def _in_order(context: EventContext, case: Case, vm: VirtualMachine, fits: tuple[Option, ...]) -> tuple[Option, ...]:
+def _in_order(
+    context: EventContext, case: Case, vm: VirtualMachine, fits: tuple[FailoverOption, ...]
+) -> tuple[FailoverOption, ...]:
     """Put the group's owner first if it can run the VM: preferred owners apply only to a failover.
 
     An administrator who has promoted a copy starts the VM on its preferred owner at that copy, not in redirected
@@ -171,8 +173,8 @@ def _in_order(context: EventContext, case: Case, vm: VirtualMachine, fits: tuple
 
 
 def _restart_without_resource(
-    context: EventContext, group: GroupState, vm: VirtualMachine, fits: tuple[Option, ...]
-) -> Option | None:
+    context: EventContext, group: GroupState, vm: VirtualMachine, fits: tuple[FailoverOption, ...]
+) -> FailoverOption | None:
     """Return the option of restarting on the same node for a VM saved because a sibling resource failed, or None.
 
     This applies when other groups have used up the memory elsewhere and the VM does not depend on that resource.
@@ -225,12 +227,12 @@ def _no_node_reason(case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> 
     return Waiting.ENABLER if case.down.enablers and options(served, vm, living) else Waiting.STORAGE
 
 
-def _reserve(context: EventContext, vm: VirtualMachine, option: Option) -> None:
+def _reserve(context: EventContext, vm: VirtualMachine, option: FailoverOption) -> None:
     """Add the procedure now, so that the next VM sees the memory as reserved; :func:`_start` adds its stages."""
     context.reserve(Procedure(0, ProcedureKind.RESTART, vm.id, context.vm(vm.id).node, option.node, ()))
 
 
-def _start(context: EventContext, vm: VirtualMachine, option: Option, *, position: int, place: int) -> None:
+def _start(context: EventContext, vm: VirtualMachine, option: FailoverOption, *, position: int, place: int) -> None:
     """Begin a restart. Storage operations run one group at a time, boots in waves per node (docs/model/timings.md)."""
     plan, timings = context.plan, context.plan.timings
     reserved = context.procedure_of(vm.id)
@@ -257,7 +259,7 @@ def _start(context: EventContext, vm: VirtualMachine, option: Option, *, positio
     context.start(Procedure(0, ProcedureKind.RESTART, vm.id, state.node, option.node, stages))
 
 
-def _wait_for(context: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> None:
+def _wait_for(context: EventContext, vm: VirtualMachine, reason: Waiting, option: FailoverOption | None) -> None:
     """Record, once, why a VM is not started."""
     state = context.vm(vm.id)
     if state.waits_for is reason:
@@ -283,7 +285,9 @@ def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting)
     return explain_storage_claim(vm.name, plan.name(claim.vm), plan.name(claim.bond))
 
 
-def _explain_waiting(context: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
+def _explain_waiting(
+    context: EventContext, vm: VirtualMachine, reason: Waiting, option: FailoverOption | None
+) -> Narration:
     name = vm.name
     why, row = msg("–"), "docs/model/storage.md#decision-table"
     if option is not None and option.decision is not None:

@@ -57,7 +57,7 @@ from designer.engine.narration.restarts import (
 from designer.model.array import PairState
 from designer.model.workload import RestartAction
 from designer.resilience.cluster.admission import can_start
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.failover.options import is_started_by_hand, options
@@ -195,7 +195,7 @@ def _round_ms(context: EventContext, group: GroupState, key: str, *, is_late: bo
     return total
 
 
-def roles_of(context: EventContext, option: Option) -> Roles:
+def roles_of(context: EventContext, option: FailoverOption) -> Roles:
     """Return the transitions of each pair that fails over under this option."""
     down = context.down
     found: list[tuple[str, tuple[PairTrigger, ...]]] = []

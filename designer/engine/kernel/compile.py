@@ -15,11 +15,11 @@ from designer.engine.kernel.state import (
     FabricState,
     GroupState,
     GroupStatus,
-    Health,
     NodeCondition,
     NodeState,
     PairCondition,
     PairWrites,
+    PartHealth,
     PartState,
     QuorumState,
     ResourceState,
@@ -49,8 +49,7 @@ from designer.storage.access import reachable_arrays
 from designer.storage.failover_table import CopyAge
 from designer.storage.kind import StorageKind
 from designer.storage.lookup import kind_of
-from designer.storage.pair import R2_WRITABLE
-from designer.storage.pair import PairCondition as JudgedPair
+from designer.storage.pair import R2_WRITABLE, PairStatus
 from designer.storage.volumes import pairs_at_start
 from designer.topology.carriers import carriers_of
 from designer.topology.down import Down
@@ -351,7 +350,7 @@ _down_inputs = attrgetter(
 
 def down_of(state: ClusterState) -> Down:
     """Return the state's failed components."""
-    gone = Health.DOWN
+    gone = PartHealth.DOWN
     return Down(
         nodes=frozenset(node.id for node in state.nodes if node.condition is NodeCondition.DOWN),
         arrays=frozenset(array.id for array in state.arrays if array.health is gone),
@@ -393,7 +392,7 @@ def _initial_quorum(plan: Plan) -> QuorumState:
     )
 
 
-def _initial_pair(plan: Plan, lun: LunPair, start: JudgedPair) -> PairCondition:
+def _initial_pair(plan: Plan, lun: LunPair, start: PairStatus) -> PairCondition:
     """Build a pair's initial state. The R1/R2 personalities follow from its pair state and its writable side."""
     if lun.r2 is None:
         return PairCondition(lun.id, lun.state, lun.r1.array, None, Access.READ_WRITE, Access.NOT_READY, lun.r1.array)

@@ -36,7 +36,7 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Outcome, Step
+from designer.engine.kernel.timeline import RunOutcome, Step
 from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
 from designer.model.array import PairState
@@ -377,7 +377,7 @@ class EventContext:
         """Add, replace or remove the procedure with this serial number."""
         self.set(procedures=self.plan.procedures.edited(self.state, serial, new), **parts)
 
-    def conclude(self, vm_id: str, outcome: Outcome) -> None:
+    def conclude(self, vm_id: str, outcome: RunOutcome) -> None:
         """Record the outcome of a VM's migration."""
         self.set(moved=(*self.state.moved, Moved(vm_id, outcome.value)))
 

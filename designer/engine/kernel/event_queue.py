@@ -19,7 +19,7 @@ class Priority(IntEnum):
     WORKLOAD = 5
 
 
-class Entry(NamedTuple):
+class QueuedEvent(NamedTuple):
     """A queued event. Entries sort by their fields; the first three are always unique together.
 
     ``cause`` is the number of the step that scheduled the event.
@@ -35,7 +35,7 @@ class Entry(NamedTuple):
 class EventQueue:
     """A priority queue of pending events. Mutable, and owned by a single run."""
 
-    def __init__(self, entries: Iterable[Entry] = ()) -> None:
+    def __init__(self, entries: Iterable[QueuedEvent] = ()) -> None:
         """Start with ``entries`` from another queue, keeping their order."""
         self._heap = list(entries)
         heapify(self._heap)
@@ -47,14 +47,14 @@ class EventQueue:
     def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None) -> int:
         """Add an event and return its sequence number."""
         self._last_sequence = sequence = self._last_sequence + 1
-        heappush(self._heap, Entry(time_us, priority, sequence, event, cause))
+        heappush(self._heap, QueuedEvent(time_us, priority, sequence, event, cause))
         return sequence
 
-    def take(self) -> Entry:
+    def take(self) -> QueuedEvent:
         """Remove and return the first event. Raises IndexError if the queue is empty."""
         return heappop(self._heap)
 
-    def entries(self) -> tuple[Entry, ...]:
+    def entries(self) -> tuple[QueuedEvent, ...]:
         """Return the pending entries in order."""
         return tuple(sorted(self._heap))
 

@@ -26,7 +26,7 @@ from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.storage_plan import moved_together
 from designer.storage.access import is_pool_split, reachable_arrays, replication_up
-from designer.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
+from designer.storage.failover_table import FailoverRequest, RoleAction, RoleDecision, Situation, decide
 from designer.storage.volumes import leaves_volumes_behind
 from designer.topology.down import Down
 
@@ -294,7 +294,7 @@ def planned_decision(plan: Plan, state: ClusterState, down: Down, lun: str) -> R
         copy=pair.copy,
         swap_fails=lun in down.swaps,
     )
-    return decide(situation, Request.PLANNED, FailoverPolicy.AUTO)
+    return decide(situation, FailoverRequest.PLANNED, FailoverPolicy.AUTO)
 
 
 def destination_of(plan: Plan, state: ClusterState, vm_id: str) -> str | None:

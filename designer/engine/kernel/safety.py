@@ -49,7 +49,7 @@ class Violation:
 
 
 @dataclass(frozen=True)
-class Change:
+class StateChange:
     """Two consecutive states and the parts that differ between them."""
 
     plan: Plan
@@ -90,7 +90,7 @@ def violations(plan: Plan, before: ClusterState, after: ClusterState, step: int)
     """Return the invariants that ``after`` violates. Only parts that differ from ``before`` are checked."""
     if after is before:
         return ()
-    change = Change(plan, before, after)
+    change = StateChange(plan, before, after)
     differing = tuple(map(is_not, _read_inputs(before), _read_inputs(after)))
     checks = _affected_checks(INVARIANTS, differing)
     return tuple(Violation(step, promise, subject) for check in checks for promise, subject in check(change))
@@ -103,7 +103,7 @@ def _affected_checks(promises: "tuple[Check, ...]", differing: tuple[bool, ...])
     return tuple(check for check in promises if check not in _LOOKS_AT or changed & set(_LOOKS_AT[check]))
 
 
-def a_vm_runs_once(change: Change) -> Iterator[tuple[str, str]]:
+def a_vm_runs_once(change: StateChange) -> Iterator[tuple[str, str]]:
     """A VM runs on at most one node, which is up and owns its group, and has one procedure at a time.
 
     Once membership has settled, a clustered VM runs on a cluster member.
@@ -127,7 +127,7 @@ def a_vm_runs_once(change: Change) -> Iterator[tuple[str, str]]:
             yield "a-vm-runs-once", vm.id
 
 
-def one_side_writes(change: Change) -> Iterator[tuple[str, str]]:
+def one_side_writes(change: StateChange) -> Iterator[tuple[str, str]]:
     """No storage split brain: only one side of a LUN is writable, unless Split or synchronized active-active."""
     for pair in change.pairs:
         in_step = pair.state is PairState.SYNCHRONIZED and not change.plan.kinds[pair.id].has_one_source
@@ -135,7 +135,7 @@ def one_side_writes(change: Change) -> Iterator[tuple[str, str]]:
             yield "one-side-writes", pair.id
 
 
-def acknowledged_writes_are_on_both_sides(change: Change) -> Iterator[tuple[str, str]]:
+def acknowledged_writes_are_on_both_sides(change: StateChange) -> Iterator[tuple[str, str]]:
     """An acknowledged synchronous write is on both sides, unless the pair state shows that it is unprotected.
 
     In the counters: both sides of a Synchronized pair are equal, and the writable side holds every acknowledged write
@@ -153,7 +153,7 @@ def acknowledged_writes_are_on_both_sides(change: Change) -> Iterator[tuple[str,
             yield "acknowledged-writes-are-on-both-sides", pair.id
 
 
-def copies_become_equal_by_copying(change: Change) -> Iterator[tuple[str, str]]:
+def copies_become_equal_by_copying(change: StateChange) -> Iterator[tuple[str, str]]:
     """Diverged copies become equal only by copying the difference, within the bandwidth between their arrays."""
     for account in change.writes:
         index = change.plan.pair_index[account.pair]
@@ -183,7 +183,7 @@ def _copied_us(procedure: Procedure, account: PairWrites, apart_kib: int) -> tup
     return (0, -1) if drain is None else (drain.volume_kib or apart_kib, drain.duration_us)
 
 
-def one_partition_has_quorum(change: Change) -> Iterator[tuple[str, str]]:
+def one_partition_has_quorum(change: StateChange) -> Iterator[tuple[str, str]]:
     """No cluster split brain: the running partition has a strict majority, or quorum was forced on it alone.
 
     Every node that is up belongs to that partition. With a dynamic witness, the witness vote counts only while a member
@@ -205,7 +205,7 @@ def one_partition_has_quorum(change: Change) -> Iterator[tuple[str, str]]:
         yield "one-partition-has-quorum", "quorum"
 
 
-def providers_are_online(change: Change) -> Iterator[tuple[str, str]]:
+def providers_are_online(change: StateChange) -> Iterator[tuple[str, str]]:
     """A resource is online or pending only while each clause of its dependency expression has an online provider."""
     for group in change.groups:
         chain, online = change.plan.chain(group.vm), group.online
@@ -214,7 +214,7 @@ def providers_are_online(change: Change) -> Iterator[tuple[str, str]]:
                 yield "providers-are-online", group.vm
 
 
-def groups_stay_with_possible_owners(change: Change) -> Iterator[tuple[str, str]]:
+def groups_stay_with_possible_owners(change: StateChange) -> Iterator[tuple[str, str]]:
     """No group moves to a node that is not among its possible owners."""
     for group in change.groups:
         previous = change.before.groups[change.plan.group_index[group.vm]]
@@ -222,7 +222,7 @@ def groups_stay_with_possible_owners(change: Change) -> Iterator[tuple[str, str]
             yield "groups-stay-with-possible-owners", group.vm
 
 
-def memory_is_not_overcommitted(change: Change) -> Iterator[tuple[str, str]]:
+def memory_is_not_overcommitted(change: StateChange) -> Iterator[tuple[str, str]]:
     """A VM starts only where it fits: the node can hold all its VMs at their minimum memory.
 
     A node that is overcommitted in the design may return to that load. That is a finding (ME01), not an engine bug.
@@ -239,7 +239,7 @@ def memory_is_not_overcommitted(change: Change) -> Iterator[tuple[str, str]]:
             yield "memory-is-not-overcommitted", node_id
 
 
-def a_running_vm_has_its_resource_online(change: Change) -> Iterator[tuple[str, str]]:
+def a_running_vm_has_its_resource_online(change: StateChange) -> Iterator[tuple[str, str]]:
     """A guest runs only while its cluster resource is online."""
     for vm in change.vms:
         index = change.plan.group_index.get(vm.id)
@@ -249,7 +249,7 @@ def a_running_vm_has_its_resource_online(change: Change) -> Iterator[tuple[str, 
             yield "a-running-vm-has-its-resource-online", vm.id
 
 
-def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
+def a_vm_starts_on_its_storage(change: StateChange) -> Iterator[tuple[str, str]]:
     """A guest boots only on a node that reaches the writable side of each of its LUNs.
 
     Cluster Shared Volumes may be reached through another node of the same partition (redirected access, S68).
@@ -266,7 +266,7 @@ def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
             yield "a-vm-starts-on-its-storage", vm.id
 
 
-def pool_copies_are_repaired_by_copying(change: Change) -> Iterator[tuple[str, str]]:
+def pool_copies_are_repaired_by_copying(change: StateChange) -> Iterator[tuple[str, str]]:
     """A pool's copies become current only through a repair from a complete copy, and fall behind only beside one."""
     design = change.plan.design
     for pool in design.pools:
@@ -280,7 +280,7 @@ def pool_copies_are_repaired_by_copying(change: Change) -> Iterator[tuple[str, s
             yield "pool-copies-are-repaired-by-copying", pool.id
 
 
-Check = Callable[[Change], Iterator[tuple[str, str]]]
+Check = Callable[[StateChange], Iterator[tuple[str, str]]]
 INVARIANTS: tuple[Check, ...] = (
     a_vm_runs_once,
     one_side_writes,

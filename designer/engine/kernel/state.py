@@ -71,7 +71,7 @@ class ResourceKind(StrEnum):
     ENABLER = "Cluster Enabler"
 
 
-class Health(StrEnum):
+class PartHealth(StrEnum):
     """Whether an array, a link or the witness works."""
 
     UP = "up"
@@ -193,7 +193,7 @@ class PartState:
     """The health of an array, a link or the witness."""
 
     id: str
-    health: Health = Health.UP
+    health: PartHealth = PartHealth.UP
 
 
 @record

@@ -26,7 +26,7 @@ from typing import Any, NamedTuple
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S
 from designer.engine.kernel.compile import Plan, rate_kib_s
-from designer.engine.kernel.event_queue import Entry, EventQueue
+from designer.engine.kernel.event_queue import EventQueue, QueuedEvent
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.state import ClusterState, Procedure, QuorumState, VmState
 from designer.engine.kernel.tracking.rope import Rope
@@ -73,13 +73,13 @@ _HASH_FROM_LENGTH = 24
 _CACHE_SIZE = 400_000
 
 
-def pending_events(state: ClusterState, agenda: EventQueue) -> tuple[Entry, ...]:
+def pending_events(state: ClusterState, agenda: EventQueue) -> tuple[QueuedEvent, ...]:
     """Return the pending events in order, without those whose procedure was aborted or stage rescheduled."""
     alive = {procedure.serial: procedure for procedure in state.procedures}
     return tuple(entry for entry in agenda.entries() if _has_effect(entry, alive))
 
 
-def _has_effect(entry: Entry, alive: dict[int, Procedure]) -> bool:
+def _has_effect(entry: QueuedEvent, alive: dict[int, Procedure]) -> bool:
     event = entry.event
     if not isinstance(event, Advance):
         return True
@@ -115,7 +115,7 @@ class StateKeys:
         groups = plan.design.groups
         self._has_failback_window = any(group.auto_failback and group.failback_start_h is not None for group in groups)
 
-    def of(self, state: ClusterState, now: int, due: Sequence[Entry]) -> bytes:
+    def of(self, state: ClusterState, now: int, due: Sequence[QueuedEvent]) -> bytes:
         """Hash a state and its pending events, with times relative to ``now``."""
         if len(self._cache) > _CACHE_SIZE:
             self._cache.clear()

@@ -15,7 +15,7 @@ from designer.engine.kernel.step_kind import StepKind
 _WITHOUT_SESSIONS = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 
 
-class Outcome(StrEnum):
+class RunOutcome(StrEnum):
     """How a run ended. The first four apply to migrations, the others to runs with faults only."""
 
     COMPLETED = "completed"
@@ -29,7 +29,7 @@ class Outcome(StrEnum):
     @property
     def is_favourable(self) -> bool:
         """Whether every request completed, or all VMs recovered automatically."""
-        return self in {Outcome.COMPLETED, Outcome.RECOVERED, Outcome.UNAFFECTED}
+        return self in {RunOutcome.COMPLETED, RunOutcome.RECOVERED, RunOutcome.UNAFFECTED}
 
 
 @record
@@ -138,7 +138,7 @@ class Timeline:
     design: str
     start: ClusterState
     steps: tuple[Step, ...]
-    outcome: Outcome
+    outcome: RunOutcome
     total_us: int
     blackout_us: int
     sent_kib: int
@@ -185,7 +185,7 @@ class Timeline:
     @property
     def is_idle(self) -> bool:
         """Whether the requested migration had nothing to move, and no VM was interrupted."""
-        return self.outcome is Outcome.COMPLETED and not self.end.moved and not self.blackout_us
+        return self.outcome is RunOutcome.COMPLETED and not self.end.moved and not self.blackout_us
 
     @property
     def is_lasting(self) -> bool:

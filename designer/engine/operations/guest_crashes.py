@@ -21,7 +21,7 @@ from designer.engine.kernel.state import (
     ResourceStatus,
     Stage,
 )
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.faults import explain_guest_crash
 from designer.engine.narration.movement import explain_failed_move
 from designer.engine.operations.replication import disk_restart_stages
@@ -79,7 +79,7 @@ def _end_movement(context: EventContext, movement: Procedure) -> None:
     group = context.group(vm_id)
     resource = None if group is None else group.resource(ResourceKind.VM)
     is_off = resource is not None and resource.status is ResourceStatus.OFFLINE
-    context.conclude(vm_id, Outcome.FAILED)
+    context.conclude(vm_id, RunOutcome.FAILED)
     if is_off and context.vm(vm_id).node == movement.target:
         context.put_procedure(_as_restart(context, movement))
     else:

@@ -37,7 +37,7 @@ from designer.engine.kernel.state import (
     VmCondition,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.failback import explain_manual_failback
 from designer.engine.narration.group import explain_stop
 from designer.engine.narration.movement import (
@@ -152,7 +152,7 @@ def _cancel_one(context: EventContext, procedure: Procedure) -> None:
 
 
 def _cancel_waiting(context: EventContext, vm_id: str) -> None:
-    context.conclude(vm_id, Outcome.CANCELLED)
+    context.conclude(vm_id, RunOutcome.CANCELLED)
     vm, node = map(context.plan.name, (vm_id, context.vm(vm_id).node))
     reason = msg("an administrator requested it before it started")
     narration = explain_cancellation(vm, node, reason, is_vm=context.plan.is_vm(vm_id))
@@ -420,7 +420,7 @@ def _refuse(context: EventContext, vm_id: str, reason: Message) -> None:
 
 
 def _refuse_with(context: EventContext, subject: str, narration: Narration) -> None:
-    context.conclude(subject, Outcome.REFUSED)
+    context.conclude(subject, RunOutcome.REFUSED)
     context.record(narration, phase=Phase.PRE_CHECK, subject=subject)
 
 

@@ -29,7 +29,7 @@ from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance, MoveNext
 from designer.engine.kernel.queries import are_connected
 from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ProcedureKind, Stage
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.group import explain_failback_window, explain_retry
 from designer.engine.narration.movement import explain_cleanup, explain_completion, explain_rollback_end
 from designer.engine.operations.degradation import await_silence, fall_silent
@@ -102,11 +102,11 @@ def _finish(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id, plan = procedure.subject, context.plan
     vm, source, target = map(plan.name, (vm_id, procedure.source, procedure.target))
     if procedure.source == procedure.target:
-        context.conclude(vm_id, Outcome.FAILED)
+        context.conclude(vm_id, RunOutcome.FAILED)
         narration = explain_rollback_end(vm, source, is_vm=plan.is_vm(vm_id))
         context.record(narration, phase=stage.phase, subject=vm_id, before="running")
     else:
-        context.conclude(vm_id, Outcome.COMPLETED)
+        context.conclude(vm_id, RunOutcome.COMPLETED)
         narration = explain_completion(vm, target, is_vm=plan.is_vm(vm_id))
         context.record(narration, phase=stage.phase, subject=vm_id, before=source, after=target)
     context.call(MoveNext())

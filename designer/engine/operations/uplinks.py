@@ -7,7 +7,7 @@ from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import storage_case
 from designer.engine.kernel.state import MOVEMENTS, Act, Phase, VmCondition, VmState
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.uplinks import explain_disconnected, explain_reconnected
 from designer.engine.operations.movement import can_host, migrate_after
 from designer.resilience.failover.protected_network import DETECTION_US, is_protected, migration_targets
@@ -47,7 +47,7 @@ def protect_networks(context: EventContext) -> None:
     state = context.state
     if any(procedure.kind in MOVEMENTS or procedure.subject == CLUSTER for procedure in state.procedures):
         return
-    tried = {moved.vm for moved in state.moved if moved.outcome != Outcome.COMPLETED.value}
+    tried = {moved.vm for moved in state.moved if moved.outcome != RunOutcome.COMPLETED.value}
     waiting = (vm for vm in _running_on(context, cut) if vm.id not in tried and context.procedure_of(vm.id) is None)
     for vm in sorted(waiting, key=lambda vm: (vm.down_since_us, plan.vm_index[vm.id])):
         targets = migration_targets(

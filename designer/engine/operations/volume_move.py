@@ -17,7 +17,7 @@ from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.queries import case_of, is_up, planned_decision
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.volume_move import (
     explain_io_pause,
     explain_io_resumption,
@@ -87,7 +87,7 @@ def abort_volume_move(context: EventContext, procedure: Procedure, reason: Messa
     context.drop(procedure)
     luns = _luns_of(procedure)
     is_paused = procedure.stage is not None and procedure.stage.act is Act.HOLD_VOLUME
-    _give_up(context, procedure.source, luns, reason, outcome=Outcome.FAILED if is_paused else Outcome.CANCELLED)
+    _give_up(context, procedure.source, luns, reason, outcome=RunOutcome.FAILED if is_paused else RunOutcome.CANCELLED)
     if is_paused:
         _resume_io(context, procedure)
     context.reevaluate()
@@ -134,7 +134,7 @@ def _begin(context: EventContext, lun_id: str, node_id: str) -> bool:
     luns = _reversed(plan, context.state, lun_id, node_id)
     reason = _obstacle(plan, context.state, lun_id, node_id)
     if reason is not None:
-        _give_up(context, lun_id, luns, reason, outcome=Outcome.REFUSED)
+        _give_up(context, lun_id, luns, reason, outcome=RunOutcome.REFUSED)
         return False
     check_us = timings.pre_check_ms * US_PER_MS
     stages = [Stage(Phase.PRE_CHECK, Act.WAIT, check_us)]
@@ -242,7 +242,9 @@ def _resume_io(context: EventContext, procedure: Procedure) -> None:
         )
 
 
-def _give_up(context: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: Outcome) -> None:
+def _give_up(
+    context: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: RunOutcome
+) -> None:
     staying = _users(context.plan, luns)
     context.set(queue=tuple(vm_id for vm_id in context.state.queue if vm_id not in staying))
     context.conclude(lun_id, outcome)

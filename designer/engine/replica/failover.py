@@ -22,7 +22,7 @@ from designer.engine.kernel.state import (
     VmState,
     Waiting,
 )
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration import replica as narration
 from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.replica.joined import JoinedRun, Side, Story
@@ -36,7 +36,7 @@ from designer.resilience.failover.replica_failover import (
 )
 
 
-class Failovers:
+class ReplicaFailovers:
     """What an administrator does between the two clusters. A copy that is held off is never started by its cluster."""
 
     def __init__(self, run: JoinedRun, protection: Protection) -> None:
@@ -104,7 +104,7 @@ class Failovers:
             with run.acting(run.primary) as context:
                 for start in starts:
                     if start.node is None:
-                        context.conclude(start.vm, Outcome.REFUSED)
+                        context.conclude(start.vm, RunOutcome.REFUSED)
             run.tell(narration.explain_no_memory(len(starts) - len(placed), self._site), Phase.PRE_CHECK)
         self._queued = {start.vm for start in placed}
         for start in placed:
@@ -113,7 +113,7 @@ class Failovers:
 
     def refuse(self, reason: Message) -> None:
         with self._run.acting(self._run.primary) as context:
-            context.conclude(REPLICA, Outcome.REFUSED)
+            context.conclude(REPLICA, RunOutcome.REFUSED)
         self._run.tell(narration.explain_planned_refusal(reason), Phase.PRE_CHECK)
 
     def cancel(self, vm_id: str | None) -> bool:
@@ -155,7 +155,7 @@ class Failovers:
             self._queued.difference_update(vm_ids)
             with self._run.acting(self._run.primary) as context:
                 for vm_id in vm_ids:
-                    context.conclude(vm_id, Outcome.CANCELLED)
+                    context.conclude(vm_id, RunOutcome.CANCELLED)
             self._run.tell(narration.explain_left_at_primary(len(vm_ids), reason), Phase.PRE_CHECK)
         return bool(vm_ids)
 
@@ -185,7 +185,7 @@ class Failovers:
             return
         self._protection.hand_over((vm_id,), ReplicaStatus.REVERSED)
         with run.acting(primary) as context:
-            context.conclude(vm_id, Outcome.COMPLETED)
+            context.conclude(vm_id, RunOutcome.COMPLETED)
             told, time_us = narration.explain_reversal(name), stages.reversal_us
             context.record(told, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
         yield stages.reversal_us
@@ -203,7 +203,7 @@ class Failovers:
             self._protection.spare_log(vm_id)
         with run.acting(run.primary) as context:
             context.put_vm(evolve(context.vm(vm_id), is_held_off=False))
-            context.conclude(vm_id, Outcome.FAILED)
+            context.conclude(vm_id, RunOutcome.FAILED)
             context.record(narration.explain_turned_back(run.design.name_of(vm_id)), phase=Phase.RESTART, subject=vm_id)
             context.reevaluate(parts=False)
         if run.primary.plan.group(vm_id) is None:

@@ -5,19 +5,19 @@ from heapq import heappop
 
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
-from designer.engine.kernel.event_queue import Entry
+from designer.engine.kernel.event_queue import QueuedEvent
 from designer.engine.kernel.events import CancelMovement, Event, Fail, Repair, RequestMovement
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.schedule import Schedule
 from designer.engine.kernel.state import ClusterState, Phase
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Outcome, Step
+from designer.engine.kernel.timeline import RunOutcome, Step
 from designer.engine.narration import replica as narration
 from designer.engine.narration.faults import explain_fault, explain_repair
 from designer.engine.narration.movement import explain_refusal
 from designer.engine.operations.faults import changed_parts
-from designer.engine.replica.failover import Failovers
+from designer.engine.replica.failover import ReplicaFailovers
 from designer.engine.replica.joined import JoinedRun, Side
 from designer.engine.replica.protection import Protection
 from designer.engine.step import react
@@ -36,7 +36,7 @@ class TwoClusters:
         self.plan, self.start, self._step_limit = Plan(design), run.state, step_limit
         self._schedule = Schedule(self.plan, scenario, run.agenda)
         self._protection = Protection(run, max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS)
-        self._failovers = Failovers(run, self._protection)
+        self._failovers = ReplicaFailovers(run, self._protection)
         self._followed = self._outline()
 
     def steps(self) -> Iterator[Step]:
@@ -83,7 +83,7 @@ class TwoClusters:
         elif step.kind is StepKind.VM_RUNNING and not self._run.primary.counts_votes:
             self._followed = ()  # a single host has no procedures whose end would show
 
-    def _handle(self, entry: Entry) -> None:
+    def _handle(self, entry: QueuedEvent) -> None:
         run, event = self._run, entry.event
         match event:
             case Fail(losses):
@@ -104,11 +104,11 @@ class TwoClusters:
             case _:
                 self._react(run.side_of_entry.pop(entry.sequence), entry, event)
 
-    def _react(self, side: Side, entry: Entry, event: Event) -> None:
+    def _react(self, side: Side, entry: QueuedEvent, event: Event) -> None:
         effect = react(side.plan, side.state, entry._replace(event=event), self._run.next_n)
         self._run.take(side, effect.state, effect.steps, effect.calls)
 
-    def _strike(self, entry: Entry, losses: Instant, trigger: PartTrigger) -> None:
+    def _strike(self, entry: QueuedEvent, losses: Instant, trigger: PartTrigger) -> None:
         """Fail or repair parts. What belongs to neither cluster, such as the link between them, is told first."""
         run, fails = self._run, trigger is PartTrigger.FAIL
         parts = (newly_down if fails else newly_up)(run.design, down_of(run.state), losses)
@@ -136,7 +136,7 @@ class TwoClusters:
             if loss.element not in vms or self._run.side_of(vms[loss.element]) is side
         )
 
-    def _request(self, entry: Entry, movement: Movement) -> None:
+    def _request(self, entry: QueuedEvent, movement: Movement) -> None:
         run = self._run
         if movement.kind is MovementKind.PLANNED_FAILOVER:
             self._failovers.planned()
@@ -150,7 +150,7 @@ class TwoClusters:
             self._react(side, entry, entry.event)
             return
         with run.acting(side) as context:
-            context.conclude(subject, Outcome.REFUSED)
+            context.conclude(subject, RunOutcome.REFUSED)
             reason = narration.other_cluster(run.design.name_of(movement.to))
             told = explain_refusal(
                 side.plan.name(subject), reason, is_vm=subject in side.plan.vms.keys() - side.plan.roles

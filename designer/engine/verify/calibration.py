@@ -103,7 +103,7 @@ class Measurement:
 
 
 @record
-class Group:
+class MeasurementGroup:
     """Measurements of one kind whose errors are reported together; ``id`` is stable, ``title`` is for display.
 
     The targets are the accuracies that published data support, in per cent; None if unknown.
@@ -128,7 +128,7 @@ class Prediction:
     predicted_s: float | None
     reason: Message
     load: float | None = None
-    groups: tuple[Group, ...] = ()
+    groups: tuple[MeasurementGroup, ...] = ()
 
     @property
     def error_pct(self) -> float | None:
@@ -156,7 +156,7 @@ class Calibration:
 
     predictions: tuple[Prediction, ...]
     overall: Figures
-    groups: tuple[tuple[Group, Figures], ...]
+    groups: tuple[tuple[MeasurementGroup, Figures], ...]
 
 
 @record
@@ -180,7 +180,7 @@ _XEN = _Platform(rounds=29, max_factor=3.0)
 def calibrate(measurements: Iterable[Measurement]) -> Calibration:
     """Predict each measurement and compute the error statistics."""
     predictions = tuple(predict(row) for row in measurements)
-    members: dict[Group, list[Prediction]] = {}
+    members: dict[MeasurementGroup, list[Prediction]] = {}
     for prediction in predictions:
         for group in prediction.groups:
             members.setdefault(group, []).append(prediction)
@@ -339,32 +339,34 @@ def _unpredicted(row: Measurement, reason: Message) -> Prediction:
     return Prediction(row, None, reason, None, _groups_of(row, None))
 
 
-def _groups_of(row: Measurement, load: float | None) -> tuple[Group, ...]:
+def _groups_of(row: Measurement, load: float | None) -> tuple[MeasurementGroup, ...]:
     line, line_title = _LINKS.get(row.line_gbps, ("other-line", msg("other link")))
     if _is_hyper_v(row):
         target = 20.0 if line == "1gbe" else None
-        return (Group(f"hyper-v-{line}", msg("Hyper-V, {line}", line=line_title), target),)
+        return (MeasurementGroup(f"hyper-v-{line}", msg("Hyper-V, {line}", line=line_title), target),)
     if _is_tunnelled(row):
-        return (Group("tunnelled", msg("through libvirt's tunnel")),)
+        return (MeasurementGroup("tunnelled", msg("through libvirt's tunnel")),)
     if row.dirty_mib_s is None:
-        return (Group(f"no-dirty-rate-{line}", msg("no dirty rate given, {line}", line=line_title)),)
+        return (MeasurementGroup(f"no-dirty-rate-{line}", msg("no dirty rate given, {line}", line=line_title)),)
     title = msg("dirty rate known, {line}", line=line_title)
-    whole = Group(f"dirty-rate-known-{line}", title, *_TARGETS.get(line, (None, None)))
+    whole = MeasurementGroup(f"dirty-rate-known-{line}", title, *_TARGETS.get(line, (None, None)))
     if load is None:
         return (whole,)
     if load >= _MODERATE_LOAD:
         return (whole, _band(whole, load))
     below = msg("{group}, λ below {most}", group=title, most=Decimal(_MODERATE_LOAD))
     target = 15.0 if line == "1gbe" else None
-    return (whole, Group(f"{whole.id}-lambda-below-{_MODERATE_LOAD}", below, target), _band(whole, load))
+    return (whole, MeasurementGroup(f"{whole.id}-lambda-below-{_MODERATE_LOAD}", below, target), _band(whole, load))
 
 
-def _band(whole: Group, load: float) -> Group:
+def _band(whole: MeasurementGroup, load: float) -> MeasurementGroup:
     low, high = next(((low, high) for low, high in _BANDS if load < high), (1.0, None))
     if high is None:
-        return Group(f"{whole.id}-lambda-from-{low}", msg("{group}, λ from {low}", group=whole.title, low=Decimal(low)))
+        return MeasurementGroup(
+            f"{whole.id}-lambda-from-{low}", msg("{group}, λ from {low}", group=whole.title, low=Decimal(low))
+        )
     title = msg("{group}, λ {low}–{high}", group=whole.title, low=Decimal(low), high=Decimal(high))
-    return Group(f"{whole.id}-lambda-{low}-{high}", title)
+    return MeasurementGroup(f"{whole.id}-lambda-{low}-{high}", title)
 
 
 def _figures(predictions: Sequence[Prediction]) -> Figures:

@@ -22,7 +22,7 @@ from dataclasses import dataclass, field, replace
 from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan, compile_design
-from designer.engine.kernel.event_queue import Entry, EventQueue, Priority
+from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
 from designer.engine.kernel.events import Event, Fail, Repair, RequestMovement
 from designer.engine.kernel.safety import violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition, VmState
@@ -105,7 +105,7 @@ class Findings:
         )
 
 
-_Instant = tuple[ClusterState, int, tuple[Entry, ...]]
+_Instant = tuple[ClusterState, int, tuple[QueuedEvent, ...]]
 """The state after all due events, its time in µs, and the events still scheduled."""
 
 

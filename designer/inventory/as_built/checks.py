@@ -14,7 +14,7 @@ _SIZE_TOLERANCE = 0.02
 """Windows reports less than the nominal size, because firmware and partition tables take their share."""
 
 
-class Topic(StrEnum):
+class CheckTopic(StrEnum):
     """The part of the design that a check belongs to."""
 
     CLUSTER = "cluster"
@@ -29,11 +29,11 @@ class Topic(StrEnum):
 
 
 _LABELS = {
-    Topic.CLUSTER: msg("Cluster"),
-    Topic.NODES: msg("Nodes"),
-    Topic.NETWORKS: msg("Networks"),
-    Topic.STORAGE: msg("Storage"),
-    Topic.VMS: msg("VMs"),
+    CheckTopic.CLUSTER: msg("Cluster"),
+    CheckTopic.NODES: msg("Nodes"),
+    CheckTopic.NETWORKS: msg("Networks"),
+    CheckTopic.STORAGE: msg("Storage"),
+    CheckTopic.VMS: msg("VMs"),
 }
 
 
@@ -41,7 +41,7 @@ _LABELS = {
 class Check:
     """A setting of ``subject`` as designed and as found; ``found`` is None if the collector did not report it."""
 
-    topic: Topic
+    topic: CheckTopic
     subject: str
     item: Text
     designed: Text
@@ -54,10 +54,10 @@ class Check:
 
 
 @record
-class Subject:
+class ElementChecker:
     """Makes the checks of one element."""
 
-    topic: Topic
+    topic: CheckTopic
     name: str
 
     def value(self, item: Text, designed: T, found: T | None, show: Callable[[T], Text] = str) -> Check:

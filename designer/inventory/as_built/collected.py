@@ -16,7 +16,7 @@ _LARGEST = 2**63
 
 
 @record
-class Facts:
+class CollectedProperties:
     """The properties of one object, by their PowerShell names. Every accessor returns None for an unreported one."""
 
     properties: Mapping[str, object] = field(default_factory=dict)
@@ -54,22 +54,22 @@ class CollectedCluster:
     """What the collector found. A list is None if it was not collected, and empty if the cluster has none."""
 
     made: str
-    cluster: Facts
-    quorum: Facts
-    access_point: Facts
-    nodes: tuple[Facts, ...] | None
-    hosts: tuple[Facts, ...] | None
-    fault_domains: tuple[Facts, ...] | None
-    networks: tuple[Facts, ...] | None
-    disks: tuple[Facts, ...] | None
-    shared_volumes: tuple[Facts, ...] | None
-    replication: tuple[Facts, ...] | None
-    virtual_disks: tuple[Facts, ...] | None
-    groups: tuple[Facts, ...] | None
-    vms: tuple[Facts, ...] | None
-    adapters: tuple[Facts, ...] | None = None
-    teams: tuple[Facts, ...] | None = None
-    priorities: tuple[Facts, ...] | None = None
+    cluster: CollectedProperties
+    quorum: CollectedProperties
+    access_point: CollectedProperties
+    nodes: tuple[CollectedProperties, ...] | None
+    hosts: tuple[CollectedProperties, ...] | None
+    fault_domains: tuple[CollectedProperties, ...] | None
+    networks: tuple[CollectedProperties, ...] | None
+    disks: tuple[CollectedProperties, ...] | None
+    shared_volumes: tuple[CollectedProperties, ...] | None
+    replication: tuple[CollectedProperties, ...] | None
+    virtual_disks: tuple[CollectedProperties, ...] | None
+    groups: tuple[CollectedProperties, ...] | None
+    vms: tuple[CollectedProperties, ...] | None
+    adapters: tuple[CollectedProperties, ...] | None = None
+    teams: tuple[CollectedProperties, ...] | None = None
+    priorities: tuple[CollectedProperties, ...] | None = None
 
     @property
     def name(self) -> str:
@@ -90,13 +90,13 @@ def read_collected(contents: Contents) -> CollectedCluster:
             ),
         )
 
-    def every(key: str) -> tuple[Facts, ...] | None:
+    def every(key: str) -> tuple[CollectedProperties, ...] | None:
         value = document.get(key)
         items = [value] if isinstance(value, dict) and _list(value) is None else _list(value)
-        return None if items is None else tuple(Facts(item) for item in items if isinstance(item, dict))
+        return None if items is None else tuple(CollectedProperties(item) for item in items if isinstance(item, dict))
 
-    def first(key: str) -> Facts:
-        return next(iter(every(key) or ()), Facts())
+    def first(key: str) -> CollectedProperties:
+        return next(iter(every(key) or ()), CollectedProperties())
 
     return CollectedCluster(
         made=text_of(document.get("Made"))[:10],

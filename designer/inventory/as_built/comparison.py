@@ -6,8 +6,8 @@ from ipaddress import ip_network
 from designer.base.texts import msg
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
-from designer.inventory.as_built.checks import Check, Subject, Topic
-from designer.inventory.as_built.collected import CollectedCluster, Facts
+from designer.inventory.as_built.checks import Check, CheckTopic, ElementChecker
+from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
 from designer.inventory.as_built.host_checks import host_checks
 from designer.inventory.as_built.workload_checks import workload_checks
 from designer.inventory.processors import era_of
@@ -58,7 +58,7 @@ def _is_since(design: Design, era: Era) -> bool:
 
 def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     cluster, seen = design.cluster, collected.cluster
-    of, beat = Subject(Topic.CLUSTER, cluster.name), cluster.heartbeat
+    of, beat = ElementChecker(CheckTopic.CLUSTER, cluster.name), cluster.heartbeat
     yield of.word(msg("Name"), cluster.name, seen.text("Name"))
     if addresses := addresses_in(cluster.access_point.address):
         yield of.names(field_label("address"), map(str, addresses), collected.access_point.names("Addresses"))
@@ -86,7 +86,7 @@ def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         yield from _since_2016(design, of, seen)
 
 
-def _since_2016(design: Design, of: Subject, seen: Facts) -> Iterator[Check]:
+def _since_2016(design: Design, of: ElementChecker, seen: CollectedProperties) -> Iterator[Check]:
     preferred, resiliency = design.cluster.quorum.preferred_site, design.cluster.resiliency
     if is_site_aware(design):
         site = (seen.text("PreferredSite") or "") if "PreferredSite" in seen.properties else None
@@ -102,7 +102,7 @@ def _since_2016(design: Design, of: Subject, seen: Facts) -> Iterator[Check]:
         yield of.value(field_label("parallel"), parallel, seen.number("MaximumParallelMigrations"))
 
 
-def _quorum_mode(quorum: Facts) -> QuorumMode | None:
+def _quorum_mode(quorum: CollectedProperties) -> QuorumMode | None:
     if quorum.text("QuorumType") is None:
         return None
     words = f"{quorum.text('QuorumType')} {quorum.text('QuorumResource')}".casefold()
@@ -110,14 +110,14 @@ def _quorum_mode(quorum: Facts) -> QuorumMode | None:
     return next((mode for word, mode in modes.items() if word in words), QuorumMode.NODE_MAJORITY)
 
 
-def _by_host(items: Iterable[Facts] | None) -> dict[str, Facts]:
+def _by_host(items: Iterable[CollectedProperties] | None) -> dict[str, CollectedProperties]:
     return {short_name(item.name): item for item in items or ()}
 
 
 def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     members, hosts, domains = _by_host(collected.nodes), _by_host(collected.hosts), _by_host(collected.fault_domains)
     for node in design.nodes:
-        of, key = Subject(Topic.NODES, node.name), short_name(node.name)
+        of, key = ElementChecker(CheckTopic.NODES, node.name), short_name(node.name)
         member = members.pop(key, None)
         if member is None:
             yield of.exists(found=None if collected.nodes is None else False)
@@ -127,11 +127,13 @@ def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         if _is_since(design, Era.W2016) and len({other.site for other in design.nodes}) > 1:
             parent = (domains[key].text("ParentName") or "") if key in domains else None
             yield of.word(msg("Site"), design.name_of(node.site), parent)
-        yield from _host(design, node, of, hosts.get(key, Facts()))
-    yield from (Subject(Topic.NODES, extra.name).exists(designed=False, found=True) for extra in members.values())
+        yield from _host(design, node, of, hosts.get(key, CollectedProperties()))
+    yield from (
+        ElementChecker(CheckTopic.NODES, extra.name).exists(designed=False, found=True) for extra in members.values()
+    )
 
 
-def _host(design: Design, node: Node, of: Subject, host: Facts) -> Iterator[Check]:
+def _host(design: Design, node: Node, of: ElementChecker, host: CollectedProperties) -> Iterator[Check]:
     yield of.value(field_label("os"), node.os, era_of(host.text("OperatingSystem") or ""), lambda era: facts(era).label)
     yield of.value(field_label("sockets"), node.sockets, host.number("Sockets"))
     yield of.value(field_label("cores_per_socket"), node.cores_per_socket, host.number("CoresPerSocket"))
@@ -149,7 +151,7 @@ def _host(design: Design, node: Node, of: Subject, host: Facts) -> Iterator[Chec
         yield of.value(field_label("transport"), migration_options.transport_of(design), transport, name_of_choice)
 
 
-def _subnet(network: Facts) -> Subnet | None:
+def _subnet(network: CollectedProperties) -> Subnet | None:
     try:
         return ip_network(f"{network.text('Address')}/{network.text('AddressMask')}", strict=False)
     except ValueError:
@@ -162,7 +164,7 @@ def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     chooses = any(NetworkRole.LIVE_MIGRATION in network.roles for network in design.networks)
     for network_id, subnets in cluster_subnets(design).items():
         network = design.network(network_id)
-        of = Subject(Topic.NETWORKS, network.name)
+        of = ElementChecker(CheckTopic.NETWORKS, network.name)
         parts = [part for part in left if _subnet(part) in subnets or part.name.casefold() == network.name.casefold()]
         left = [part for part in left if part not in parts]
         if not parts:
@@ -176,10 +178,10 @@ def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
                 migrates = network in migration_order(design, None)
                 yield of.flag(msg("Live migration"), designed=migrates, found=part.flag("LiveMigration"))
     unplanned = (part for part in left if part.number("Role"))
-    yield from (Subject(Topic.NETWORKS, part.name).exists(designed=False, found=True) for part in unplanned)
+    yield from (ElementChecker(CheckTopic.NETWORKS, part.name).exists(designed=False, found=True) for part in unplanned)
 
 
-def _volume_named(name: str, volumes: Iterable[Facts] | None) -> Facts | None:
+def _volume_named(name: str, volumes: Iterable[CollectedProperties] | None) -> CollectedProperties | None:
     """Find a disk by its resource name or its folder under ClusterStorage."""
     for volume in volumes or ():
         folder = (volume.text("Path") or "").rpartition("\\")[2]
@@ -192,7 +194,7 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """A disk that no role uses may be offline: all such disks have one owner, which sees only its own site."""
     left, used = list(collected.shared_volumes or ()), {lun_id for vm in design.vms for lun_id in vm.luns}
     for lun in design.luns:
-        of, shared = Subject(Topic.STORAGE, lun.name), _volume_named(lun.name, left)
+        of, shared = ElementChecker(CheckTopic.STORAGE, lun.name), _volume_named(lun.name, left)
         disk = shared or _volume_named(lun.name, collected.disks)
         if disk is None:
             yield of.exists(found=None if collected.disks is None or collected.shared_volumes is None else False)
@@ -206,12 +208,14 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         yield from _protection(design, lun, of, collected)
     # Storage Spaces Direct creates a volume of its own for performance history.
     unplanned = (volume for volume in left if "ClusterPerformanceHistory" not in volume.name)
-    yield from (Subject(Topic.STORAGE, volume.name).exists(designed=False, found=True) for volume in unplanned)
+    yield from (
+        ElementChecker(CheckTopic.STORAGE, volume.name).exists(designed=False, found=True) for volume in unplanned
+    )
 
 
-def _protection(design: Design, lun: LunPair, of: Subject, collected: CollectedCluster) -> Iterator[Check]:
+def _protection(design: Design, lun: LunPair, of: ElementChecker, collected: CollectedCluster) -> Iterator[Check]:
     if (pool := pool_of(design, lun)) is not None:
-        disk = _volume_named(lun.name, collected.virtual_disks) or Facts()
+        disk = _volume_named(lun.name, collected.virtual_disks) or CollectedProperties()
         yield of.value(field_label("copies"), pool.copies, disk.number("NumberOfDataCopies"))
     if kind_of(design, lun).replicates_by_nodes:
         name = lun.name if lun.consistency_group is None else design.name_of(lun.consistency_group)

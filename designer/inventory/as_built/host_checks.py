@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 
 from designer.base.texts import msg
 from designer.base.units import percent_text, rate_text
-from designer.inventory.as_built.checks import Check, Subject, Text, Topic
-from designer.inventory.as_built.collected import CollectedCluster, Facts
+from designer.inventory.as_built.checks import Check, CheckTopic, ElementChecker, Text
+from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
 from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
 from designer.model.node import Node
@@ -18,7 +18,7 @@ def host_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """Yield the checks of nodes that have ports. Without the node's adapters in the file, that is one open check."""
     for host in host_networks(design):
         node = host.node
-        of, adapters = Subject(Topic.NETWORKS, node.name), _on(node, collected.adapters)
+        of, adapters = ElementChecker(CheckTopic.NETWORKS, node.name), _on(node, collected.adapters)
         if not adapters:
             yield of.names(msg("Ports"), (port.name for port in node.ports), None)
             continue
@@ -30,7 +30,7 @@ def host_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             yield from _adapter(node, adapter, by_name.get(adapter.alias.casefold()))
         designed = {adapter.alias.casefold() for adapter in host.adapters}
         for extra in (seen for name, seen in by_name.items() if seen.flag("IsVirtual") and name not in designed):
-            yield Subject(Topic.NETWORKS, f"{node.name}: {extra.name}").exists(designed=False, found=True)
+            yield ElementChecker(CheckTopic.NETWORKS, f"{node.name}: {extra.name}").exists(designed=False, found=True)
         if roce_ports(design, node):
             yield from _qos(design, of, _on(node, collected.priorities))
 
@@ -39,14 +39,17 @@ def show_vlan(vlan: int) -> Text:
     return str(vlan) if vlan else msg("none")
 
 
-def _on(node: Node, items: Iterable[Facts] | None) -> list[Facts]:
+def _on(node: Node, items: Iterable[CollectedProperties] | None) -> list[CollectedProperties]:
     return [item for item in items or () if short_name(item.text("ComputerName") or "") == short_name(node.name)]
 
 
-def _ports(design: Design, host: HostNetwork, adapters: dict[str, Facts]) -> Iterator[Check]:
+def _ports(design: Design, host: HostNetwork, adapters: dict[str, CollectedProperties]) -> Iterator[Check]:
     lossless = roce_ports(design, host.node)
     for port in host.node.ports:
-        of, seen = Subject(Topic.NETWORKS, f"{host.node.name}: {port.name}"), adapters.get(port.name.casefold())
+        of, seen = (
+            ElementChecker(CheckTopic.NETWORKS, f"{host.node.name}: {port.name}"),
+            adapters.get(port.name.casefold()),
+        )
         if seen is None:
             yield of.exists(found=False)
             continue
@@ -60,7 +63,7 @@ def _ports(design: Design, host: HostNetwork, adapters: dict[str, Facts]) -> Ite
             yield of.flag("QoS", designed=True, found=seen.flag("Qos"))
 
 
-def _team(host: HostNetwork, of: Subject, teams: list[Facts]) -> Iterator[Check]:
+def _team(host: HostNetwork, of: ElementChecker, teams: list[CollectedProperties]) -> Iterator[Check]:
     members = [port.name for port in host.node.team]
     wanted = {name.casefold() for name in members}
     team = next((it for it in teams if wanted & {name.casefold() for name in it.names("Members") or ()}), None)
@@ -69,8 +72,8 @@ def _team(host: HostNetwork, of: Subject, teams: list[Facts]) -> Iterator[Check]
         yield of.word(msg("Teaming"), host.teaming.name, team.text("Kind"))
 
 
-def _adapter(node: Node, adapter: HostAdapter, seen: Facts | None) -> Iterator[Check]:
-    of, network = Subject(Topic.NETWORKS, f"{node.name}: {adapter.network.name}"), adapter.network
+def _adapter(node: Node, adapter: HostAdapter, seen: CollectedProperties | None) -> Iterator[Check]:
+    of, network = ElementChecker(CheckTopic.NETWORKS, f"{node.name}: {adapter.network.name}"), adapter.network
     if seen is None:
         yield of.exists(found=False)
         return
@@ -90,9 +93,9 @@ def _adapter(node: Node, adapter: HostAdapter, seen: Facts | None) -> Iterator[C
         yield of.word(msg("Team mapping"), adapter.port, seen.text("MappedTo"))
 
 
-def _qos(design: Design, of: Subject, priorities: list[Facts]) -> Iterator[Check]:
+def _qos(design: Design, of: ElementChecker, priorities: list[CollectedProperties]) -> Iterator[Check]:
     for kind in traffic_classes(design):
-        seen = next((it for it in priorities if it.number("Priority") == kind.priority), Facts())
+        seen = next((it for it in priorities if it.number("Priority") == kind.priority), CollectedProperties())
         yield of.flag(msg("PFC for priority {n}", n=kind.priority), designed=kind.pfc, found=seen.flag("FlowControl"))
         if kind.traffic is not Traffic.DEFAULT:
             share = seen.number("BandwidthPercentage")

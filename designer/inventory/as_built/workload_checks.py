@@ -6,8 +6,8 @@ from designer.base.texts import msg
 from designer.base.units import memory_text, percent_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
-from designer.inventory.as_built.checks import Check, Subject, Text, Topic
-from designer.inventory.as_built.collected import CollectedCluster, Facts
+from designer.inventory.as_built.checks import Check, CheckTopic, ElementChecker, Text
+from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
 from designer.inventory.as_built.host_checks import show_vlan
 from designer.inventory.readers.host_names import short_name
 from designer.inventory.readers.hyperv import PRIORITIES
@@ -23,12 +23,12 @@ _MS_PER_HOUR = 3_600_000
 
 def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """Yield the checks of every VM and role, then the VMs that the design lacks."""
-    machines: dict[str, list[Facts]] = {}
+    machines: dict[str, list[CollectedProperties]] = {}
     for seen in sorted(collected.vms or (), key=lambda vm: not vm.flag("IsClustered")):
         machines.setdefault(seen.name.casefold(), []).append(seen)
     groups = {(group.text("VMId") or group.name).casefold(): group for group in collected.groups or ()}
     for vm in design.vms:
-        of, group, machine = Subject(Topic.VMS, vm.name), design.group_of(vm.id), Facts()
+        of, group, machine = ElementChecker(CheckTopic.VMS, vm.name), design.group_of(vm.id), CollectedProperties()
         if vm.is_vm:
             if not machines.get(vm.name.casefold()):
                 yield of.exists(found=None if collected.vms is None else False)
@@ -43,10 +43,12 @@ def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Che
         else:
             yield from _group(design, group, of, role)
     for namesakes in machines.values():
-        yield from (Subject(Topic.VMS, extra.name).exists(designed=False, found=True) for extra in namesakes)
+        yield from (
+            ElementChecker(CheckTopic.VMS, extra.name).exists(designed=False, found=True) for extra in namesakes
+        )
 
 
-def _machine(design: Design, vm: VirtualMachine, of: Subject, seen: Facts) -> Iterator[Check]:
+def _machine(design: Design, vm: VirtualMachine, of: ElementChecker, seen: CollectedProperties) -> Iterator[Check]:
     memory, node, host = vm.memory, design.node(vm.node), seen.text("ComputerName")
     yield of.judged(msg("Node"), node.name, host, is_equal=short_name(host or "") == short_name(node.name))
     yield of.value(field_label("vcpus"), vm.vcpus, seen.number("ProcessorCount"))
@@ -64,7 +66,7 @@ def _machine(design: Design, vm: VirtualMachine, of: Subject, seen: Facts) -> It
         yield of.value(field_label("buffer_percent"), memory.buffer_percent, seen.number("Buffer"), percent_text)
 
 
-def _group(design: Design, group: ResourceGroup, of: Subject, seen: Facts) -> Iterator[Check]:
+def _group(design: Design, group: ResourceGroup, of: ElementChecker, seen: CollectedProperties) -> Iterator[Check]:
     vm, rank = design.vm(group.vm), seen.number("Priority")
     yield of.value(field_label("priority"), vm.priority, None if rank is None else PRIORITIES.get(rank), name_of_choice)
     yield of.names(field_label("anti_affinity"), group.anti_affinity, seen.names("AntiAffinityClassNames"))
@@ -89,7 +91,7 @@ def _group(design: Design, group: ResourceGroup, of: Subject, seen: Facts) -> It
         yield of.time(field_label("restart_period_ms"), policy.restart_period_ms, seen.number("RestartPeriod"))
 
 
-def _optional(of: Subject, name: str, designed: int | None, actual: int | None) -> Check:
+def _optional(of: ElementChecker, name: str, designed: int | None, actual: int | None) -> Check:
     def show(value: int) -> Text:
         return msg("default") if value == _UNSET else str(value)
 

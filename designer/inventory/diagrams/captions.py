@@ -4,18 +4,18 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg
 from designer.inventory.diagrams import vocabulary
-from designer.inventory.diagrams.diagram import Box, Diagram, Shape, title_of
+from designer.inventory.diagrams.diagram import Diagram, DiagramShape, ShapeBounds, title_of
 
 _REACH = 30.0
 """The widest gap between a shape and a caption outside it, in points."""
 
 
-def is_text(shape: Shape) -> bool:
+def is_text(shape: DiagramShape) -> bool:
     """Return whether the shape is plain text without an outline."""
     return any(word.lower() == "text" for word in shape.words)
 
 
-def is_group(shape: Shape) -> bool:
+def is_group(shape: DiagramShape) -> bool:
     """Return whether the shape only ties others together and is not drawn."""
     return "group" in shape.words and not shape.label.strip()
 
@@ -49,7 +49,7 @@ class _Naming:
     """
 
     def __init__(self, diagram: Diagram) -> None:
-        self.names: dict[str, Shape] = {}
+        self.names: dict[str, DiagramShape] = {}
         self.questions: dict[str, Message] = {}
         self._taken: set[str] = set()
         texts = [shape for shape in diagram.shapes if is_text(shape) and _may_be_name(shape)]
@@ -59,7 +59,7 @@ class _Naming:
             return
         drawn.sort(key=lambda shape: shape.box.area)
         self._holder = {shape.id: _holder(shape, drawn) for shape in (*texts, *drawn)}
-        self._texts: dict[str | None, list[Shape]] = {}
+        self._texts: dict[str | None, list[DiagramShape]] = {}
         for text in sorted(texts, key=lambda text: (text.box.y, text.box.x)):
             self._texts.setdefault(self._holder[text.id], []).append(text)
         frames = {self._holder[shape.id] for shape in drawn}
@@ -72,11 +72,11 @@ class _Naming:
         self._name_from_outside(blank, is_under=True)
         self._name_from_outside(blank, is_under=False)
 
-    def _name_from_inside(self, shape: Shape) -> None:
+    def _name_from_inside(self, shape: DiagramShape) -> None:
         """Take the uppermost text."""
         self._name(shape, [text for text in self._texts.get(shape.id, ()) if text.id not in self._taken])
 
-    def _name_from_outside(self, shapes: list[Shape], *, is_under: bool) -> None:
+    def _name_from_outside(self, shapes: list[DiagramShape], *, is_under: bool) -> None:
         """Pair shapes with the texts under or above them, the closest pairs first."""
         pairs = [
             (shape.box.distance_to(text.box.centre), shape, text)
@@ -89,7 +89,7 @@ class _Naming:
             if text.id not in self._taken:
                 self._name(shape, [text])
 
-    def _name(self, shape: Shape, texts: list[Shape]) -> None:
+    def _name(self, shape: DiagramShape, texts: list[DiagramShape]) -> None:
         if not texts or shape.id in self.names:
             return
         self.names[shape.id] = texts[0]
@@ -102,14 +102,14 @@ class _Naming:
             )
 
 
-def _may_be_name(text: Shape) -> bool:
+def _may_be_name(text: DiagramShape) -> bool:
     """Reject empty texts and those that only give figures, such as ``2x Xeon, 256 GB RAM``."""
     title = title_of(text) if text.label.strip() else ""
     has_figures = vocabulary.memory_of(title) is not None or vocabulary.delay_of(title) is not None
     return bool(title) and (not has_figures or vocabulary.is_host(title))
 
 
-def _holder(shape: Shape, drawn: list[Shape]) -> str | None:
+def _holder(shape: DiagramShape, drawn: list[DiagramShape]) -> str | None:
     """Find the smallest drawn shape that this one lies on. A text box may be larger than its shape."""
     x, y = shape.box.centre
     least = 0.0 if is_text(shape) else shape.box.area
@@ -120,6 +120,6 @@ def _holder(shape: Shape, drawn: list[Shape]) -> str | None:
     return None
 
 
-def _is_under(lower: Box, upper: Box) -> bool:
+def _is_under(lower: ShapeBounds, upper: ShapeBounds) -> bool:
     is_in_line = abs(lower.centre[0] - upper.centre[0]) <= max(lower.width, upper.width) / 2
     return is_in_line and lower.centre[1] > upper.bottom and lower.y - upper.bottom <= _REACH

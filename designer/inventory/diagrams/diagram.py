@@ -13,7 +13,7 @@ Point = tuple[float, float]
 
 
 @record
-class Box:
+class ShapeBounds:
     """A rectangle in points, y down."""
 
     x: float
@@ -42,7 +42,7 @@ class Box:
         x, y = point
         return hypot(max(self.x - x, 0, x - self.right), max(self.y - y, 0, y - self.bottom))
 
-    def holds(self, other: "Box") -> bool:
+    def holds(self, other: "ShapeBounds") -> bool:
         """Return whether the smaller box lies on this one. One of about its size that sticks out is stacked on it."""
         if self.distance_to(other.centre):
             return False
@@ -53,18 +53,18 @@ class Box:
 _MAX_TITLE = 120
 _STACKED_SHARE = 0.7
 _UNNAMED = "–"
-NOWHERE = Box(0, 0, 0, 0)
+NOWHERE = ShapeBounds(0, 0, 0, 0)
 
 
-def box_around(boxes: Iterable[Box]) -> Box:
+def box_around(boxes: Iterable[ShapeBounds]) -> ShapeBounds:
     """Return the bounding box of one or more boxes."""
     listed = tuple(boxes)
     x, y = min(box.x for box in listed), min(box.y for box in listed)
-    return Box(x, y, max(box.right for box in listed) - x, max(box.bottom for box in listed) - y)
+    return ShapeBounds(x, y, max(box.right for box in listed) - x, max(box.bottom for box in listed) - y)
 
 
 @record
-class Shape:
+class DiagramShape:
     """Any diagram object except a connector. ``words`` are its style, stencil and master names.
 
     ``container`` is the id of its parent shape, if the file gives one.
@@ -73,7 +73,7 @@ class Shape:
     id: str
     label: str = ""
     words: tuple[str, ...] = ()
-    box: Box = NOWHERE
+    box: ShapeBounds = NOWHERE
     container: str | None = None
     facts: Facts = ()
 
@@ -110,7 +110,7 @@ class Diagram:
     """One page."""
 
     name: str = ""
-    shapes: tuple[Shape, ...] = ()
+    shapes: tuple[DiagramShape, ...] = ()
     connections: tuple[Connection, ...] = ()
     facts: Facts = ()
 
@@ -134,7 +134,7 @@ def attach_loose_ends(diagram: Diagram, reach: float) -> Diagram:
     return replace(diagram, connections=tuple(map(tied, diagram.connections)))
 
 
-def title_of(one: Shape | Connection) -> str:
+def title_of(one: DiagramShape | Connection) -> str:
     """Return a display name: the first line of the label, or a dash. Ids and style names are never shown."""
     first = next((line for line in one.label.splitlines() if line.strip()), "")
     return " ".join((first or _UNNAMED).split())[:_MAX_TITLE]
@@ -144,13 +144,13 @@ class NestedTooDeeply(RecursionError):
     """A shape has more than ``MOST_LEVELS`` containers."""
 
 
-def containers_of(shapes: tuple[Shape, ...]) -> dict[str, list[str]]:
+def containers_of(shapes: tuple[DiagramShape, ...]) -> dict[str, list[str]]:
     """List each shape's containers, innermost first: declared parents and the boxes that it lies on.
 
     Raises ``NestedTooDeeply``.
     """
     known = {shape.id: shape for shape in shapes}
-    neighbours: dict[str | None, list[Shape]] = {}
+    neighbours: dict[str | None, list[DiagramShape]] = {}
     for shape in sorted(shapes, key=lambda candidate: candidate.box.area):
         neighbours.setdefault(shape.container, []).append(shape)
     holder_of: dict[str, str | None] = {}

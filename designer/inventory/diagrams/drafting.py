@@ -6,9 +6,9 @@ from dataclasses import replace
 from designer.base.texts import Message, msg
 from designer.inventory.composition import compose
 from designer.inventory.diagrams import vocabulary
-from designer.inventory.diagrams.diagram import Connection, Shape, title_of
+from designer.inventory.diagrams.diagram import Connection, DiagramShape, title_of
 from designer.inventory.diagrams.extraction import Survey
-from designer.inventory.diagrams.kinds import Kind
+from designer.inventory.diagrams.kinds import ShapeKind
 from designer.inventory.draft import Draft, ImportOptions, Line
 from designer.inventory.inventory import ClusterFacts, Subject
 from designer.inventory.names import sanitize_name
@@ -41,7 +41,7 @@ class _Drafting:
             self._role_of.setdefault(shape_id, at_place.get(title))
 
     def draft(self, options: ImportOptions, name: str) -> Draft:
-        witness = next((shape_id for shape_id, kind in self._surveyed.kinds.items() if kind is Kind.WITNESS), None)
+        witness = next((shape_id for shape_id, kind in self._surveyed.kinds.items() if kind is ShapeKind.WITNESS), None)
         cluster = ClusterFacts(witness=None if witness is None else self._witness(witness))
         questions = self._surveyed.estate.assumptions if self._shows_names else ()  # they quote the drawing
         draft = compose(replace(self._surveyed.estate, cluster=cluster, assumptions=questions), options, name)
@@ -72,7 +72,7 @@ class _Drafting:
         lines: list[Line] = []
         free, drawn = dict(_ARRAYS), {}
         for shape in self._surveyed.diagram.shapes:
-            if self._surveyed.kinds.get(shape.id) is Kind.ARRAY:
+            if self._surveyed.kinds.get(shape.id) is ShapeKind.ARRAY:
                 role = self._role_of.get(shape.id) or next(iter(free), SiteRole.THIRD)
                 self._role_of[shape.id] = role
                 array_id = free.pop(role, None)
@@ -87,7 +87,7 @@ class _Drafting:
             cluster = cluster.evolve(enabler=enabler)
         return design.evolve(arrays=arrays, cluster=cluster), lines
 
-    def _array(self, array: Array, drawn: Mapping[str, Shape]) -> Array:
+    def _array(self, array: Array, drawn: Mapping[str, DiagramShape]) -> Array:
         """Configure an array from its shape. An undrawn one copies the other's family, so that they can replicate."""
         shape = drawn.get(array.id) or next(iter(drawn.values()), None)
         if shape is None:
@@ -108,12 +108,12 @@ class _Drafting:
         kinds = [self._surveyed.kinds[end] for end in ends]
         roles = {self._role_of.get(end) for end in ends}
         guess = msg("a loose end was attached to the nearest shape") if line.is_guessed else None
-        if Kind.WITNESS in kinds:
+        if ShapeKind.WITNESS in kinds:
             path = next((path.id for path in design.witness_paths if self._role_at(path.site, design) in roles), None)
             return path, guess if path else msg("no separate witness path is needed there")
         if not roles >= set(_HALVES):
             return None, None
-        is_storage = kinds == [Kind.ARRAY] * 2 or bool(
+        is_storage = kinds == [ShapeKind.ARRAY] * 2 or bool(
             vocabulary.words_of(line.label) & {"replication", "replikace", "mirror", "srdf", "san", "fc", "mirrorview"}
         )
         return REPLICATION if is_storage else LAN, guess

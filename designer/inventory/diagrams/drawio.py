@@ -13,7 +13,16 @@ from urllib.parse import unquote
 from xml.etree.ElementTree import Element
 
 from designer.base.record import record
-from designer.inventory.diagrams.diagram import NOWHERE, Box, Connection, Diagram, Facts, NestedTooDeeply, Point, Shape
+from designer.inventory.diagrams.diagram import (
+    NOWHERE,
+    Connection,
+    Diagram,
+    DiagramShape,
+    Facts,
+    NestedTooDeeply,
+    Point,
+    ShapeBounds,
+)
 from designer.inventory.diagrams.limits import too_large_unpacked
 from designer.inventory.diagrams.markup import number, outermost, parsed, text_of_html
 from designer.inventory.parsing import errors
@@ -81,7 +90,7 @@ class _Cell:
 def _page(model: Element, title: str) -> Diagram:
     cells = {cell.id: cell for element in model.iterfind("root/*") if (cell := _cell(element)) is not None}
     places = _PageGeometry(cells)
-    shapes: list[Shape] = []
+    shapes: list[DiagramShape] = []
     lines: dict[str, Connection] = {}
     captions: list[tuple[str, str]] = []
     for cell in cells.values():
@@ -96,7 +105,7 @@ def _page(model: Element, title: str) -> Diagram:
         else:
             container = holder.id if holder is not None and holder.kind else None
             box = places.box(cell.id)
-            shapes.append(Shape(cell.id, cell.label, _words(cell.style), box, container, cell.facts))
+            shapes.append(DiagramShape(cell.id, cell.label, _words(cell.style), box, container, cell.facts))
     for line_id, text in captions:
         if (line := lines.get(line_id)) is not None and text.strip():
             lines[line_id] = replace(line, label=f"{line.label}\n{text}".strip())
@@ -145,9 +154,9 @@ class _PageGeometry:
 
     def __init__(self, cells: dict[str, _Cell]) -> None:
         self._cells = cells
-        self._boxes: dict[str, Box] = {}
+        self._boxes: dict[str, ShapeBounds] = {}
 
-    def box(self, cell_id: str) -> Box:
+    def box(self, cell_id: str) -> ShapeBounds:
         """Return a cell's box on the page; layers start at the page origin."""
         for ancestor in reversed(self._ancestry(cell_id)):
             if ancestor not in self._boxes:
@@ -165,16 +174,16 @@ class _PageGeometry:
         origin = self.box(cell.parent)
         return origin.x + number(element.get("x")), origin.y + number(element.get("y"))
 
-    def _own_box(self, cell: _Cell) -> Box:
+    def _own_box(self, cell: _Cell) -> ShapeBounds:
         origin = self._boxes.get(cell.parent, NOWHERE)
         if cell.kind != "vertex":
-            return Box(origin.x, origin.y, 0, 0)
+            return ShapeBounds(origin.x, origin.y, 0, 0)
         x, y, width, height = (number(cell.geometry.get(name)) for name in ("x", "y", "width", "height"))
         if cell.geometry.get("relative") == "1":
             shift = cell.geometry.find("mxPoint[@as='offset']")
             x = x * origin.width + (0 if shift is None else number(shift.get("x")))
             y = y * origin.height + (0 if shift is None else number(shift.get("y")))
-        return Box(origin.x + x, origin.y + y, max(width, 0), max(height, 0))
+        return ShapeBounds(origin.x + x, origin.y + y, max(width, 0), max(height, 0))
 
     def _ancestry(self, cell_id: str) -> list[str]:
         """List the cell and its ancestors, innermost first, stopping at a cycle."""

@@ -8,7 +8,16 @@ from collections.abc import Iterator
 from dataclasses import replace
 from xml.etree.ElementTree import Element
 
-from designer.inventory.diagrams.diagram import NOWHERE, Box, Connection, Diagram, Facts, Point, Shape, box_around
+from designer.inventory.diagrams.diagram import (
+    NOWHERE,
+    Connection,
+    Diagram,
+    DiagramShape,
+    Facts,
+    Point,
+    ShapeBounds,
+    box_around,
+)
 from designer.inventory.diagrams.markup import number, outermost, parsed, text_of_html
 from designer.inventory.parsing.contents import Contents
 
@@ -53,19 +62,19 @@ class _Data:
         return next((known[name] for name in _LABELS if known.get(name)), "")
 
 
-def _shapes(graph: Element, keys: dict[str, Element], container: str | None) -> Iterator[Shape]:
+def _shapes(graph: Element, keys: dict[str, Element], container: str | None) -> Iterator[DiagramShape]:
     for node in graph.findall("node"):
         node_id = node.get("id", "")
         data = _Data(node, keys)
         label, words, box = _drawn(data.graphics)
         if data.graphics is None:
             label, box = data.label or node_id, _plain_box(data.facts)
-        yield Shape(node_id, label, words, box, container, data.facts)
+        yield DiagramShape(node_id, label, words, box, container, data.facts)
         for inner in node.findall("graph"):
             yield from _shapes(inner, keys, node_id)
 
 
-def _drawn(graphics: Element | None) -> tuple[str, tuple[str, ...], Box]:
+def _drawn(graphics: Element | None) -> tuple[str, tuple[str, ...], ShapeBounds]:
     """Read a node's label, style and box; for a collapsible group, those of its current state."""
     if graphics is None or not len(graphics):
         return "", (), NOWHERE
@@ -89,15 +98,15 @@ def _label(label: Element) -> str:
     return text_of_html(text) if text.lstrip().lower().startswith("<html>") else text
 
 
-def _box(geometry: Element) -> Box:
+def _box(geometry: Element) -> ShapeBounds:
     x, y, width, height = (number(geometry.get(name)) for name in ("x", "y", "width", "height"))
-    return Box(x, y, max(width, 0), max(height, 0))
+    return ShapeBounds(x, y, max(width, 0), max(height, 0))
 
 
-def _plain_box(facts: Facts) -> Box:
+def _plain_box(facts: Facts) -> ShapeBounds:
     """Read a position from node attributes, as networkx and Gephi write it."""
     known = dict(facts)
-    return Box(number(known["x"]), number(known["y"]), 1, 1) if {"x", "y"} <= known.keys() else NOWHERE
+    return ShapeBounds(number(known["x"]), number(known["y"]), 1, 1) if {"x", "y"} <= known.keys() else NOWHERE
 
 
 def _line(edge: Element, keys: dict[str, Element], place: int) -> Connection:
@@ -117,10 +126,10 @@ def _line(edge: Element, keys: dict[str, Element], place: int) -> Connection:
     )
 
 
-def _with_group_boxes(shapes: tuple[Shape, ...]) -> tuple[Shape, ...]:
+def _with_group_boxes(shapes: tuple[DiagramShape, ...]) -> tuple[DiagramShape, ...]:
     """Give groups without a size the bounding box of their children, innermost first."""
     boxes = {shape.id: shape.box for shape in shapes}
-    inside: dict[str | None, list[Box]] = {}
+    inside: dict[str | None, list[ShapeBounds]] = {}
     for shape in reversed(shapes):
         if not shape.box.area and shape.id in inside:
             boxes[shape.id] = box_around(inside[shape.id])

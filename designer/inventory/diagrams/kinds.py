@@ -6,7 +6,7 @@ from designer.base.record import record
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 
 
-class Kind(StrEnum):
+class ShapeKind(StrEnum):
     """The kind of a shape. Those from ``DEVICE`` on occur only in third-party diagrams."""
 
     SITE = "site"
@@ -37,14 +37,16 @@ class LineKind:
 
     collection: str
     type: type[ReplicationLink | NetworkLink | SanLink | WitnessPath]
-    ends: tuple[tuple[str, Kind], ...]
+    ends: tuple[tuple[str, ShapeKind], ...]
 
 
 LINES = {
-    "replication-link": LineKind("replication_links", ReplicationLink, (("a", Kind.ARRAY), ("b", Kind.ARRAY))),
-    "network-link": LineKind("network_links", NetworkLink, (("a", Kind.SITE), ("b", Kind.SITE))),
-    "san-link": LineKind("san_links", SanLink, (("node", Kind.NODE), ("array", Kind.ARRAY))),
-    "witness-path": LineKind("witness_paths", WitnessPath, (("site", Kind.SITE),)),
+    "replication-link": LineKind(
+        "replication_links", ReplicationLink, (("a", ShapeKind.ARRAY), ("b", ShapeKind.ARRAY))
+    ),
+    "network-link": LineKind("network_links", NetworkLink, (("a", ShapeKind.SITE), ("b", ShapeKind.SITE))),
+    "san-link": LineKind("san_links", SanLink, (("node", ShapeKind.NODE), ("array", ShapeKind.ARRAY))),
+    "witness-path": LineKind("witness_paths", WitnessPath, (("site", ShapeKind.SITE),)),
 }
 MEDIATOR_PATH = "mediator-path"
 """The kind of the connector from the mediator to an array; not a design element."""

@@ -9,8 +9,8 @@ from fnmatch import fnmatchcase
 
 from designer.base.texts import msg
 from designer.inventory.diagrams import vocabulary
-from designer.inventory.diagrams.diagram import Shape, title_of
-from designer.inventory.diagrams.kinds import Kind
+from designer.inventory.diagrams.diagram import DiagramShape, title_of
+from designer.inventory.diagrams.kinds import ShapeKind
 from designer.inventory.draft import DoubtfulShape, ImportOptions
 from designer.inventory.inventory import Subject
 
@@ -23,35 +23,35 @@ _VM_TYPE = re.compile(_VM)
 _ARRAY_TITLE = re.compile(r".*\b(?:array|pole)\b.*|(?:san )?(?:storage|uloziste)(?:[ -]?(?:[a-z]|\d+))?")
 
 
-def certain_kind(shape: Shape, *, is_on_host: bool) -> Kind | None:
+def certain_kind(shape: DiagramShape, *, is_on_host: bool) -> ShapeKind | None:
     """Return the kind that the shape's data or title states, or None. On a host, only a VM is recognised."""
     title, types = vocabulary.plain(title_of(shape)), set(map(vocabulary.plain, vocabulary.types_of(shape)))
     is_vm = _VM_TITLE.fullmatch(title) or (is_on_host and _VM_TITLE_ON_HOST.fullmatch(title))
     if any(map(_VM_TYPE.fullmatch, types)) or (is_vm and not vocabulary.is_accessory(title)):
-        return Kind.VM
+        return ShapeKind.VM
     if is_on_host:
         return None
     if types & vocabulary.HOST_WORDS or vocabulary.is_host(shape.label):
-        return Kind.NODE
-    kind = vocabulary.kind_of(Shape(shape.id, title, shape.words, facts=shape.facts))
-    is_array = kind is Kind.ARRAY and (vocabulary.family_of(shape.label) or _ARRAY_TITLE.fullmatch(title))
-    return kind if is_array or kind is Kind.WITNESS else None
+        return ShapeKind.NODE
+    kind = vocabulary.kind_of(DiagramShape(shape.id, title, shape.words, facts=shape.facts))
+    is_array = kind is ShapeKind.ARRAY and (vocabulary.family_of(shape.label) or _ARRAY_TITLE.fullmatch(title))
+    return kind if is_array or kind is ShapeKind.WITNESS else None
 
 
-def chosen_kind(shape: Shape, options: ImportOptions) -> Kind | None:
+def chosen_kind(shape: DiagramShape, options: ImportOptions) -> ShapeKind | None:
     """Return the kind that the user gave the shape, by its key or a pattern for its title."""
     title = title_of(shape).casefold() if shape.label.strip() else ""
-    for kind, patterns in ((Kind.VM, options.guests), (Kind.NODE, options.hosts)):
+    for kind, patterns in ((ShapeKind.VM, options.guests), (ShapeKind.NODE, options.hosts)):
         if _key(shape) in patterns or (title and any(fnmatchcase(title, pattern.casefold()) for pattern in patterns)):
             return kind
     return None
 
 
-def doubtful(shape: Shape, name: str, place: str, *, is_on_host: bool) -> DoubtfulShape:
+def doubtful(shape: DiagramShape, name: str, place: str, *, is_on_host: bool) -> DoubtfulShape:
     """Offer a shape to the user, as a VM if it lies on a host or its words suggest one."""
-    is_vm = is_on_host or vocabulary.kind_of(shape) is Kind.VM
+    is_vm = is_on_host or vocabulary.kind_of(shape) is ShapeKind.VM
     return DoubtfulShape(_key(shape), name, Subject.VM if is_vm else Subject.HOST, place)
 
 
-def _key(shape: Shape) -> str:
+def _key(shape: DiagramShape) -> str:
     return f"#{shape.id}"

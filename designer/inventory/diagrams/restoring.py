@@ -13,10 +13,10 @@ from designer.base.frozen import Frozen
 from designer.base.ids import ID_PATTERN, next_id
 from designer.base.texts import Message, msg
 from designer.help.field_labels import field_label
-from designer.inventory.diagrams.diagram import Connection, Diagram, Shape, containers_of, title_of
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
 from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, ShapeKind
 from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
 from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
 from designer.inventory.inventory import Origin, Subject
@@ -38,33 +38,37 @@ from designer.planning.auto_layout import (
 from designer.planning.network.host_ports import cabled_locally
 
 _COLLECTIONS = {
-    Kind.SITE: "sites",
-    Kind.NODE: "nodes",
-    Kind.ARRAY: "arrays",
-    Kind.POOL: "pools",
-    Kind.MEDIATOR: "mediators",
-    Kind.LUN: "luns",
-    Kind.VM: "vms",
-    Kind.WITNESS: "witness",
-    Kind.NOTE: "notes",
+    ShapeKind.SITE: "sites",
+    ShapeKind.NODE: "nodes",
+    ShapeKind.ARRAY: "arrays",
+    ShapeKind.POOL: "pools",
+    ShapeKind.MEDIATOR: "mediators",
+    ShapeKind.LUN: "luns",
+    ShapeKind.VM: "vms",
+    ShapeKind.WITNESS: "witness",
+    ShapeKind.NOTE: "notes",
 }
-_HOLDERS = {Kind.NODE: ("site", Kind.SITE), Kind.ARRAY: ("site", Kind.SITE), Kind.VM: ("node", Kind.NODE)}
+_HOLDERS = {
+    ShapeKind.NODE: ("site", ShapeKind.SITE),
+    ShapeKind.ARRAY: ("site", ShapeKind.SITE),
+    ShapeKind.VM: ("node", ShapeKind.NODE),
+}
 """The field that refers to an element's container, and the container's kind."""
 _SIZES = {
-    Kind.NODE: (NODE_WIDTH, NODE_HEIGHT),
-    Kind.ARRAY: (ARRAY_WIDTH, ARRAY_HEIGHT),
-    Kind.WITNESS: (WITNESS_WIDTH, WITNESS_HEIGHT),
-    Kind.MEDIATOR: (MEDIATOR_WIDTH, MEDIATOR_HEIGHT),
+    ShapeKind.NODE: (NODE_WIDTH, NODE_HEIGHT),
+    ShapeKind.ARRAY: (ARRAY_WIDTH, ARRAY_HEIGHT),
+    ShapeKind.WITNESS: (WITNESS_WIDTH, WITNESS_HEIGHT),
+    ShapeKind.MEDIATOR: (MEDIATOR_WIDTH, MEDIATOR_HEIGHT),
 }
-_STANDS_FOR = {Kind.ARRAY: {Kind.ARRAY, Kind.POOL}}
+_STANDS_FOR = {ShapeKind.ARRAY: {ShapeKind.ARRAY, ShapeKind.POOL}}
 """A replication link can end at a pool."""
 _ONLY_ONE = {
-    Kind.WITNESS: msg("a cluster has only one witness"),
-    Kind.MEDIATOR: msg("a design has only one mediator"),
-    Kind.POOL: msg("a cluster has only one storage pool"),
+    ShapeKind.WITNESS: msg("a cluster has only one witness"),
+    ShapeKind.MEDIATOR: msg("a design has only one mediator"),
+    ShapeKind.POOL: msg("a cluster has only one storage pool"),
 }
-_WITHOUT_PLACE = frozenset({Kind.VM, Kind.LUN, Kind.COPY, Kind.POOL})
-_SUBJECTS = {Kind.NODE: Subject.HOST, Kind.ARRAY: Subject.ARRAY, Kind.VM: Subject.VM}
+_WITHOUT_PLACE = frozenset({ShapeKind.VM, ShapeKind.LUN, ShapeKind.COPY, ShapeKind.POOL})
+_SUBJECTS = {ShapeKind.NODE: Subject.HOST, ShapeKind.ARRAY: Subject.ARRAY, ShapeKind.VM: Subject.VM}
 _MAX_NAME, _MAX_NOTE = 120, 4000
 
 
@@ -97,19 +101,19 @@ class _Restoration:
         self._kinds = {shape.id: self._kind(shape) for shape in diagram.shapes}
         self._element_of: dict[str | None, str] = {}
         self.doubtful = {
-            shape.id: doubtful(shape, title_of(shape), title_of(holder), is_on_host=holder.fact(KIND) == Kind.NODE)
+            shape.id: doubtful(shape, title_of(shape), title_of(holder), is_on_host=holder.fact(KIND) == ShapeKind.NODE)
             for shape in diagram.shapes
             if shape.fact(KIND) is None
-            and self._kinds[shape.id] is Kind.NOTE
-            and (holder := self._holder(shape, Kind.SITE, Kind.NODE)) is not None
+            and self._kinds[shape.id] is ShapeKind.NOTE
+            and (holder := self._holder(shape, ShapeKind.SITE, ShapeKind.NODE)) is not None
         }
         self._reasons: dict[str, Message] = dict.fromkeys(self.doubtful, NOT_TAKEN)
 
     def draft(self, origin: Origin, name: str) -> Draft:
         """Build the draft, with the outcome of every shape and connector."""
-        everything: tuple[Shape | Connection, ...] = (*self._diagram.shapes, *self._diagram.connections)
+        everything: tuple[DiagramShape | Connection, ...] = (*self._diagram.shapes, *self._diagram.connections)
         for item in everything:
-            if item.fact(KIND) != Kind.COPY and (element_id := item.fact(ELEMENT) or "") not in self._taken:
+            if item.fact(KIND) != ShapeKind.COPY and (element_id := item.fact(ELEMENT) or "") not in self._taken:
                 self._keep(item.id, element_id)
         for kind in _COLLECTIONS:
             for shape in self._diagram.shapes:
@@ -124,23 +128,23 @@ class _Restoration:
 
     # Shapes
 
-    def _kind(self, shape: Shape) -> Kind | None:
+    def _kind(self, shape: DiagramShape) -> ShapeKind | None:
         """Use the declared kind, else the chosen or certain kind if its container allows it, else a note."""
         with suppress(ValueError):
-            return Kind(shape.fact(KIND) or "")
-        holder = self._holder(shape, Kind.SITE, Kind.NODE)
-        is_on_host = holder is not None and holder.fact(KIND) == Kind.NODE
+            return ShapeKind(shape.fact(KIND) or "")
+        holder = self._holder(shape, ShapeKind.SITE, ShapeKind.NODE)
+        is_on_host = holder is not None and holder.fact(KIND) == ShapeKind.NODE
         kind = chosen_kind(shape, self._options) or certain_kind(shape, is_on_host=is_on_host)
-        if kind is Kind.WITNESS or (kind in _HOLDERS and holder and holder.fact(KIND) == _HOLDERS[kind][1]):
+        if kind is ShapeKind.WITNESS or (kind in _HOLDERS and holder and holder.fact(KIND) == _HOLDERS[kind][1]):
             return kind
-        return Kind.NOTE if shape.label.strip() else None
+        return ShapeKind.NOTE if shape.label.strip() else None
 
     def _keep(self, item_id: str, element_id: str) -> None:
         if re.match(ID_PATTERN, element_id):
             self._element_of[item_id] = element_id
             self._taken.add(element_id)
 
-    def _id_of(self, item: Shape | Connection, prefix: str) -> str:
+    def _id_of(self, item: DiagramShape | Connection, prefix: str) -> str:
         """Return the element's id, allocating one with the original's prefix for a copy."""
         if item.id not in self._element_of:
             like = item.fact(ELEMENT) or ""
@@ -148,19 +152,19 @@ class _Restoration:
             self._keep(item.id, next_id(stem[:50] or prefix, self._taken))
         return self._element_of[item.id]
 
-    def _add(self, shape: Shape, kind: Kind) -> None:
+    def _add(self, shape: DiagramShape, kind: ShapeKind) -> None:
         members = self._parts[_COLLECTIONS[kind]]
         raw = self._fields(shape, TYPES[_COLLECTIONS[kind]])
         if kind in _ONLY_ONE and any(
-            kind is not Kind.POOL or other.get("site") == raw.get("site") for other in members
+            kind is not ShapeKind.POOL or other.get("site") == raw.get("site") for other in members
         ):
             self._reasons[shape.id] = _ONLY_ONE[kind]
             return
-        if shape.fact(KIND) is None and kind in {Kind.NODE, Kind.ARRAY} and members:
+        if shape.fact(KIND) is None and kind in {ShapeKind.NODE, ShapeKind.ARRAY} and members:
             raw = dict(members[0])
         is_new = shape.id not in self._element_of
         raw["id"] = self._id_of(shape, f"{kind}-")
-        if kind is Kind.NOTE:
+        if kind is ShapeKind.NOTE:
             raw["text"] = shape.label[:_MAX_NOTE]
         else:
             raw["name"] = shape.label if shape.fact(KIND) else sanitize_name(shape.label, _MAX_NAME)
@@ -168,21 +172,21 @@ class _Restoration:
             field, holder_kind = _HOLDERS[kind]
             holder = self._holder(shape, holder_kind)
             raw[field] = self._element_of.get(None if holder is None else holder.id)
-        elif kind is Kind.LUN and (holder := self._holder(shape, Kind.ARRAY)) is not None:
+        elif kind is ShapeKind.LUN and (holder := self._holder(shape, ShapeKind.ARRAY)) is not None:
             raw["r1"] = _fields_of(raw.get("r1")) | {"array": self._element_of.get(holder.id)}
-        elif kind is Kind.MEDIATOR or (kind is Kind.WITNESS and ("site" in raw or shape.fact(KIND) is None)):
-            holder = self._holder(shape, Kind.SITE)
+        elif kind is ShapeKind.MEDIATOR or (kind is ShapeKind.WITNESS and ("site" in raw or shape.fact(KIND) is None)):
+            holder = self._holder(shape, ShapeKind.SITE)
             raw["site"] = raw.get("site") if holder is None else self._element_of.get(holder.id)
-        if kind is Kind.VM and is_new:
+        if kind is ShapeKind.VM and is_new:
             raw.pop("luns", None)
         members.append(raw)
 
-    def _holder(self, shape: Shape, *kinds: Kind) -> Shape | None:
+    def _holder(self, shape: DiagramShape, *kinds: ShapeKind) -> DiagramShape | None:
         """Return the innermost container of one of these kinds, declared or geometric."""
         above = (self._shapes[parent_id] for parent_id in self._above[shape.id])
         return next((parent for parent in above if parent.fact(KIND) in kinds), None)
 
-    def _fields(self, item: Shape | Connection, kind: type[Frozen]) -> Raw:
+    def _fields(self, item: DiagramShape | Connection, kind: type[Frozen]) -> Raw:
         fields, misfits = fields_from(kind, dict(item.facts))
         self._note_invalid_fields(item.id, misfits)
         return fields
@@ -322,12 +326,12 @@ class _Restoration:
     def _lines(self, design: Design) -> Iterator[Line]:
         for shape in self._diagram.shapes:
             kind, element_id = self._kinds[shape.id], self._element_of.get(shape.id)
-            if kind is None or kind in {Kind.COPY, Kind.FRAME}:
+            if kind is None or kind in {ShapeKind.COPY, ShapeKind.FRAME}:
                 continue
             taken = element_id if element_id in design.by_id and shape.id not in self.doubtful else None
             reason = self._reasons.get(shape.id) or (None if taken else msg("its parent element is missing"))
-            role = design.site(design.node(taken).site).role if taken and kind is Kind.NODE else None
-            place = self._holder(shape, Kind.SITE)
+            role = design.site(design.node(taken).site).role if taken and kind is ShapeKind.NODE else None
+            place = self._holder(shape, ShapeKind.SITE)
             today = "" if place is None else title_of(place)
             yield Line(_SUBJECTS.get(kind, Subject.SHAPE), title_of(shape), taken, role, reason, today)
         for line in self._diagram.connections:

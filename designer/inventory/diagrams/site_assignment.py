@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from designer.base.texts import msg
-from designer.inventory.diagrams.diagram import NOWHERE, Diagram, Shape, containers_of, title_of
+from designer.inventory.diagrams.diagram import NOWHERE, Diagram, DiagramShape, containers_of, title_of
 from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import Kind
+from designer.inventory.diagrams.kinds import ShapeKind
 from designer.inventory.draft import ImportOptions, Line
 from designer.inventory.inventory import Host, Subject
 from designer.inventory.placement import place
@@ -26,14 +26,14 @@ def apply_site_assignments(diagram: Diagram, wishes: ImportOptions) -> tuple[Dia
     sites = {
         shape.fact("role") or SiteRole.PRIMARY.value: shape.id
         for shape in reversed(diagram.shapes)
-        if shape.fact(KIND) == Kind.SITE
+        if shape.fact(KIND) == ShapeKind.SITE
     }
-    shapes: list[Shape] = []
+    shapes: list[DiagramShape] = []
     gone: dict[str, Line] = {}
     above = containers_of(diagram.shapes)
     for shape in diagram.shapes:
         name = title_of(shape)
-        if shape.fact(KIND) != Kind.NODE or name not in roles:
+        if shape.fact(KIND) != ShapeKind.NODE or name not in roles:
             shapes.append(shape)
             continue
         site = sites.get(roles[name] or "")
@@ -42,7 +42,9 @@ def apply_site_assignments(diagram: Diagram, wishes: ImportOptions) -> tuple[Dia
         else:
             shapes.append(shape if site in above[shape.id] else replace(shape, container=site, box=NOWHERE))
     kept = tuple(shape for shape in shapes if gone.keys().isdisjoint(above[shape.id]))
-    along = (shape for shape in shapes if shape.fact(KIND) == Kind.VM and not gone.keys().isdisjoint(above[shape.id]))
+    along = (
+        shape for shape in shapes if shape.fact(KIND) == ShapeKind.VM and not gone.keys().isdisjoint(above[shape.id])
+    )
     vms = (Line(Subject.VM, title_of(shape), reason=msg("its host was skipped")) for shape in along)
     return replace(diagram, shapes=kept), [*gone.values(), *vms]
 
@@ -86,5 +88,5 @@ def _roles(diagram: Diagram, options: ImportOptions) -> Mapping[str, SiteRole | 
     if not options.primary and not options.secondary:
         return dict(options.places)
     titles = {shape.id: title_of(shape) for shape in diagram.shapes}
-    nodes = [shape for shape in diagram.shapes if shape.fact(KIND) == Kind.NODE]
+    nodes = [shape for shape in diagram.shapes if shape.fact(KIND) == ShapeKind.NODE]
     return place([Host(titles[node.id], site=titles.get(node.container or "", "")) for node in nodes], options).roles

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from xml.etree.ElementTree import Element
 
-from designer.inventory.diagrams.diagram import Box, Connection, Diagram, Facts, Point, Shape
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, Point, ShapeBounds
 from designer.inventory.diagrams.markup import number, parsed
 from designer.inventory.parsing.contents import Contents
 
@@ -64,7 +64,7 @@ class _Page:
         self._height = _DEFAULT_HEIGHT if sheet is None else _cells(sheet).get("PageHeight", _DEFAULT_HEIGHT)
         self._content = content
         self._masters = masters
-        self._shapes: dict[str, Shape] = {}
+        self._shapes: dict[str, DiagramShape] = {}
         self._lines: dict[str, Connection] = {}
         self._shown_as: dict[str | None, str] = {}
         """Shape id by sheet id; sub-shapes of a master map to the whole instance."""
@@ -100,11 +100,11 @@ class _Page:
                 self._shapes[group] = replace(self._shapes[group], label=text)
         else:
             self._shown_as[sheet_id] = shown = sheet_id
-            box = Box(*(_POINTS * length for length in (left, self._height - low - height, width, height)))
+            box = ShapeBounds(*(_POINTS * length for length in (left, self._height - low - height, width, height)))
             words = tuple(word for word in ("" if own is None else own.name, sheet.get("NameU", "")) if word)
             if own is None and text and cells.get("LinePattern") == 0 and not cells.get("FillPattern"):
                 words = ("text",)
-            self._shapes[sheet_id] = Shape(sheet_id, text, words, box, group, _facts(sheet))
+            self._shapes[sheet_id] = DiagramShape(sheet_id, text, words, box, group, _facts(sheet))
         for inner in sheet.iterfind("Shapes/Shape"):
             self._add_sheet(inner, shown, (left, low), own or master)
 

@@ -3,8 +3,8 @@
 import re
 import unicodedata
 
-from designer.inventory.diagrams.diagram import Shape
-from designer.inventory.diagrams.kinds import Kind
+from designer.inventory.diagrams.diagram import DiagramShape
+from designer.inventory.diagrams.kinds import ShapeKind
 from designer.model.array import ArrayFamily
 from designer.model.era import Era
 
@@ -13,26 +13,26 @@ def _set(words: str) -> frozenset[str]:
     return frozenset(words.split())
 
 
-_KINDS: tuple[tuple[Kind, frozenset[str]], ...] = (
-    (Kind.WITNESS, _set("witness fsw quorum kvorum svedek arbiter arbitr tiebreaker")),
-    (Kind.DEVICE, _set("switch router firewall gateway fabric prepinac smerovac brana internet wan mpls dwdm")),
-    (Kind.LUN, _set("lun luns volume volumes svazek svazky ldev vdisk csv")),
-    (Kind.VM, _set("vm vms virtual virtualni virtualka guest")),
+_KINDS: tuple[tuple[ShapeKind, frozenset[str]], ...] = (
+    (ShapeKind.WITNESS, _set("witness fsw quorum kvorum svedek arbiter arbitr tiebreaker")),
+    (ShapeKind.DEVICE, _set("switch router firewall gateway fabric prepinac smerovac brana internet wan mpls dwdm")),
+    (ShapeKind.LUN, _set("lun luns volume volumes svazek svazky ldev vdisk csv")),
+    (ShapeKind.VM, _set("vm vms virtual virtualni virtualka guest")),
     (
-        Kind.ARRAY,
+        ShapeKind.ARRAY,
         _set(
             "storage array arrays pole uloziste clariion vnx unity powermax powerstore vmax symmetrix dmx netapp 3par"
             " primera compellent storwize nas datastore cylinder cylinder3 database databaze"
         ),
     ),
     (
-        Kind.NODE,
+        ShapeKind.NODE,
         _set(
             "server servers servery srv host hosts node nodes uzel uzly hostitel hostitele hyperv hv esx esxi"
             " nod hypervisor blade fileserver poweredge proliant"
         ),
     ),
-    (Kind.DEVICE, _set("san")),
+    (ShapeKind.DEVICE, _set("san")),
 )
 """The first kind with a matching word wins. “SAN” alone means the fabric, not the storage."""
 _KIND_FACTS = frozenset({"type", "kind", "class", "role", "typ", "druh"})
@@ -94,7 +94,7 @@ def words_of(text: str) -> frozenset[str]:
     return frozenset(words | {word.rstrip("0123456789") for word in words} - {""})
 
 
-def kind_of(shape: Shape) -> Kind | None:
+def kind_of(shape: DiagramShape) -> ShapeKind | None:
     """Suggest a kind by a shape's label, then its shape data, then its stencil; None if nothing matches.
 
     The last part of a stencil name is the most specific and is tried first.
@@ -104,7 +104,7 @@ def kind_of(shape: Shape) -> Kind | None:
     return next((kind for text in texts if (kind := _kind(words_of(text.replace("_", " ")))) is not None), None)
 
 
-def types_of(shape: Shape) -> list[str]:
+def types_of(shape: DiagramShape) -> list[str]:
     """List the values of shape data such as “Type” or “Role”."""
     return [text for name, text in shape.facts if name.lower() in _KIND_FACTS]
 
@@ -184,9 +184,9 @@ def without_figures(text: str) -> str:
     return ", ".join(part for piece in re.split(r"[,;·|\n]", bare) if (part := piece.strip(" -–")))
 
 
-def _kind(words: frozenset[str]) -> Kind | None:
-    if words & HOST_WORDS and words & dict(_KINDS)[Kind.VM]:
-        return Kind.NODE
+def _kind(words: frozenset[str]) -> ShapeKind | None:
+    if words & HOST_WORDS and words & dict(_KINDS)[ShapeKind.VM]:
+        return ShapeKind.NODE
     return next((kind for kind, known in _KINDS if words & known), None)
 
 

@@ -15,7 +15,7 @@ from functools import cached_property
 from itertools import islice
 
 from designer.inventory.parsing import errors
-from designer.inventory.parsing.table import Table
+from designer.inventory.parsing.table import InventoryTable
 from designer.inventory.parsing.text_lists import Lines, delimited, separator_of
 from designer.inventory.parsing.workbook import Workbook, open_workbook
 
@@ -98,7 +98,7 @@ class Contents:
         """Return the rows of one of :attr:`sheet_names`."""
         return self.lines if self.workbook is None else self.workbook.lines(name)
 
-    def table_read(self, name: str) -> Table | None:
+    def table_read(self, name: str) -> InventoryTable | None:
         """Return the sheet's table from which a reader has taken the most columns, if any."""
         lines = self.lines if self.workbook is None else self.workbook.loaded.get(name, Lines())
         return max((table for table in lines.opened if table.used), key=lambda table: len(table.used), default=None)

@@ -8,7 +8,7 @@ from functools import lru_cache
 from designer.base.record import record
 
 
-class Resource(Enum):
+class ColumnResource(Enum):
     """What a column is about, by the words that name it."""
 
     CPU = r"v?cpus?|proce?s+or\w*|prozessor(en)?|v?cores?|kerne|jadra|jader|sockets?|sockel|threads?"
@@ -51,9 +51,9 @@ class HeadingWords:
     is_drive_letter: bool = False
 
     @property
-    def resource(self) -> Resource | None:
-        named = (resource for resource in Resource if self._has(resource.value))
-        return next(named, Resource.DISK if self.is_drive_letter else None)
+    def resource(self) -> ColumnResource | None:
+        named = (resource for resource in ColumnResource if self._has(resource.value))
+        return next(named, ColumnResource.DISK if self.is_drive_letter else None)
 
     @property
     def is_usage(self) -> bool:
@@ -80,19 +80,19 @@ class HeadingWords:
     def is_one_disk(self) -> bool:
         """Whether it names one of several disks: “Disk 2”, “Data disk”, “D:” or “Data (GB)”."""
         which = f"{_FIRST_DISK}|{_OTHER_DISK}"
-        is_disk = self.resource is Resource.DISK or (self.resource is None and self._has("[gt]i?b"))
+        is_disk = self.resource is ColumnResource.DISK or (self.resource is None and self._has("[gt]i?b"))
         named = (word for word in self.words if word not in {"v", "m", "g", "t"} or self.is_drive_letter)
         return (
             is_disk
             and any(re.fullmatch(which, word) for word in named)
-            and self._has_only(Resource.DISK.value, which, _NEUTRAL, _ALLOCATED)
+            and self._has_only(ColumnResource.DISK.value, which, _NEUTRAL, _ALLOCATED)
         )
 
-    def is_amount_of(self, resource: Resource) -> bool:
+    def is_amount_of(self, resource: ColumnResource) -> bool:
         """Return whether it names the resource and nothing that changes the meaning, as “System Memory (MB)” does."""
         if self.resource is not resource or self.is_one_disk or self._has("sockets?|sockel|threads?"):
             return False
-        counts = (_COUNT,) if resource is Resource.CPU else ()
+        counts = (_COUNT,) if resource is ColumnResource.CPU else ()
         return self._has_only(resource.value, _NEUTRAL, _ALLOCATED, _TOTAL, *counts)
 
     def _has(self, pattern: str) -> bool:

@@ -63,7 +63,7 @@ _FALSE = frozenset({"false", "no", "0", "ne", "nepravda", "nein", "falsch"})
 
 
 @record
-class Column:
+class InventoryColumn:
     """A column's position and the unit in its heading."""
 
     position: int
@@ -71,24 +71,24 @@ class Column:
 
 
 @record
-class Row:
+class InventoryRow:
     """A table row. Accessors take alternative column names and use the first one present.
 
     ``decimal_comma`` is for tables in which a comma is not a thousands separator. ``used`` collects the positions of
     the columns that have been read by name. ``number`` counts the rows of the sheet from 1.
     """
 
-    columns: dict[str, Column]
+    columns: dict[str, InventoryColumn]
     cells: Cells
     decimal_comma: bool = False
     used: set[int] = field(default_factory=set, compare=False, repr=False)
     number: int = field(default=0, compare=False)
 
-    def at(self, column: Column) -> object:
+    def at(self, column: InventoryColumn) -> object:
         """Return the cell as it is; None beyond the end of the row."""
         return self.cells[column.position] if column.position < len(self.cells) else None
 
-    def size_at(self, column: Column) -> float | None:
+    def size_at(self, column: InventoryColumn) -> float | None:
         """Read the cell in MiB, or None."""
         return size_in(self.at(column), column.unit or "mib", decimal_comma=self.decimal_comma)
 
@@ -120,7 +120,7 @@ class Row:
         """Read the cell as a boolean, or None."""
         return flag_of(self.text(*names))
 
-    def _cell(self, names: Sequence[str]) -> tuple[object, Column | None]:
+    def _cell(self, names: Sequence[str]) -> tuple[object, InventoryColumn | None]:
         for name in names:
             column = self.columns.get(plain_head(name)[0])
             if column is not None:
@@ -130,7 +130,7 @@ class Row:
 
 
 @dataclass(frozen=True)
-class Table:
+class InventoryTable:
     """A header, the rows below it, and the ``titles`` above it. ``used`` is shared with its rows.
 
     The first of the ``rows`` has the ``first_number`` in its sheet. ``verdicts`` override, by number, why a row is no
@@ -145,7 +145,7 @@ class Table:
     first_number: int = 2
     verdicts: Mapping[int, Message | None] = field(default_factory=dict, compare=False, repr=False)
 
-    def __iter__(self) -> Iterator[Row]:
+    def __iter__(self) -> Iterator[InventoryRow]:
         """Yield the data rows, skipping blank rows, rows of units and :attr:`other_rows`."""
         return (row for row, reason in self.judged_rows if reason is None)
 
@@ -157,11 +157,11 @@ class Table:
         return [(text_of(filled[0]), reason) for cells, reason in rows if reason and (filled := _filled(cells))]
 
     @cached_property
-    def columns(self) -> dict[str, Column]:
+    def columns(self) -> dict[str, InventoryColumn]:
         """Columns by normalised name; of duplicates the first wins."""
-        columns: dict[str, Column] = {}
+        columns: dict[str, InventoryColumn] = {}
         for position, head in enumerate(self.heads):
-            columns.setdefault(plain_head(head)[0], Column(position, self.unit_at(position)))
+            columns.setdefault(plain_head(head)[0], InventoryColumn(position, self.unit_at(position)))
         return columns
 
     @cached_property
@@ -181,11 +181,14 @@ class Table:
         return text_of(below[position]).strip(_AROUND).casefold() if position < len(below) else ""
 
     @cached_property
-    def judged_rows(self) -> list[tuple[Row, Message | None]]:
+    def judged_rows(self) -> list[tuple[InventoryRow, Message | None]]:
         """The rows that are not blank, each with the reason why it is no entry, or None."""
         reasons = zip(self.rows, why_not_data(self.heads, self.rows), strict=True)
         return [
-            (Row(self.columns, cells, self.decimal_comma, self.used, number), self.verdicts.get(number, reason))
+            (
+                InventoryRow(self.columns, cells, self.decimal_comma, self.used, number),
+                self.verdicts.get(number, reason),
+            )
             for number, (cells, reason) in enumerate(reasons, self.first_number)
             if not all(map(is_blank, cells))
         ]
@@ -282,7 +285,7 @@ def _is_too_small(label: str, cells: Cells, above: Sequence[Cells]) -> bool:
     if not sizes or not label.isalpha() or re.fullmatch(_AVERAGE, label, re.IGNORECASE):
         return False
     return all(
-        size < sum(size_in(Row({}, row).at(Column(place)), "gib") or 0 for row in above)
+        size < sum(size_in(InventoryRow({}, row).at(InventoryColumn(place)), "gib") or 0 for row in above)
         for place, size in sizes.items()
     )
 
@@ -291,7 +294,10 @@ def _adds_up(cells: Cells, above: Sequence[Cells]) -> bool:
     """Return whether the row's numbers are the sums over some run of rows that ends right above it."""
     rest = {place: size for place, cell in enumerate(cells) if (size := size_in(cell, "gib"))}
     for row in reversed(above):
-        rest = {place: size - (size_in(Row({}, row).at(Column(place)), "gib") or 0) for place, size in rest.items()}
+        rest = {
+            place: size - (size_in(InventoryRow({}, row).at(InventoryColumn(place)), "gib") or 0)
+            for place, size in rest.items()
+        }
         if not rest or min(rest.values()) < -1:
             return False
         if max(rest.values()) < 1:
@@ -316,7 +322,9 @@ def _bare(text: str) -> str:
     return re.sub(r"[^\w#%]|_", "", unicodedata.normalize("NFKD", text.casefold()))
 
 
-def find_table(rows: Iterable[Cells], *keys: str, prefix: str = "", decimal_comma: bool = False) -> Table | None:
+def find_table(
+    rows: Iterable[Cells], *keys: str, prefix: str = "", decimal_comma: bool = False
+) -> InventoryTable | None:
     """Find a header with one of the key columns among the first rows; None if there is none.
 
     ``prefix`` is stripped if every heading has it (``vInfoHost`` for “Host”).
@@ -329,7 +337,9 @@ def find_table(rows: Iterable[Cells], *keys: str, prefix: str = "", decimal_comm
         if prefix and all(head.casefold().startswith(prefix.casefold()) for head in heads if head):
             heads = tuple(head[len(prefix) :] for head in heads)
         if wanted & {plain_head(head)[0] for head in heads}:
-            return Table(heads, kept[position + 1 :], decimal_comma, kept[:position], first_number=position + 2)
+            return InventoryTable(
+                heads, kept[position + 1 :], decimal_comma, kept[:position], first_number=position + 2
+            )
     return None
 
 

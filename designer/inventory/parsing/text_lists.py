@@ -10,7 +10,14 @@ from typing import Protocol
 
 from designer.base.record import record
 from designer.inventory.parsing.console_tables import between_spaces, under_ruler, without_markdown
-from designer.inventory.parsing.table import Cells, Column, Row, Table, find_table, plain_head
+from designer.inventory.parsing.table import (
+    Cells,
+    InventoryColumn,
+    InventoryRow,
+    InventoryTable,
+    find_table,
+    plain_head,
+)
 
 _FRACTION = re.compile(
     r"[-+]?(?:(?:\d{1,3}(?:[., \xa0]\d{3})+|\d{1,18})([.,])(?:\d\d?|\d{4,})|(?:0|\d{4,18})([.,])\d+)(?: ?[KMGT]i?B)?",
@@ -31,7 +38,7 @@ _NAMES = ("name", "Name", "value", "label", "display")
 class Listing(Protocol):
     """Rows from any source."""
 
-    def __iter__(self) -> Iterator[Row]:
+    def __iter__(self) -> Iterator[InventoryRow]:
         """Yield the non-empty rows."""
 
     def has(self, *names: str) -> bool:
@@ -47,11 +54,11 @@ class Lines:
 
     rows: Sequence[Cells] = ()
     decimal_comma: bool = False
-    opened: list[Table] = field(default_factory=list, compare=False, repr=False)
+    opened: list[InventoryTable] = field(default_factory=list, compare=False, repr=False)
     hidden: frozenset[int] = frozenset()
     struck: frozenset[int] = frozenset()
 
-    def table(self, *keys: str, prefix: str = "") -> Table | None:
+    def table(self, *keys: str, prefix: str = "") -> InventoryTable | None:
         """Find the table whose header has one of the key columns."""
         table = find_table(self.rows, *keys, prefix=prefix, decimal_comma=self.decimal_comma)
         if table is not None:
@@ -65,7 +72,7 @@ class Sheets(Protocol):
     def has(self, *names: str) -> bool:
         """Return whether all these sheets exist."""
 
-    def table(self, name: str, *keys: str) -> Table | None:
+    def table(self, name: str, *keys: str) -> InventoryTable | None:
         """Read the sheet as a table whose header has one of the key columns; None if either is missing."""
 
 
@@ -78,7 +85,7 @@ class LooseSheets:
     def has(self, *names: str) -> bool:
         return self.sheets.keys() >= {*names}
 
-    def table(self, name: str, *keys: str) -> Table | None:
+    def table(self, name: str, *keys: str) -> InventoryTable | None:
         return self.sheets[name].table(*keys, prefix=name) if name in self.sheets else None
 
 
@@ -131,11 +138,13 @@ class Records:
 
     objects: tuple[Mapping[str, object], ...] = field(repr=False)
 
-    def __iter__(self) -> Iterator[Row]:
+    def __iter__(self) -> Iterator[InventoryRow]:
         for item in self.objects:
             cells = _flat(item)
-            columns = {plain_head(name)[0]: Column(place, plain_head(name)[1]) for place, name in enumerate(cells)}
-            yield Row(columns, tuple(cells.values()))
+            columns = {
+                plain_head(name)[0]: InventoryColumn(place, plain_head(name)[1]) for place, name in enumerate(cells)
+            }
+            yield InventoryRow(columns, tuple(cells.values()))
 
     def has(self, *names: str) -> bool:
         """Return whether any of the first few objects has one of these fields."""

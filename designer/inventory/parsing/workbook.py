@@ -10,7 +10,7 @@ from zipfile import BadZipFile
 
 from designer.base.record import record
 from designer.inventory.parsing import errors
-from designer.inventory.parsing.table import Cells, Table
+from designer.inventory.parsing.table import Cells, InventoryTable
 from designer.inventory.parsing.text_lists import Lines, has_decimal_commas
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ class Workbook:
         """Return whether all these sheets exist."""
         return all(self._sheet_name(name) is not None for name in names)
 
-    def table(self, name: str, *keys: str) -> Table | None:
+    def table(self, name: str, *keys: str) -> InventoryTable | None:
         """Read the sheet as a table whose header has one of the key columns; None if either is missing."""
         return self.lines(name).table(*keys, prefix=name)
 

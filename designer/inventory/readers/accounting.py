@@ -6,13 +6,13 @@ from designer.base.texts import msg
 from designer.inventory.column_mapping import MappedColumn, SheetMapping, TableMapping
 from designer.inventory.inventory import Skipped, Subject
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Column, Table, is_blank, text_of
+from designer.inventory.parsing.table import InventoryColumn, InventoryTable, is_blank, text_of
 
 _PREVIEW_ROWS = 8
 
 
 def sheet_mapping(
-    name: str, table: Table, used: Mapping[int, MappedColumn], in_doubt: Container[int] = ()
+    name: str, table: InventoryTable, used: Mapping[int, MappedColumn], in_doubt: Container[int] = ()
 ) -> SheetMapping:
     """Describe the table's columns, leaving out those with neither a heading nor a value."""
     rows = list(table)
@@ -21,18 +21,18 @@ def sheet_mapping(
     places = [
         place
         for place in range(len(table.labels))
-        if any(table.heads[place : place + 1]) or any(not is_blank(row.at(Column(place))) for row in rows)
+        if any(table.heads[place : place + 1]) or any(not is_blank(row.at(InventoryColumn(place))) for row in rows)
     ]
     return SheetMapping(
         name,
         tuple(used.get(place) or MappedColumn(table.labels[place]) for place in places),
-        tuple(tuple(text_of(row.at(Column(place))) for place in places) for row in shown),
+        tuple(tuple(text_of(row.at(InventoryColumn(place))) for place in places) for row in shown),
         len(rows),
         numbers=tuple(row.number for row in shown),
     )
 
 
-def skipped_rows(table: Table, subject: Subject = Subject.VM) -> list[Skipped]:
+def skipped_rows(table: InventoryTable, subject: Subject = Subject.VM) -> list[Skipped]:
     """List the table's title, total and group rows."""
     return [Skipped(subject, label, reason) for label, reason in table.other_rows]
 

@@ -4,7 +4,7 @@ from designer.base.texts import Message, msg
 from designer.inventory.inventory import Inventory, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row, Table
+from designer.inventory.parsing.table import InventoryRow, InventoryTable
 
 PRODUCT = "Azure Migrate"
 _NAME = "Server name"
@@ -39,12 +39,12 @@ def read(contents: Contents) -> Inventory:
     return Inventory(Origin(PRODUCT), machines=tuple(machines), skipped=tuple(skipped))
 
 
-def _table(contents: Contents) -> Table | None:
+def _table(contents: Contents) -> InventoryTable | None:
     tables = (contents.sheet(name).table(_NAME) for name in contents.sheet_names)
     return next((table for table in tables if table is not None), None)
 
 
-def _machine(row: Row, name: str) -> Machine:
+def _machine(row: InventoryRow, name: str) -> Machine:
     memory_mib, used = row.size_mib("Memory"), row.amount("Memory utilization percentage")
     disks = [row.size_mib(f"Disk {number} size", unit="gb") for number in range(1, _MAX_DISKS + 1)]
     written = [
@@ -66,5 +66,5 @@ def _machine(row: Row, name: str) -> Machine:
     )
 
 
-def _notes(row: Row) -> tuple[Message, ...]:
+def _notes(row: InventoryRow) -> tuple[Message, ...]:
     return (msg("currently a physical server"),) if row.text("Server type").casefold() == "physical" else ()

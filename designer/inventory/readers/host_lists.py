@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from designer.inventory.column_mapping import Field
 from designer.inventory.parsing import units
-from designer.inventory.parsing.table import Column, Table, plain_head, size_in, text_of
+from designer.inventory.parsing.table import InventoryColumn, InventoryTable, plain_head, size_in, text_of
 
 _ONLY_VMS = re.compile(r"vm|vmname|(nazev|jmeno)vm|virtual.*|.*vcpus?|processorcount|memorystartup|guestos|vmid")
 _ONLY_HOSTS = re.compile(r"cpumodel|hbas?|servicetag|serialnumber")
@@ -20,12 +20,12 @@ _HOST_MIB, _MOST_HOST_GIB = 128 * 1024, 1536
 _SMALL_HOST_MIB = 32 * 1024
 
 
-def lists_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]], sheet: str) -> bool | None:
+def lists_hosts(table: InventoryTable, as_vms: Mapping[Field, Sequence[int]], sheet: str) -> bool | None:
     """Return whether the headings or the sheet's name say that the table lists hosts; None if they leave it open."""
     names = [plain_head(head)[0] for head in table.heads]
     if any(map(_ONLY_VMS.fullmatch, names)) or {Field.NAME, Field.HOST} <= as_vms.keys():
         return False
-    roles = [text_of(row.at(Column(place))) for place in as_vms.get(Field.ROLE, ()) for row in table]
+    roles = [text_of(row.at(InventoryColumn(place))) for place in as_vms.get(Field.ROLE, ()) for row in table]
     if roles and all(map(_VM_ROLE.fullmatch, roles)):
         return False
     if Field.NAME not in as_vms:
@@ -38,22 +38,22 @@ def lists_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]], sheet: str)
     return Field.DISK not in as_vms and (table.has("Manufacturer", "Model", "Výrobce") or None)
 
 
-def _has_sockets(table: Table) -> bool:
+def _has_sockets(table: InventoryTable) -> bool:
     return any(_SOCKETS.fullmatch(plain_head(head)[0]) for head in table.heads)
 
 
-def _memory_mib(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> list[float]:
+def _memory_mib(table: InventoryTable, as_vms: Mapping[Field, Sequence[int]]) -> list[float]:
     """Return each row's memory, in the unit that it would have if the rows were hosts."""
     if Field.MEMORY not in as_vms:
         return []
     place = as_vms[Field.MEMORY][0]
-    cells = [row.at(Column(place)) for row in table]
+    cells = [row.at(InventoryColumn(place)) for row in table]
     bare = [size for cell in cells if (size := units.bare_size(cell))]
     unit = table.unit_at(place) or ("gib" if max(bare, default=0) <= _MOST_HOST_GIB else units.memory_unit(bare))
     return [size_in(cell, unit) or 0 for cell in cells]
 
 
-def look_like_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> bool:
+def look_like_hosts(table: InventoryTable, as_vms: Mapping[Field, Sequence[int]]) -> bool:
     """Guess where ``lists_hosts`` leaves it open.
 
     Hosts have sockets, or else a site and a host's memory but no state, and are equal or named like hosts.
@@ -63,6 +63,6 @@ def look_like_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> bool
     if Field.SITE not in as_vms or Field.MEMORY not in as_vms or Field.STATE in as_vms:
         return False
     sizes = _memory_mib(table, as_vms)
-    names = [text_of(row.at(Column(as_vms[Field.NAME][0]))) for row in table]
+    names = [text_of(row.at(InventoryColumn(as_vms[Field.NAME][0]))) for row in table]
     are_alike = len(set(sizes)) == 1 and not any(map(_VM_NAME.search, names))
     return len(sizes) > 1 and min(sizes) >= _HOST_MIB and (are_alike or all(map(_HOST_NAME.search, names)))

@@ -13,11 +13,11 @@ from designer.base.texts import Message, msg, msg_n
 from designer.inventory.inventory import ClusterFacts, Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row
+from designer.inventory.parsing.table import InventoryRow
 from designer.inventory.parsing.text_lists import Listing, records
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.readers.plain_lists import PlainList
-from designer.inventory.readers.vm_lists import GUEST_NAMES, SIZES, Group, collect_vms
+from designer.inventory.readers.vm_lists import GUEST_NAMES, SIZES, GroupSettings, collect_vms
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 
@@ -63,7 +63,7 @@ class _ListsByTopic:
     def lists(self, about: _Topic) -> list[Listing]:
         return self._lists.get(about, [])
 
-    def rows(self, about: _Topic) -> Iterator[Row]:
+    def rows(self, about: _Topic) -> Iterator[InventoryRow]:
         for listing in self.lists(about):
             yield from listing
 
@@ -146,10 +146,10 @@ def _with_pool(inventory: Inventory, topics: _ListsByTopic, collected: dict[str,
     return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))
 
 
-def _groups(topics: _ListsByTopic) -> dict[str, Group]:
+def _groups(topics: _ListsByTopic) -> dict[str, GroupSettings]:
     """Read priority and anti-affinity from the cluster groups, keyed by the case-folded VM id or else the name."""
     return {
-        (row.text("VMId") or row.text("Name")).casefold(): Group(
+        (row.text("VMId") or row.text("Name")).casefold(): GroupSettings(
             PRIORITIES.get(-1 if (rank := row.whole("Priority")) is None else rank),
             tuple(filter(None, (rule.strip() for rule in row.text("AntiAffinityClassNames").split(",")))),
         )
@@ -194,7 +194,7 @@ def _hosts(topics: _ListsByTopic) -> dict[str, Host]:
     return hosts
 
 
-def _host(row: Row, name: str, votes: int | None, site: str) -> Host:
+def _host(row: InventoryRow, name: str, votes: int | None, site: str) -> Host:
     processor = row.text("Processor")
     sockets, cores, logical = (row.whole(head) for head in ("Sockets", "CoresPerSocket", "LogicalProcessorCount"))
     memory_mib = row.size_mib("MemoryCapacity", unit="bytes")

@@ -10,14 +10,14 @@ from math import inf
 from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.inventory.parsing import units
-from designer.inventory.parsing.heading_words import Resource, words_of
+from designer.inventory.parsing.heading_words import ColumnResource, words_of
 from designer.inventory.parsing.headings import ASSIGNED, DEMAND, GUEST, HOST, STATE, spellings
 from designer.inventory.parsing.table import (
     HEADER_SEARCH_ROWS,
     Cells,
-    Column,
-    Row,
-    Table,
+    InventoryColumn,
+    InventoryRow,
+    InventoryTable,
     is_blank,
     number,
     plain_head,
@@ -108,8 +108,8 @@ class MappedTable:
     which states the user calls running, and ``expanded`` are the numbers of the rows that stand for several VMs.
     """
 
-    table: Table
-    columns: Mapping[Field, tuple[Column, ...]]
+    table: InventoryTable
+    columns: Mapping[Field, tuple[InventoryColumn, ...]]
     guessed: frozenset[int] = frozenset()
     mixed: frozenset[int] = frozenset()
     are_hosts_guessed: bool = False
@@ -132,38 +132,38 @@ class MappedTable:
     def heading(self, field: Field) -> str:
         return self.table.labels[self.columns[field][0].position]
 
-    def name(self, row: Row) -> str:
+    def name(self, row: InventoryRow) -> str:
         return self.text(row, Field.HOST if self.has_hosts else Field.NAME)
 
-    def vcpus(self, row: Row) -> int | None:
+    def vcpus(self, row: InventoryRow) -> int | None:
         """Return the VM's vCPUs, or else its sockets times their cores and threads."""
         total, cores = self.count(row, Field.VCPUS), self.count(row, Field.CORES_PER_SOCKET)
         if total or not cores:
             return total
         return (self.count(row, Field.SOCKETS) or 1) * cores * (self.count(row, Field.THREADS) or 1)
 
-    def text(self, row: Row, field: Field) -> str:
+    def text(self, row: InventoryRow, field: Field) -> str:
         columns = self.columns.get(field)
         return text_of(row.at(columns[0])) if columns else ""
 
-    def count(self, row: Row, field: Field) -> int | None:
+    def count(self, row: InventoryRow, field: Field) -> int | None:
         columns = self.columns.get(field)
         return count_in(row.at(columns[0])) if columns else None
 
-    def unreadable(self, row: Row) -> Iterator[tuple[Field, str]]:
+    def unreadable(self, row: InventoryRow) -> Iterator[tuple[Field, str]]:
         """Yield the row's sizes and quantity that are filled in but are no numbers."""
         for field in (Field.MEMORY, Field.VCPUS, Field.SOCKETS, Field.CORES_PER_SOCKET, Field.DISK, Field.QUANTITY):
             for cell in (row.at(column) for column in self.columns.get(field, ())):
                 if not is_blank(cell) and (amount_in(cell, field) if field.is_size else count_in(cell)) is None:
                     yield field, text_of(cell)
 
-    def size_mib(self, row: Row, field: Field) -> float | None:
+    def size_mib(self, row: InventoryRow, field: Field) -> float | None:
         cells = ((row.at(column), field, column.unit or "mib") for column in self.columns.get(field, ()))
         sizes = [size for cell in cells if (size := amount_in(*cell, decimal_comma=row.decimal_comma)) is not None]
         return sum(sizes) if sizes else None
 
 
-def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[Table]:
+def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[InventoryTable]:
     """Yield the tables of a sheet, one below the other; without known headings, the one under its first widest row."""
     rows = lines.rows
     chosen = {plain_head(head)[0] for head, _ in choices.columns}
@@ -182,7 +182,7 @@ def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[Tab
         heads, body = tuple(map(text_of, rows[start])), tuple(rows[start + 1 : end])
         if body and _are_subheadings(heads, body[0]):
             heads, body = _joined_headings(heads, body[0]), body[1:]
-        yield Table(heads, body, lines.decimal_comma, titles, first_number=end - len(body) + 1)
+        yield InventoryTable(heads, body, lines.decimal_comma, titles, first_number=end - len(body) + 1)
 
 
 def _are_subheadings(heads: Sequence[str], cells: Cells) -> bool:
@@ -221,7 +221,7 @@ def _all_headings() -> frozenset[str]:
     return frozenset(plain_head(name)[0] for words in (_OF_VMS, _OF_HOSTS) for own in words.values() for name in own)
 
 
-def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = "") -> MappedTable:
+def map_table(table: InventoryTable, choices: ColumnChoices = NO_CHOICES, sheet: str = "") -> MappedTable:
     """Give the columns their fields and units. ``sheet`` is the name of the sheet or file, which may say “Hosts”."""
     chosen = chosen_fields(table, choices)
     table, unit_places = with_cell_units(table, chosen)
@@ -238,20 +238,26 @@ def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = ""
         places = _places(table, rows[:_SAMPLE], _OF_HOSTS, chosen)
     elif Field.NAME not in places and Field.HOST in places and Field.HOST not in chosen.values():
         own = places.pop(Field.HOST)
-        if len({text_of(row.at(Column(own[0]))) for row in rows}) == len(rows):  # else the VMs' names are missing
+        if len({text_of(row.at(InventoryColumn(own[0]))) for row in rows}) == len(
+            rows
+        ):  # else the VMs' names are missing
             places[Field.NAME] = own
     elif Field.NAME not in places and Field.ROLE in places and Field.QUANTITY in places:
         places[Field.NAME] = places.pop(Field.ROLE)
     if not of_hosts and not is_guess:
         _settle_processors(table, places, chosen)
-    columns = {field: tuple(Column(place, table.unit_at(place)) for place in own) for field, own in places.items()}
+    columns = {
+        field: tuple(InventoryColumn(place, table.unit_at(place)) for place in own) for field, own in places.items()
+    }
     if unit_places:
-        columns[Field.UNIT] = tuple(map(Column, unit_places))
+        columns[Field.UNIT] = tuple(map(InventoryColumn, unit_places))
     mapped = MappedTable(table, columns, are_hosts_guessed=is_guess, states=choices.states)
     return _with_units(mapped, list(filter(mapped.name, rows)), dict(choices.units))
 
 
-def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Mapping[int, Field | None]) -> None:
+def _settle_processors(
+    table: InventoryTable, places: dict[Field, list[int]], chosen: Mapping[int, Field | None]
+) -> None:
     """Keep either a VM's total of vCPUs or its factors. Cores beside sockets are per socket, as Proxmox has them."""
     names = {field: plain_head(table.labels[own[0]])[0] for field, own in places.items()}
     if Field.VCPUS in places and places[Field.VCPUS][0] not in chosen:
@@ -266,16 +272,16 @@ def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Map
                 places.pop(field, None)
 
 
-def _counts_sockets(table: Table, places: Mapping[Field, Sequence[int]], names: Mapping[Field, str]) -> bool:
+def _counts_sockets(table: InventoryTable, places: Mapping[Field, Sequence[int]], names: Mapping[Field, str]) -> bool:
     """Return whether the CPUs are sockets: the cores are “per CPU”, or a VM's CPUs are fewer than they."""
     per_cpu = _PER_CPU.search(names[Field.CORES_PER_SOCKET])
     if per_cpu and (per_cpu[0] == "cpu" or "vcpu" not in names[Field.VCPUS]):  # Nutanix has “Cores per vCPU”
         return True
-    cpus, cores = (Column(places[field][0]) for field in (Field.VCPUS, Field.CORES_PER_SOCKET))
+    cpus, cores = (InventoryColumn(places[field][0]) for field in (Field.VCPUS, Field.CORES_PER_SOCKET))
     return any(0 < (count_in(row.at(cpus)) or 0) < (count_in(row.at(cores)) or 0) for row in table)
 
 
-def chosen_fields(table: Table, choices: ColumnChoices) -> dict[int, Field | None]:
+def chosen_fields(table: InventoryTable, choices: ColumnChoices) -> dict[int, Field | None]:
     """Return the fields that the user gave the columns, by heading or by a number such as “#3”."""
     return {
         place: field
@@ -292,7 +298,7 @@ def is_same_heading(typed: str, heading: str) -> bool:
 
 
 def _places(
-    table: Table, rows: Sequence[Row], vocabulary: _Vocabulary, chosen: Mapping[int, Field | None]
+    table: InventoryTable, rows: Sequence[InventoryRow], vocabulary: _Vocabulary, chosen: Mapping[int, Field | None]
 ) -> dict[Field, list[int]]:
     """Match fields to columns: as the user chose, else by the first synonym whose column holds suitable values."""
     by_field: dict[Field, list[int]] = {}
@@ -305,7 +311,8 @@ def _places(
     def suits(field: Field, place: int) -> bool:
         if field is Field.HOST and Field.NAME in by_field:
             return _names_hosts(
-                table.heads[place], [(row.at(Column(by_field[Field.NAME][0])), row.at(Column(place))) for row in rows]
+                table.heads[place],
+                [(row.at(InventoryColumn(by_field[Field.NAME][0])), row.at(InventoryColumn(place))) for row in rows],
             )
         is_amount = field.is_size or field in _COUNTS
         return holds_amounts(table, rows, place, field) if is_amount else table.unit_at(place) is None
@@ -324,7 +331,9 @@ def _places(
     return by_field
 
 
-def _allocation_first(table: Table, known: list[int], free: Sequence[int], resource: Resource) -> list[int]:
+def _allocation_first(
+    table: InventoryTable, known: list[int], free: Sequence[int], resource: ColumnResource
+) -> list[int]:
     """Add the columns that name the resource in other words, and rank totals and allocations before bare names."""
     words = {place: words_of(table.heads[place]) for place in free}
     places = [*known, *(place for place in free if words[place].is_amount_of(resource))]
@@ -343,7 +352,7 @@ def _names_hosts(heading: str, pairs: Sequence[tuple[object, object]]) -> bool:
     return 2 * sum(name == host or bool(_PLATFORM.fullmatch(host)) for name, host in short) <= len(short)
 
 
-def _with_units(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[Field, str]) -> MappedTable:
+def _with_units(mapped: MappedTable, rows: Sequence[InventoryRow], chosen: Mapping[Field, str]) -> MappedTable:
     columns = dict(mapped.columns)
     comma = mapped.table.decimal_comma
     guessed: set[int] = set()
@@ -361,19 +370,19 @@ def _with_units(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[Field,
                 guessed |= {column.position} if bare and unit != "bytes" else set()
                 if field is Field.MEMORY and units.mixes_units(bare, of_hosts=mapped.has_hosts):
                     mixed.add(column.position)
-            settled.append(Column(column.position, unit))
+            settled.append(InventoryColumn(column.position, unit))
         columns[field] = tuple(settled)
     return replace(mapped, columns=columns, guessed=frozenset(guessed), mixed=frozenset(mixed))
 
 
-def _is_too_little(mapped: MappedTable, rows: Sequence[Row], memory: Column) -> bool:
+def _is_too_little(mapped: MappedTable, rows: Sequence[InventoryRow], memory: InventoryColumn) -> bool:
     """Return whether the numbers, as MiB, would be too little memory for the vCPUs of every VM."""
     pairs = ((units.bare_size(row.at(memory)), mapped.vcpus(row)) for row in rows)
     return max((size / vcpus for size, vcpus in pairs if size and vcpus), default=inf) < units.LEAST_MIB_PER_VCPU
 
 
 def _inferred_unit(
-    field: Field, values: Sequence[float], columns: Mapping[Field, Sequence[Column]], *, of_hosts: bool
+    field: Field, values: Sequence[float], columns: Mapping[Field, Sequence[InventoryColumn]], *, of_hosts: bool
 ) -> str:
     if field is Field.DISK:
         return units.disk_unit(values)

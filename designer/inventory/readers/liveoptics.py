@@ -7,7 +7,7 @@ from designer.base.texts import msg
 from designer.inventory.inventory import Host, Inventory, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row
+from designer.inventory.parsing.table import InventoryRow
 from designer.inventory.parsing.workbook import Workbook
 from designer.inventory.processors import cpu_vendor_of, era_of, is_virtual
 from designer.inventory.readers import vsphere
@@ -65,7 +65,7 @@ def _read_vmware(book: Workbook) -> Inventory:
     return Inventory(_origin(book), tuple(hosts.values()), tuple(machines), skipped=tuple(skipped))
 
 
-def _host(row: Row, name: str, speeds: dict[str, int]) -> Host:
+def _host(row: InventoryRow, name: str, speeds: dict[str, int]) -> Host:
     sockets, cores, threads = (row.whole(f"CPU {part}") for part in ("Sockets", "Cores", "Threads"))
     processor = row.text("CPU Description", "CPU Model")
     memory_mib = row.size_mib("Memory", unit="kib")
@@ -86,7 +86,7 @@ def _host(row: Row, name: str, speeds: dict[str, int]) -> Host:
     )
 
 
-def _machine(row: Row, writes: "_Writes") -> Machine:
+def _machine(row: InventoryRow, writes: "_Writes") -> Machine:
     average, peak = writes.of(row)
     memory_mib, active_mib = row.size_mib("Provisioned Memory"), row.size_mib("Used Memory (active)")
     return Machine(
@@ -111,11 +111,11 @@ class _Writes:
     """The measured write throughput of the VMs, from the sheet VM Performance."""
 
     def __init__(self, book: Workbook) -> None:
-        self._by_name: dict[str, list[Row]] = defaultdict(list)
+        self._by_name: dict[str, list[InventoryRow]] = defaultdict(list)
         for row in book.table("VM Performance", *_VM) or ():
             self._by_name[row.text(*_VM).casefold()].append(row)
 
-    def of(self, vm: Row) -> tuple[float | None, float | None]:
+    def of(self, vm: InventoryRow) -> tuple[float | None, float | None]:
         """Return the average and the peak in MiB/s. VMs of one name are told apart by their id, then their host."""
         rows = self._by_name[vm.text(*_VM).casefold()]
         if key := vm.text("MOB ID"):
@@ -144,7 +144,7 @@ def _read_general(book: Workbook) -> Inventory:
     return Inventory(_origin(book), tuple(hosts.values()), tuple(machines), assumptions=(assumption,))
 
 
-def _server_as_machine(row: Row, name: str) -> Machine:
+def _server_as_machine(row: InventoryRow, name: str) -> Machine:
     memory_mib, peak_mib = row.size_mib("Memory", unit="kib"), row.size_mib("Peak Memory Usage", unit="kib")
     return Machine(
         name=name,

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.inventory.inventory import Host, Inventory, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row, Table
+from designer.inventory.parsing.table import InventoryRow, InventoryTable
 from designer.inventory.parsing.text_lists import records
 
 PRODUCT = "NetBox"
@@ -25,7 +25,7 @@ def recognises(contents: Contents) -> bool:
     )
 
 
-def _device_table(contents: Contents) -> Table | None:
+def _device_table(contents: Contents) -> InventoryTable | None:
     """Find the CSV export of devices. That of VMs is a plain list."""
     table = None if contents.members else contents.lines.table("Manufacturer")
     if table is None or table.has("Memory", "RAM"):
@@ -88,7 +88,7 @@ def _is_machine(item: object) -> bool:
     return isinstance(item, dict) and "vcpus" in item and "cluster" in item
 
 
-def _hosts(rows: Sequence[Row], named: set[str]) -> tuple[tuple[Host, ...], tuple[Skipped, ...]]:
+def _hosts(rows: Sequence[InventoryRow], named: set[str]) -> tuple[tuple[Host, ...], tuple[Skipped, ...]]:
     """Select devices that belong to a cluster or host a VM; failing that, those with a server role."""
     chosen = [row for row in rows if row.text("cluster") or row.text("name") in named - {""}]
     if not chosen:
@@ -103,7 +103,7 @@ def _hosts(rows: Sequence[Row], named: set[str]) -> tuple[tuple[Host, ...], tupl
     return tuple(hosts.values()), skipped
 
 
-def _host(row: Row) -> Host:
+def _host(row: InventoryRow) -> Host:
     maker = row.text("device_type.manufacturer", "Manufacturer")
     return Host(
         name=row.text("name"),
@@ -114,7 +114,7 @@ def _host(row: Row) -> Host:
     )
 
 
-def _machine(row: Row, disk_unit: str) -> Machine:
+def _machine(row: InventoryRow, disk_unit: str) -> Machine:
     memory_mib, vcpus = row.size_mib("memory"), row.amount("vcpus")
     return Machine(
         name=row.text("name"),
@@ -133,7 +133,7 @@ def _machine(row: Row, disk_unit: str) -> Machine:
     )
 
 
-def _disk_unit(rows: Sequence[Row]) -> tuple[str, tuple[Message, ...]]:
+def _disk_unit(rows: Sequence[InventoryRow]) -> tuple[str, tuple[Message, ...]]:
     sizes = [size for row in rows if (size := row.amount("disk"))]
     if not sizes:
         return "gib", ()

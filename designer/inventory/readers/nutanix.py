@@ -8,7 +8,7 @@ from collections import defaultdict
 from designer.inventory.inventory import Inventory, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row
+from designer.inventory.parsing.table import InventoryRow
 from designer.inventory.parsing.workbook import Workbook
 from designer.inventory.readers import vsphere
 
@@ -52,7 +52,7 @@ def read(contents: Contents) -> Inventory:
     return Inventory(Origin(PRODUCT), machines=tuple(machines), skipped=tuple(skipped))
 
 
-def _rows_by_vm(book: Workbook, sheet: str) -> defaultdict[tuple[str, str], list[Row]]:
+def _rows_by_vm(book: Workbook, sheet: str) -> defaultdict[tuple[str, str], list[InventoryRow]]:
     rows = defaultdict(list)
     for row in book.table(sheet, _ID) or ():
         rows[row.text(_VM), row.text(_ID)].append(row)

@@ -22,12 +22,12 @@ from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subje
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.name_ranges import vms_named
-from designer.inventory.parsing.table import Row, Table
+from designer.inventory.parsing.table import InventoryRow, InventoryTable
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.questions import Question
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
 from designer.inventory.readers.checks.column_questions import column_questions, sheet_questions
-from designer.inventory.readers.checks.row_questions import Place, checked_rows, row_keys
+from designer.inventory.readers.checks.row_questions import TableLocation, checked_rows, row_keys
 from designer.inventory.readers.list_columns import MappedTable, chosen_fields, map_table, tables_in
 from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
@@ -111,11 +111,11 @@ class PlainList:
         if part.mapped is None or part.reason is not None:
             return part
         lines = self._contents.sheet(part.sheet)
-        place = Place(part.sheet, lines.hidden, lines.struck)
+        place = TableLocation(part.sheet, lines.hidden, lines.struck)
         mapped, questions = checked_rows(part.mapped, place, self._choices, partial(self._mapped, part.sheet))
         return _Part(part.sheet, mapped, None, (*column_questions(mapped, part.sheet, self._choices), *questions))
 
-    def _mapped(self, sheet: str, table: Table) -> MappedTable:
+    def _mapped(self, sheet: str, table: InventoryTable) -> MappedTable:
         return map_table(table, self._choices, sheet or PurePath(self._contents.name).stem)
 
     def _parts_of(self, name: str) -> Iterator[_Part]:
@@ -134,7 +134,7 @@ class PlainList:
             yield _Part(name, mapped, reason or (None if is_list else msg("no list of VMs or hosts")))
 
 
-def _copies(mapped: MappedTable, row: Row) -> int:
+def _copies(mapped: MappedTable, row: InventoryRow) -> int:
     several = vms_named(mapped.name(row)) if row.number in mapped.expanded else None
     return (mapped.count(row, Field.QUANTITY) or 0) if several is None else several.count
 
@@ -211,7 +211,7 @@ def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skippe
     return tuple(hosts.values()), skipped
 
 
-def _host(mapped: MappedTable, row: Row, name: str) -> Host:
+def _host(mapped: MappedTable, row: InventoryRow, name: str) -> Host:
     sockets, cores = mapped.count(row, Field.SOCKETS), mapped.count(row, Field.CORES) or mapped.count(row, Field.VCPUS)
     if cores and not sockets:
         sockets = 2 - cores % 2

@@ -8,10 +8,10 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
-from designer.inventory.inventory import Host, Inventory, Machine, Origin, Skipped, Storage, Subject
+from designer.inventory.inventory import Host, Inventory, InventoryArray, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row, Table
+from designer.inventory.parsing.table import InventoryRow, InventoryTable
 from designer.inventory.parsing.text_lists import LooseSheets, Sheets
 from designer.inventory.parsing.units import memory_unit
 from designer.inventory.processors import cpu_vendor_of
@@ -90,7 +90,7 @@ def read(contents: Contents) -> Inventory:
     )
 
 
-def _machine(row: Row, disks: "_Disks", active: dict[tuple[str, str], int]) -> Machine:
+def _machine(row: InventoryRow, disks: "_Disks", active: dict[tuple[str, str], int]) -> Machine:
     key = _key(row)
     memory_mib = row.size_mib("Memory")
     disk_mib = row.size_mib("Total disk capacity") or disks.size_mib.get(key) or row.size_mib("Provisioned")
@@ -116,14 +116,14 @@ def _machine(row: Row, disks: "_Disks", active: dict[tuple[str, str], int]) -> M
     )
 
 
-def _anti_affinity_rules(row: Row) -> tuple[str, ...]:
+def _anti_affinity_rules(row: InventoryRow) -> tuple[str, ...]:
     """Read the VM's anti-affinity rule names; rule types and names are parallel lists."""
     kinds, names = (row.text(head).split(",") for head in ("Cluster rule(s)", "Cluster rule name(s)"))
     pairs = zip(kinds, names, strict=False)
     return tuple(name.strip() for kind, name in pairs if "anti" in kind.casefold() and name.strip())
 
 
-def _key(row: Row) -> tuple[str, str]:
+def _key(row: InventoryRow) -> tuple[str, str]:
     """VM names are unique only per host."""
     return row.text(*_VM), row.text("Host")
 
@@ -131,7 +131,7 @@ def _key(row: Row) -> tuple[str, str]:
 class _Disks:
     """Total disk size per VM, and notes on shared and raw disks."""
 
-    def __init__(self, table: Table | None) -> None:
+    def __init__(self, table: InventoryTable | None) -> None:
         self.size_mib: dict[tuple[str, str], float] = defaultdict(float)
         self.notes: dict[tuple[str, str], tuple[Message, ...]] = {}
         for row in () if table is None else table:
@@ -143,7 +143,7 @@ class _Disks:
                 self.notes.setdefault(key, (msg("has a raw device mapping (RDM), whose LUN must also be replicated"),))
 
 
-def _active_mib(table: Table | None) -> dict[tuple[str, str], int]:
+def _active_mib(table: InventoryTable | None) -> dict[tuple[str, str], int]:
     sizes = ((_key(row), row.size_mib("Active")) for row in table or ())
     return {key: round(size) for key, size in sizes if size is not None}
 
@@ -209,10 +209,10 @@ def _addresses(book: Sheets) -> dict[str, str]:
     return addresses
 
 
-def _storage(table: Table | None) -> tuple[Storage, ...]:
+def _storage(table: InventoryTable | None) -> tuple[InventoryArray, ...]:
     """List arrays by their SCSI inquiry vendor and model."""
     inquiries = ((row.text("Vendor"), row.text("Model")) for row in table or ())
-    return tuple(Storage(*inquiry) for inquiry in dict.fromkeys(inquiries) if inquiry[0])
+    return tuple(InventoryArray(*inquiry) for inquiry in dict.fromkeys(inquiries) if inquiry[0])
 
 
 def _origin(book: Sheets) -> Origin:
@@ -223,5 +223,5 @@ def _origin(book: Sheets) -> Origin:
     return Origin(PRODUCT, version, row.text("xlsx creation datetime")[:10], row.text("Server"))
 
 
-def _rows(table: Table | None) -> Iterator[Row]:
+def _rows(table: InventoryTable | None) -> Iterator[InventoryRow]:
     return iter(table or ())

@@ -8,10 +8,19 @@ from itertools import islice
 from statistics import median_low
 
 from designer.inventory.column_mapping import Field
-from designer.inventory.parsing.heading_words import Resource, words_of
-from designer.inventory.parsing.table import Cells, Column, Row, Table, is_blank, number, size_in, text_of
+from designer.inventory.parsing.heading_words import ColumnResource, words_of
+from designer.inventory.parsing.table import (
+    Cells,
+    InventoryColumn,
+    InventoryRow,
+    InventoryTable,
+    is_blank,
+    number,
+    size_in,
+    text_of,
+)
 
-RESOURCES = {Field.VCPUS: Resource.CPU, Field.MEMORY: Resource.MEMORY, Field.DISK: Resource.DISK}
+RESOURCES = {Field.VCPUS: ColumnResource.CPU, Field.MEMORY: ColumnResource.MEMORY, Field.DISK: ColumnResource.DISK}
 _MOST_USUAL_VCPUS, _MOST_USUAL_DISKS = 256, 8
 _SAMPLE = 200
 _UNIT = re.compile(r"[KMGT]i?B|[GT]|bytes", re.IGNORECASE)
@@ -57,7 +66,7 @@ def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float |
     return size_in(cell, unit, decimal_comma=decimal_comma)
 
 
-def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -> bool:
+def holds_amounts(table: InventoryTable, rows: Sequence[InventoryRow], place: int, field: Field) -> bool:
     """Return whether the column may hold this size or count, judging by its heading and the sample ``rows``."""
     words, cells = words_of(table.labels[place]), _cells(rows, place)
     if is_usage(table, place) and field is not Field.DEMAND:
@@ -76,7 +85,9 @@ def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -
     return not cells or any(amount_in(cell, field) is not None for cell in cells)
 
 
-def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Collection[int]) -> list[int]:
+def disk_columns(
+    table: InventoryTable, rows: Sequence[InventoryRow], main: int | None, free: Collection[int]
+) -> list[int]:
     """Return the columns that add up to a VM's disks: ``main`` and the single disks, unless it is their total."""
     heads = table.labels
     parts = [
@@ -88,9 +99,9 @@ def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Coll
     if main is None:
         return parts
 
-    def size(row: Row, place: int) -> float:
+    def size(row: InventoryRow, place: int) -> float:
         unit = table.unit_at(place) or "gib"
-        return amount_in(row.at(Column(place)), Field.DISK, unit, decimal_comma=table.decimal_comma) or 0
+        return amount_in(row.at(InventoryColumn(place)), Field.DISK, unit, decimal_comma=table.decimal_comma) or 0
 
     rests = [size(row, main) - sum(size(row, place) for place in parts) for row in rows]
     has_first = any(words_of(heads[place]).is_first_disk for place in parts)
@@ -98,13 +109,13 @@ def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Coll
     return [main] if is_total or words_of(heads[main]).is_total else sorted((main, *parts))
 
 
-def row_totals(table: Table) -> set[int]:
+def row_totals(table: InventoryTable) -> set[int]:
     """Return the columns that, beside a quantity, total what other columns give for one VM."""
     headings = list(map(words_of, table.labels))
     single = {
-        words.resource or Resource.DISK
+        words.resource or ColumnResource.DISK
         for words in headings
-        if not words.is_total and (words.is_one_disk or any(map(words.is_amount_of, Resource)))
+        if not words.is_total and (words.is_one_disk or any(map(words.is_amount_of, ColumnResource)))
     }
     return {place for place, words in enumerate(headings) if words.is_total and words.resource in single}
 
@@ -116,7 +127,7 @@ def field_named_by(heading: str) -> Field | None:
     return None if words.is_usage else next(named, None)
 
 
-def with_cell_units(table: Table, chosen: Mapping[int, Field | None]) -> tuple[Table, list[int]]:
+def with_cell_units(table: InventoryTable, chosen: Mapping[int, Field | None]) -> tuple[InventoryTable, list[int]]:
     """Write the units of columns such as “Disk unit” behind their numbers; also return these columns."""
     rows = list(table)
     cells = [_cells(rows[:_SAMPLE], place) for place in range(len(table.labels))]
@@ -139,17 +150,17 @@ def with_cell_units(table: Table, chosen: Mapping[int, Field | None]) -> tuple[T
     return (replace(table, rows=tuple(map(joined, table.rows))) if sizes else table), list(sizes.values())
 
 
-def holds_units(rows: Sequence[Row], place: int) -> bool:
+def holds_units(rows: Sequence[InventoryRow], place: int) -> bool:
     """Return whether most of the column's texts are units of size."""
-    texts = list(islice(filter(None, (text_of(row.at(Column(place))).strip("-–") for row in rows)), _SAMPLE))
+    texts = list(islice(filter(None, (text_of(row.at(InventoryColumn(place))).strip("-–") for row in rows)), _SAMPLE))
     return 2 * sum(bool(_UNIT.fullmatch(text)) for text in texts) > len(texts)
 
 
-def is_usage(table: Table, place: int) -> bool:
+def is_usage(table: InventoryTable, place: int) -> bool:
     heading = table.labels[place]
     is_beside_limit = heading in {"cpu", "mem", "disk"} and f"max{heading}" in table.heads  # Proxmox
     return is_beside_limit or words_of(heading).is_usage or words_of(table.below_heading(place)).is_usage
 
 
-def _cells(rows: Sequence[Row], place: int) -> list[object]:
-    return [cell for row in rows if not is_blank(cell := row.at(Column(place)))]
+def _cells(rows: Sequence[InventoryRow], place: int) -> list[object]:
+    return [cell for row in rows if not is_blank(cell := row.at(InventoryColumn(place)))]

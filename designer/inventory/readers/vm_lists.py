@@ -10,11 +10,19 @@ from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import Field
 from designer.inventory.inventory import Machine, Skipped, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, may_grow
-from designer.inventory.parsing.heading_words import Resource, words_of
+from designer.inventory.parsing.heading_words import ColumnResource, words_of
 from designer.inventory.parsing.headings import GUEST
 from designer.inventory.parsing.name_ranges import vms_named
 from designer.inventory.parsing.power_states import Power, power_of
-from designer.inventory.parsing.table import Column, Row, Table, flag_of, is_blank, plain_head, text_of
+from designer.inventory.parsing.table import (
+    InventoryColumn,
+    InventoryRow,
+    InventoryTable,
+    flag_of,
+    is_blank,
+    plain_head,
+    text_of,
+)
 from designer.inventory.parsing.text_lists import Listing
 from designer.inventory.readers import vsphere
 from designer.inventory.readers.host_names import short_name
@@ -36,7 +44,7 @@ _IS_DYNAMIC = {"dynamic": True, "dynamicka": True, "static": False, "staticka": 
 
 
 @record
-class Group:
+class GroupSettings:
     """VM settings taken from its cluster group."""
 
     priority: StartPriority | None = None
@@ -75,10 +83,10 @@ class Guests:
             (msg("Sizes without a unit are read as GB or MB depending on their magnitude."),) if self.is_guessed else ()
         )
 
-    def in_groups(self, groups: Mapping[str, Group]) -> tuple[Machine, ...]:
+    def in_groups(self, groups: Mapping[str, GroupSettings]) -> tuple[Machine, ...]:
         """Return the VMs with the settings of their groups, which are keyed by VM id or by name."""
         grouped = (
-            (vm, groups.get(vm.key.casefold()) or groups.get(vm.name.casefold(), Group()))
+            (vm, groups.get(vm.key.casefold()) or groups.get(vm.name.casefold(), GroupSettings()))
             for vm in self.machines.values()
         )
         return tuple(replace(vm, priority=group.priority or vm.priority, apart=group.apart) for vm, group in grouped)
@@ -103,18 +111,18 @@ def collect_vms(lists: Iterable[Listing], hosts: Mapping[str, str]) -> Guests:
     return guests
 
 
-def _as_table(listing: Listing) -> Table:
-    if isinstance(listing, Table):
+def _as_table(listing: Listing) -> InventoryTable:
+    if isinstance(listing, InventoryTable):
         return listing
     rows = [
         {f"{name} {column.unit or ''}".strip(): row.at(column) for name, column in row.columns.items()}
         for row in listing
     ]
     heads = tuple(dict.fromkeys(head for row in rows for head in row))
-    return Table(heads, tuple([row.get(head) for head in heads] for row in rows))
+    return InventoryTable(heads, tuple([row.get(head) for head in heads] for row in rows))
 
 
-def is_host(mapped: MappedTable, row: Row) -> bool:
+def is_host(mapped: MappedTable, row: InventoryRow) -> bool:
     """Return whether a row in a list of VMs is marked as a host."""
     return _HOST_ROLE.fullmatch(mapped.text(row, Field.ROLE)) is not None and not mapped.text(row, Field.HOST)
 
@@ -167,7 +175,7 @@ def copy_names(name: str, quantity: int | None, copies: Counter[str]) -> list[st
     return [name] if quantity == first == 1 else [f"{name}-{number:02d}" for number in range(first, first + quantity)]
 
 
-def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[Row, Machine]]:
+def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[InventoryRow, Machine]]:
     """Yield the VM of each row, as many times as its quantity says."""
     copies = Counter[str]()
     for row, machine in _with_further_disks(mapped, []):
@@ -183,21 +191,21 @@ def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[Row, Machin
             yield row, machine if name == machine.name else replace(machine, name=name, key="", address="")
 
 
-def disk_subtotals(mapped: MappedTable) -> list[Row]:
+def disk_subtotals(mapped: MappedTable) -> list[InventoryRow]:
     """Return the rows that are read as further disks but equal the sum of the disks above them."""
-    subtotals: list[Row] = []
+    subtotals: list[InventoryRow] = []
     if not all(map(mapped.name, mapped.table)):
         _with_further_disks(mapped, subtotals)
     return subtotals
 
 
-def _with_further_disks(mapped: MappedTable, subtotals: list[Row]) -> list[tuple[Row, Machine]]:
+def _with_further_disks(mapped: MappedTable, subtotals: list[InventoryRow]) -> list[tuple[InventoryRow, Machine]]:
     """Add a row with only a disk to the VM above it; merged cells have their value in the first row only.
 
     A last row that totals all others is no disk. One that totals the rows just above may be either: it is added,
     which errs on the large side, and noted in ``subtotals``.
     """
-    machines: list[tuple[Row, Machine]] = []
+    machines: list[tuple[InventoryRow, Machine]] = []
     total_mib = plain_mib = 0.0  # of the rows so far, with and without the possible subtotals
     starts: set[int] = set()  # the values of plain_mib that two or more disks have followed
     latest: set[int] = set()
@@ -222,14 +230,14 @@ def _with_further_disks(mapped: MappedTable, subtotals: list[Row]) -> list[tuple
     return machines
 
 
-def _disk_label_columns(mapped: MappedTable) -> list[Column]:
+def _disk_label_columns(mapped: MappedTable) -> list[InventoryColumn]:
     """Return the columns that tell one disk of a VM from another, such as “Disk name” or “Path”."""
     sizes = {column.position for column in mapped.columns.get(Field.DISK, ())}
     headings = enumerate(map(words_of, mapped.table.labels))
     return [
-        Column(place)
+        InventoryColumn(place)
         for place, words in headings
-        if place not in sizes and (words.resource is Resource.DISK or not _DISK_LABELS.isdisjoint(words.words))
+        if place not in sizes and (words.resource is ColumnResource.DISK or not _DISK_LABELS.isdisjoint(words.words))
     ]
 
 
@@ -252,7 +260,7 @@ def _may_be_same(machine: Machine, other: Machine) -> bool:
     return all(not mine or not theirs or mine == theirs for mine, theirs in zip(*facts, strict=True))
 
 
-def _memory(mapped: MappedTable, row: Row, known: _Memory) -> _Memory:
+def _memory(mapped: MappedTable, row: InventoryRow, known: _Memory) -> _Memory:
     """What earlier rows say about the memory, completed by this row. Of several measurements the highest counts."""
 
     def size_mib(own: Field) -> int:
@@ -292,7 +300,7 @@ def _merge(known: Machine, other: Machine) -> Machine:
     return replace(known, **{name: getattr(known, name) or getattr(other, name) for name in fields})
 
 
-def _machine(mapped: MappedTable, row: Row) -> Machine:
+def _machine(mapped: MappedTable, row: InventoryRow) -> Machine:
     memory_mib = mapped.size_mib(row, Field.MEMORY) or mapped.size_mib(row, Field.ASSIGNED)
     power = power_of(mapped.text(row, Field.STATE), mapped.states)
     machine = Machine(

@@ -3,7 +3,7 @@
 import re
 
 from designer.base.texts import Message, msg
-from designer.inventory.parsing.table import Row
+from designer.inventory.parsing.table import InventoryRow
 
 _OFF = frozenset({"poweredoff", "powered off", "off"})
 _ORPHANED = frozenset({"orphaned", "inaccessible", "invalid"})
@@ -11,7 +11,7 @@ _VCLS = re.compile(r"vCLS[- (]")
 """vSphere Cluster Services agent VMs."""
 
 
-def why_left_out(row: Row, name: str) -> Message | None:
+def why_left_out(row: InventoryRow, name: str) -> Message | None:
     """Return the reason for skipping the VM, or None to import it."""
     if not name:
         return msg("no name")
@@ -26,15 +26,15 @@ def why_left_out(row: Row, name: str) -> Message | None:
     return None
 
 
-def is_on(row: Row) -> bool:
+def is_on(row: InventoryRow) -> bool:
     """Return whether the VM is running."""
     is_running = row.flag("IsRunning")
     return not is_suspended(row) and (_state(row) not in _OFF if is_running is None else is_running)
 
 
-def is_suspended(row: Row) -> bool:
+def is_suspended(row: InventoryRow) -> bool:
     return _state(row) == "suspended"
 
 
-def _state(row: Row) -> str:
+def _state(row: InventoryRow) -> str:
     return row.text("Powerstate", "Power State").casefold()

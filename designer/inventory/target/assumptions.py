@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import chain
 
 from designer.base.texts import Decimal, Message, msg, msg_n
-from designer.inventory.target.proposal import Plan
+from designer.inventory.target.proposal import TargetPlan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
 from designer.model.workload import VOLUME_FILL_PERCENT
@@ -13,7 +13,7 @@ from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 from designer.storage.lookup import kind_for
 
 
-def assumptions_of(plan: Plan) -> Iterator[Message]:
+def assumptions_of(plan: TargetPlan) -> Iterator[Message]:
     """Yield the assumptions of all variants, each once."""
     plans = [plan.of(sized) for sized in plan.sizes]
     each = (
@@ -22,7 +22,7 @@ def assumptions_of(plan: Plan) -> Iterator[Message]:
     yield from dict.fromkeys(chain.from_iterable(each))
 
 
-def _unstretched(plan: Plan) -> Iterator[Message]:
+def _unstretched(plan: TargetPlan) -> Iterator[Message]:
     target = plan.target
     yield msg("The new nodes run {system}.", system=facts(plan.era).label)
     yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
@@ -42,7 +42,7 @@ def _unstretched(plan: Plan) -> Iterator[Message]:
     yield msg("Server models and adapters are typical values, to be confirmed.")
 
 
-def _stretched(plan: Plan) -> Iterator[Message]:
+def _stretched(plan: TargetPlan) -> Iterator[Message]:
     target, product = plan.target, plan.product
     yield msg("The new nodes run {system}, with {product}.", system=facts(plan.era).label, product=product.label)
     yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)

@@ -16,7 +16,7 @@ from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 
 
 @record
-class Demand:
+class WorkloadDemand:
     """VMs with their disk sizes, and in the same order their groups and measured write rates in MiB/s.
 
     ``writes`` are the averages and ``peaks`` the peaks.
@@ -31,7 +31,7 @@ class Demand:
     sites: NamedSites = NO_SITES
 
 
-def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> Demand:
+def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> WorkloadDemand:
     """Take the VMs off their hosts. Raises ``DesignerError`` if there are none to size for."""
     machines = tuple(replace(machine, host="") for machine in estate.machines)
     homeless, options = replace(estate, hosts=(), machines=machines), replace(options, primary=(), secondary=())
@@ -71,4 +71,4 @@ def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> Demand:
     peaks = tuple(lun.peak_write_mib_s for lun in workload.luns)
     outcomes = zip(workload.lines, estate.machines, strict=False)
     sites = named_sites({line.element_id: machine for line, machine in outcomes if line.element_id}, estate.hosts)
-    return Demand(vms, workload.groups, writes, (*hosts, *workload.lines), tuple(assumptions), peaks, sites)
+    return WorkloadDemand(vms, workload.groups, writes, (*hosts, *workload.lines), tuple(assumptions), peaks, sites)

@@ -9,7 +9,7 @@ from designer.inventory.default_sizes import mostly_unknown
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Inventory
 from designer.inventory.selection import chosen, with_guests
-from designer.inventory.target.demand import Demand, demand_of
+from designer.inventory.target.demand import WorkloadDemand, demand_of
 from designer.inventory.target.node_sizing import NodeSizing
 from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
@@ -25,13 +25,13 @@ from designer.storage.lookup import kind_for
 
 
 @record
-class Plan:
+class TargetPlan:
     """A target with its product and Windows version settled, its VMs, and its variants."""
 
     target: Target
     product: StorageProduct
     era: Era
-    demand: Demand
+    demand: WorkloadDemand
     sizes: tuple[Sized, ...]
 
     @property
@@ -40,7 +40,7 @@ class Plan:
         kind = kind_for(self.product)
         return not kind.is_protected or (self.target.volumes == 1 and self.product.uses_csv and kind.has_one_source)
 
-    def of(self, sized: Sized) -> "Plan":
+    def of(self, sized: Sized) -> "TargetPlan":
         """Return the plan on the variant's own product."""
         return replace(
             self, product=(sized.product or self.product) if sized.secondary else unstretched_product(has_standby=False)
@@ -67,14 +67,14 @@ def preview(estate: Inventory, options: ImportOptions) -> tuple[Sized, ...]:
     return plan_for(chosen(with_guests(estate, options), options), options).sizes
 
 
-def plan_for(estate: Inventory, options: ImportOptions) -> Plan:
+def plan_for(estate: Inventory, options: ImportOptions) -> TargetPlan:
     """Plan for all VMs of the inventory. Raises ``DesignerError``."""
     target = options.target or Target()
     product = target.storage or products_for(target.era or list(Era)[-1])[0]
     era = target.era or product.usual_era
     demand = demand_of(estate, options, era)
     counts = storage_plans.plan_for(product).site_nodes(era)
-    plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, counts).variants())
+    plan = TargetPlan(target, product, era, demand, NodeSizing(demand.vms, target, era, counts).variants())
     if mostly_unknown(estate, options):
         plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))
     for sized in plan.sizes:

@@ -8,7 +8,7 @@ from math import ceil
 from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory
 from designer.inventory.target.assumptions import assumptions_of
-from designer.inventory.target.proposal import Plan, plan_for
+from designer.inventory.target.proposal import TargetPlan, plan_for
 from designer.inventory.target_options import Sized
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -51,7 +51,7 @@ def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
 
 
 class _Variant:
-    def __init__(self, plan: Plan, sized: Sized, options: ImportOptions) -> None:
+    def __init__(self, plan: TargetPlan, sized: Sized, options: ImportOptions) -> None:
         self._plan, self._sized, self._target, self._vms = plan.of(sized), sized, plan.target, plan.demand.vms
         self._empty = build(replace(plan.blueprint(sized), wording=options.wording))
         self._names = {} if options.pseudonyms else plan.demand.sites.names

@@ -30,7 +30,7 @@ class NodeSize:
 
 
 @record
-class Hardware:
+class ServerGeneration:
     """A server generation: its CPU, adapter speeds in Mbit/s, and sizes from the smallest to the largest."""
 
     cpu_family: str
@@ -43,17 +43,17 @@ def _sizes(*rows: tuple[int, int]) -> tuple[NodeSize, ...]:
     return tuple(NodeSize(2, cores, memory_gib * GIB) for cores, memory_gib in rows)
 
 
-_WESTMERE = Hardware("Xeon 5600", 1000, 8000, _sizes((6, 96), (6, 192)))
+_WESTMERE = ServerGeneration("Xeon 5600", 1000, 8000, _sizes((6, 96), (6, 192)))
 _SCALABLE = _sizes((8, 256), (16, 512), (24, 768), (32, 1024), (32, 2048))
 _HARDWARE = {
     Era.W2008R2: _WESTMERE,
     Era.W2008R2SP1: _WESTMERE,
-    Era.W2012: Hardware("Xeon E5-2600", 10_000, 8000, _sizes((8, 128), (8, 256), (8, 384))),
-    Era.W2012R2: Hardware("Xeon E5-2600 v3", 10_000, 16_000, _sizes((8, 128), (12, 256), (16, 512))),
-    Era.W2016: Hardware("Xeon E5-2600 v4", 10_000, 16_000, _sizes((8, 128), (12, 256), (16, 512), (22, 768))),
-    Era.W2019: Hardware("Xeon Gold 6200", 25_000, 32_000, _sizes((8, 192), (16, 384), (24, 768))),
-    Era.W2022: Hardware("Xeon Gold 6300", 25_000, 32_000, _SCALABLE),
-    Era.W2025: Hardware("Xeon Gold 6500", 25_000, 32_000, _SCALABLE),
+    Era.W2012: ServerGeneration("Xeon E5-2600", 10_000, 8000, _sizes((8, 128), (8, 256), (8, 384))),
+    Era.W2012R2: ServerGeneration("Xeon E5-2600 v3", 10_000, 16_000, _sizes((8, 128), (12, 256), (16, 512))),
+    Era.W2016: ServerGeneration("Xeon E5-2600 v4", 10_000, 16_000, _sizes((8, 128), (12, 256), (16, 512), (22, 768))),
+    Era.W2019: ServerGeneration("Xeon Gold 6200", 25_000, 32_000, _sizes((8, 192), (16, 384), (24, 768))),
+    Era.W2022: ServerGeneration("Xeon Gold 6300", 25_000, 32_000, _SCALABLE),
+    Era.W2025: ServerGeneration("Xeon Gold 6500", 25_000, 32_000, _SCALABLE),
 }
 _XEON_E7 = ("Xeon E7-4800", ((4, 6), (4, 8)))
 _PLATINUM = ("Xeon Platinum 8400", ((2, 48), (2, 56), (4, 32), (4, 48), (4, 60)))
@@ -70,7 +70,7 @@ _LARGER_CPUS: dict[Era, tuple[str, tuple[tuple[int, int], ...]]] = {
 """The CPU family, and the sockets and cores per socket, of servers beyond the usual sizes."""
 
 
-def hardware_of(era: Era) -> Hardware:
+def hardware_of(era: Era) -> ServerGeneration:
     return _HARDWARE[era]
 
 

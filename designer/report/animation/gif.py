@@ -9,7 +9,7 @@ from PIL import GifImagePlugin, Image, ImageChops
 from designer.drawing.graphics.ink import Palette, Role
 from designer.film.film import Film
 from designer.report.animation.raster import Raster
-from designer.report.animation.sampling import Sample, samples
+from designer.report.animation.sampling import TimedCue, samples
 
 _Colour = tuple[int, int, int]
 
@@ -83,7 +83,7 @@ def _cell(colour: _Colour) -> _Colour:
 
 
 def _indexed(
-    raster: Raster, shown: tuple[Sample, ...], colours: list[_Colour], progress: Callable[[float], None]
+    raster: Raster, shown: tuple[TimedCue, ...], colours: list[_Colour], progress: Callable[[float], None]
 ) -> Iterator[tuple[Image.Image, float]]:
     """Yield each frame as a greyscale image of palette indices, with the time at which it ends."""
     lookup = Image.new("P", (1, 1))

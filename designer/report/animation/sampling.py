@@ -10,7 +10,7 @@ _BEFORE_END_S = 1e-6
 
 
 @record
-class Sample:
+class TimedCue:
     """A cue that is shown from ``start_s`` to ``end_s`` of screen time."""
 
     cue: Cue
@@ -18,14 +18,14 @@ class Sample:
     end_s: float
 
 
-def samples(film: Film, per_second: float, *, most: int) -> tuple[Sample, ...]:
+def samples(film: Film, per_second: float, *, most: int) -> tuple[TimedCue, ...]:
     """Return samples that cover the film. A film that would need more than about ``most`` gets a lower rate."""
     return tuple(_samples(film, min(per_second, most / film.length_s)))
 
 
-def _samples(film: Film, per_second: float) -> Iterator[Sample]:
+def _samples(film: Film, per_second: float) -> Iterator[TimedCue]:
     for beat in film.beats:
         count = max(1, round(beat.length_s * per_second))
         for number in range(count):
             start_s, end_s = (beat.start_s + beat.length_s * at / count for at in (number, number + 1))
-            yield Sample(film.cue_at(end_s - _BEFORE_END_S), start_s, end_s)
+            yield TimedCue(film.cue_at(end_s - _BEFORE_END_S), start_s, end_s)

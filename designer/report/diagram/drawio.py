@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from designer.drawing.graphics.ink import Role
-from designer.inventory.diagrams.diagram import Box, Connection, Diagram, Shape
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, ShapeBounds
 from designer.report.diagram.look import colour, look_of, stroke_of
 
 _LAYER = "1"
@@ -32,7 +32,7 @@ def drawio(diagram: Diagram) -> bytes:
     return data + b"\n"
 
 
-def _write_shape(root: Element, shape: Shape, holder: Box | None) -> None:
+def _write_shape(root: Element, shape: DiagramShape, holder: ShapeBounds | None) -> None:
     look = look_of(shape)
     style = {
         "rounded": 1,
@@ -88,7 +88,7 @@ def _write_line(root: Element, line: Connection, *, is_rising: bool) -> None:
             SubElement(points, "mxPoint", {"x": _number(x), "y": _number(y)})
 
 
-def _cell(root: Element, thing: Shape | Connection, style: Mapping[str, object]) -> Element:
+def _cell(root: Element, thing: DiagramShape | Connection, style: Mapping[str, object]) -> Element:
     """Add a cell inside an object wrapper, which holds the label and the properties shown under Edit Data."""
     text = html.escape(thing.label, quote=False).replace("\n", "<br>")
     wrapper = SubElement(root, "object", {"label": text, **dict(thing.facts), "id": thing.id})

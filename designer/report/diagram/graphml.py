@@ -7,7 +7,7 @@ that any program can read.
 from collections.abc import Iterable
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from designer.inventory.diagrams.diagram import Connection, Diagram, Facts, Shape
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts
 from designer.report.diagram.look import colour, look_of, stroke_of
 
 _NAMESPACES = {
@@ -62,7 +62,7 @@ def _declare(root: Element, owner: str, listed: Iterable[Facts]) -> None:
         SubElement(root, "key", {"id": f"{owner}-{name}", "for": owner, "attr.name": name, "attr.type": kind})
 
 
-def _with_label(thing: Shape | Connection) -> Facts:
+def _with_label(thing: DiagramShape | Connection) -> Facts:
     """Add the label as a property for programs that ignore graphics; the drawn label takes precedence."""
     return (("label", thing.label), *thing.facts)
 
@@ -72,7 +72,7 @@ def _write(element: Element, owner: str, facts: Facts) -> None:
         SubElement(element, "data", {"key": f"{owner}-{name}"}).text = text
 
 
-def _draw_shape(data: Element, shape: Shape, *, is_group: bool) -> None:
+def _draw_shape(data: Element, shape: DiagramShape, *, is_group: bool) -> None:
     if not is_group:
         _fill_shape(SubElement(data, "y:ShapeNode"), shape)
         return
@@ -84,7 +84,7 @@ def _draw_shape(data: Element, shape: Shape, *, is_group: bool) -> None:
         SubElement(group, "y:State", state)
 
 
-def _fill_shape(node: Element, shape: Shape) -> None:
+def _fill_shape(node: Element, shape: DiagramShape) -> None:
     look, box = look_of(shape), shape.box
     numbers = {"x": box.x, "y": box.y, "width": box.width, "height": box.height}
     SubElement(node, "y:Geometry", {name: f"{value:.3f}" for name, value in numbers.items()})

@@ -5,9 +5,9 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.drawing.graphics.ink import PRINT, TINT_OF, Role
 from designer.drawing.symbols.site import ROLE_OF
-from designer.inventory.diagrams.diagram import Connection, Shape
+from designer.inventory.diagrams.diagram import Connection, DiagramShape
 from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.site import SiteRole
 from designer.model.workload import WorkloadKind
 
@@ -46,18 +46,18 @@ class LineLook:
 
 
 _SHAPES = {
-    Kind.NODE: ShapeLook(Role.PANEL, Role.LINE, 13, is_head=True),
-    Kind.ARRAY: ShapeLook(Role.PANEL, Role.LINE, 13, is_head=True),
-    Kind.POOL: ShapeLook(Role.PANEL, Role.REPLICATION, 13, is_head=True),
-    Kind.MEDIATOR: ShapeLook(Role.PANEL, Role.REPLICATION, 13),
-    Kind.VM: ShapeLook(Role.PANEL, Role.ONLINE, 9, is_part=True),
-    Kind.LUN: ShapeLook(Role.REPLICATION_TINT, Role.REPLICATION, 8, is_part=True),
-    Kind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8, is_part=True),
-    Kind.WITNESS: ShapeLook(Role.PANEL, Role.THIRD, 13),
-    Kind.FRAME: ShapeLook(Role.CANVAS, Role.DIM, 11, Role.DIM, is_head=True),
-    Kind.NOTE: ShapeLook(Role.TRACK, Role.FAINT, 11),
+    ShapeKind.NODE: ShapeLook(Role.PANEL, Role.LINE, 13, is_head=True),
+    ShapeKind.ARRAY: ShapeLook(Role.PANEL, Role.LINE, 13, is_head=True),
+    ShapeKind.POOL: ShapeLook(Role.PANEL, Role.REPLICATION, 13, is_head=True),
+    ShapeKind.MEDIATOR: ShapeLook(Role.PANEL, Role.REPLICATION, 13),
+    ShapeKind.VM: ShapeLook(Role.PANEL, Role.ONLINE, 9, is_part=True),
+    ShapeKind.LUN: ShapeLook(Role.REPLICATION_TINT, Role.REPLICATION, 8, is_part=True),
+    ShapeKind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8, is_part=True),
+    ShapeKind.WITNESS: ShapeLook(Role.PANEL, Role.THIRD, 13),
+    ShapeKind.FRAME: ShapeLook(Role.CANVAS, Role.DIM, 11, Role.DIM, is_head=True),
+    ShapeKind.NOTE: ShapeLook(Role.TRACK, Role.FAINT, 11),
 }
-_OTHER_ROLE = replace(_SHAPES[Kind.VM], fill=TINT_OF[Role.PRIMARY], line=Role.PRIMARY)
+_OTHER_ROLE = replace(_SHAPES[ShapeKind.VM], fill=TINT_OF[Role.PRIMARY], line=Role.PRIMARY)
 """A clustered role that is not a VM, such as a file server."""
 _LINES = {
     "replication-link": LineLook(Role.REPLICATION, 3, points=True),
@@ -70,11 +70,11 @@ _LINES = {
 }
 
 
-def look_of(shape: Shape) -> ShapeLook:
-    kind = Kind(shape.fact(COPY_OF) or shape.fact(KIND) or Kind.NOTE)
-    if kind is Kind.VM and shape.fact("kind") not in {None, WorkloadKind.VIRTUAL_MACHINE.value}:
+def look_of(shape: DiagramShape) -> ShapeLook:
+    kind = ShapeKind(shape.fact(COPY_OF) or shape.fact(KIND) or ShapeKind.NOTE)
+    if kind is ShapeKind.VM and shape.fact("kind") not in {None, WorkloadKind.VIRTUAL_MACHINE.value}:
         return _OTHER_ROLE
-    if kind is not Kind.SITE:
+    if kind is not ShapeKind.SITE:
         return _SHAPES[kind]
     role = ROLE_OF[SiteRole(shape.fact("role") or SiteRole.PRIMARY)]
     return ShapeLook(TINT_OF[role], role, 14, role, is_head=True)

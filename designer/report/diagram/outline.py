@@ -13,9 +13,9 @@ from designer.drawing.diagram.placement import home_of_witness, places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
-from designer.inventory.diagrams.diagram import Box, Connection, Diagram, Facts, Shape
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, ShapeBounds
 from designer.inventory.diagrams.facts import ELEMENT, KIND, facts_of, packed
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -64,58 +64,62 @@ class _Sketch:
         standby = clusters_of(design).standby.luns if design.replica else ()
         self._replica_volumes = [lun for lun in standby if lun.id not in design.by_id]
         self._boxes = {
-            element_id: Box(rect.x, rect.y, rect.width, rect.height)
+            element_id: ShapeBounds(rect.x, rect.y, rect.width, rect.height)
             for element_id, rect in {**places.sites, **places.cards}.items()
         }
         self._locked = {place.element for place in design.layout.places if place.locked}
         inside = Counter([vm.node for vm in design.vms] + [copy.array for lun in design.luns for copy in lun.copies])
         inside.update(lun.r1.array for lun in self._replica_volumes)
-        drawn: dict[Kind, tuple[_Drawn, ...]] = {
-            Kind.SITE: design.sites,
-            Kind.NODE: design.nodes,
-            Kind.ARRAY: design.arrays,
-            Kind.POOL: design.pools,
-            Kind.MEDIATOR: design.mediators,
-            Kind.VM: design.vms,
-            Kind.LUN: design.luns,
-            Kind.WITNESS: () if design.witness is None else (design.witness,),
-            Kind.NOTE: design.notes,
+        drawn: dict[ShapeKind, tuple[_Drawn, ...]] = {
+            ShapeKind.SITE: design.sites,
+            ShapeKind.NODE: design.nodes,
+            ShapeKind.ARRAY: design.arrays,
+            ShapeKind.POOL: design.pools,
+            ShapeKind.MEDIATOR: design.mediators,
+            ShapeKind.VM: design.vms,
+            ShapeKind.LUN: design.luns,
+            ShapeKind.WITNESS: () if design.witness is None else (design.witness,),
+            ShapeKind.NOTE: design.notes,
         }
         self._names: dict[str | None, str] = {
             element.id: _name(kind, element.id) for kind, elements in drawn.items() for element in elements
         }
         self._room = {host: _rows(self._boxes[host], count) for host, count in inside.items()}
 
-    def shapes(self) -> Iterator[Shape]:
+    def shapes(self) -> Iterator[DiagramShape]:
         """Yield a shape for every element with a symbol, containers first."""
         design = self._design
         for site in design.sites:
-            yield self._shape(Kind.SITE, site)
+            yield self._shape(ShapeKind.SITE, site)
         yield from self._clusters()
         for node in design.nodes:
-            yield self._shape(Kind.NODE, node, _name(Kind.SITE, node.site), without="site")
+            yield self._shape(ShapeKind.NODE, node, _name(ShapeKind.SITE, node.site), without="site")
         for array in design.arrays:
-            yield self._shape(Kind.ARRAY, array, _name(Kind.SITE, array.site), without="site")
+            yield self._shape(ShapeKind.ARRAY, array, _name(ShapeKind.SITE, array.site), without="site")
         for pool in design.pools:
-            yield self._shape(Kind.POOL, pool)
+            yield self._shape(ShapeKind.POOL, pool)
         for mediator in design.mediators:
-            yield self._shape(Kind.MEDIATOR, mediator, self._names.get(mediator.site))
+            yield self._shape(ShapeKind.MEDIATOR, mediator, self._names.get(mediator.site))
         for vm in design.vms:
-            yield self._shape(Kind.VM, vm, _name(Kind.NODE, vm.node), without="node", box=next(self._room[vm.node]))
+            yield self._shape(
+                ShapeKind.VM, vm, _name(ShapeKind.NODE, vm.node), without="node", box=next(self._room[vm.node])
+            )
         yield from self._luns()
         if design.witness is not None:
             site_id = home_of_witness(design)
-            yield self._shape(Kind.WITNESS, design.witness, None if site_id is None else _name(Kind.SITE, site_id))
+            yield self._shape(
+                ShapeKind.WITNESS, design.witness, None if site_id is None else _name(ShapeKind.SITE, site_id)
+            )
         for note in design.notes:
-            yield self._shape(Kind.NOTE, note, without="about" if note.about in self._names else "")
+            yield self._shape(ShapeKind.NOTE, note, without="about" if note.about in self._names else "")
 
-    def _clusters(self) -> Iterator[Shape]:
+    def _clusters(self) -> Iterator[DiagramShape]:
         """Yield the frames of two clusters, and the witness that the design stores only once."""
         design = self._design
         for site_id, rect in self._frames.items():
             name = xml_safe(clusters_of(design).cluster_of(design.nodes_in(site_id)[0].id).cluster.name)
-            box, facts = Box(rect.x, rect.y, rect.width, rect.height), ((KIND, Kind.FRAME.value),)
-            yield Shape(_name(Kind.FRAME, site_id), name, (), box, self._names[site_id], facts)
+            box, facts = ShapeBounds(rect.x, rect.y, rect.width, rect.height), ((KIND, ShapeKind.FRAME.value),)
+            yield DiagramShape(_name(ShapeKind.FRAME, site_id), name, (), box, self._names[site_id], facts)
         for cluster in each_cluster(design):
             if (witness := cluster.witness) and (home := home_of_witness(cluster)) not in {
                 None,
@@ -123,21 +127,25 @@ class _Sketch:
             }:
                 box, copy = (
                     self._boxes[standby_key(witness.id)],
-                    ((KIND, Kind.COPY.value), (COPY_OF, Kind.WITNESS.value)),
+                    ((KIND, ShapeKind.COPY.value), (COPY_OF, ShapeKind.WITNESS.value)),
                 )
-                yield Shape(_name(Kind.COPY, witness.id), xml_safe(witness.name), (), box, self._names[home], copy)
+                yield DiagramShape(
+                    _name(ShapeKind.COPY, witness.id), xml_safe(witness.name), (), box, self._names[home], copy
+                )
 
-    def _luns(self) -> Iterator[Shape]:
+    def _luns(self) -> Iterator[DiagramShape]:
         for lun in self._design.luns:
             home = lun.r1.array
-            yield self._shape(Kind.LUN, lun, self._names[home], box=next(self._room[home]))
+            yield self._shape(ShapeKind.LUN, lun, self._names[home], box=next(self._room[home]))
             if lun.r2 is not None:
-                facts = ((KIND, Kind.COPY.value), (ELEMENT, lun.id))
+                facts = ((KIND, ShapeKind.COPY.value), (ELEMENT, lun.id))
                 box, home = next(self._room[lun.r2.array]), self._names[lun.r2.array]
-                yield Shape(_name(Kind.COPY, lun.id), xml_safe(lun.name), (), box, home, facts)
+                yield DiagramShape(_name(ShapeKind.COPY, lun.id), xml_safe(lun.name), (), box, home, facts)
         for lun in self._replica_volumes:
             box, home = next(self._room[lun.r1.array]), self._names[lun.r1.array]
-            yield Shape(_name(Kind.COPY, lun.id), xml_safe(lun.name), (), box, home, ((KIND, Kind.COPY.value),))
+            yield DiagramShape(
+                _name(ShapeKind.COPY, lun.id), xml_safe(lun.name), (), box, home, ((KIND, ShapeKind.COPY.value),)
+            )
 
     def lines(self) -> Iterator[Connection]:
         """Yield a connection for every link, and those of the mediator, and a callout from each note to its subject."""
@@ -167,7 +175,9 @@ class _Sketch:
             yield Connection(key, "", names[mediator.id], names[array.id], facts=facts)
         hosts = [cluster.nodes[0] for cluster in each_cluster(design) if cluster.nodes]
         if hosts[1:]:
-            a, b = (_name(Kind.FRAME, host.site) if host.site in self._frames else names[host.id] for host in hosts)
+            a, b = (
+                _name(ShapeKind.FRAME, host.site) if host.site in self._frames else names[host.id] for host in hosts
+            )
             yield Connection(REPLICA_ARROW, platform_of(design).product.label, a, b, facts=((KIND, REPLICA_ARROW),))
         for note in design.notes:
             if note.about in names:
@@ -175,8 +185,14 @@ class _Sketch:
                 yield Connection(f"callout-{note.id}", "", names[note.id], names[note.about], facts=facts)
 
     def _shape(
-        self, kind: Kind, element: _Drawn, holder: str | None = None, *, without: str = "", box: Box | None = None
-    ) -> Shape:
+        self,
+        kind: ShapeKind,
+        element: _Drawn,
+        holder: str | None = None,
+        *,
+        without: str = "",
+        box: ShapeBounds | None = None,
+    ) -> DiagramShape:
         """Build an element's shape. Name and position are part of the shape and not repeated as properties."""
         field = "text" if isinstance(element, Note) else "name"
         facts = [
@@ -187,10 +203,10 @@ class _Sketch:
         if element.id in self._locked:
             facts.append(("locked", "true"))
         label = xml_safe(getattr(element, field))
-        return Shape(_name(kind, element.id), label, (), box or self._boxes[element.id], holder, tuple(facts))
+        return DiagramShape(_name(kind, element.id), label, (), box or self._boxes[element.id], holder, tuple(facts))
 
 
-def _rows(host: Box, count: int) -> Iterator[Box]:
+def _rows(host: ShapeBounds, count: int) -> Iterator[ShapeBounds]:
     """Lay out ``count`` boxes in a grid below a card's header, shrinking them to fit."""
     width, height = host.width - 2 * _MARGIN, max(host.height - _HEAD - _GAP, 8.0)
     columns = max(3, ceil(sqrt(count * width / (4 * height))))
@@ -199,12 +215,12 @@ def _rows(host: Box, count: int) -> Iterator[Box]:
     for index in range(count):
         row, column = divmod(index, columns)
         x, y = host.x + _MARGIN + column * step_x, host.y + _HEAD + row * step_y
-        yield Box(round(x, 3), round(y, 3), round(step_x - gap, 3), round(step_y - gap, 3))
+        yield ShapeBounds(round(x, 3), round(y, 3), round(step_x - gap, 3), round(step_y - gap, 3))
 
 
 def _xml_safe(facts: Facts) -> Facts:
     return tuple((name, xml_safe(text)) for name, text in facts)
 
 
-def _name(kind: Kind, element_id: str) -> str:
+def _name(kind: ShapeKind, element_id: str) -> str:
     return f"{kind}-{element_id}"

@@ -19,7 +19,7 @@ _SCALES: tuple[dict[str, int], ...] = (
 
 
 @record
-class Quantity:
+class FormattedNumber:
     """A number, the decimals it is shown with, and the texts before and after it."""
 
     value: float
@@ -35,13 +35,15 @@ class Quantity:
         return before + digits + after
 
 
-def quantity(text: Message | str, translator: Translator, *, is_numeric_column: bool) -> Quantity | None:
+def quantity(text: Message | str, translator: Translator, *, is_numeric_column: bool) -> FormattedNumber | None:
     """Return the number that a message states with at most a unit, or None for any other text.
 
     A plain string may be a name, so it counts only as a whole number without leading zeros in a column of numbers.
     """
     if isinstance(text, str):
-        return Quantity(int(text), grouped=False) if is_numeric_column and _WHOLE_NUMBER.fullmatch(text) else None
+        return (
+            FormattedNumber(int(text), grouped=False) if is_numeric_column and _WHOLE_NUMBER.fullmatch(text) else None
+        )
     numbers: list[Decimal] = []
     template = _with_slots(text, numbers, translator)
     if len(numbers) != 1 or template.count(_SLOT) != 1:
@@ -55,11 +57,11 @@ def quantity(text: Message | str, translator: Translator, *, is_numeric_column: 
     if not number.keep_zeros:
         digits = len(f"{number.value:.{digits}f}".partition(".")[2].rstrip("0"))
     if before == "−":
-        return Quantity(-number.value, digits, "", after)
-    return Quantity(number.value, digits, before, after)
+        return FormattedNumber(-number.value, digits, "", after)
+    return FormattedNumber(number.value, digits, before, after)
 
 
-def in_one_unit(column: Sequence[Quantity | None]) -> list[Quantity | None]:
+def in_one_unit(column: Sequence[FormattedNumber | None]) -> list[FormattedNumber | None]:
     """Convert a column of times, sizes or bandwidths to its smallest unit, so that it sorts and adds up."""
     units = {number.after.strip() for number in column if number is not None and (number.value or number.after)}
     scale = next((scale for scale in _SCALES if len(units) > 1 and units <= scale.keys()), None)
@@ -69,7 +71,7 @@ def in_one_unit(column: Sequence[Quantity | None]) -> list[Quantity | None]:
     numbers = [number for number in column if number is not None]
     digits = max(number.digits for number in numbers if number.after.strip() == unit)
 
-    def converted(number: Quantity) -> Quantity:
+    def converted(number: FormattedNumber) -> FormattedNumber:
         value = number.value * scale.get(number.after.strip(), 0) / scale[unit]
         return replace(number, value=value, digits=digits, after=f"\u00a0{unit}", grouped=True)
 

@@ -21,14 +21,14 @@ from designer.model.project_data.authoring import Paper
 from designer.report.content import (
     Align,
     Cell,
+    FigureOrigin,
     Formula,
-    Origin,
     Table,
     Text,
     Tone,
 )
 from designer.report.office.archive import repacked, time_stamp
-from designer.report.office.quantities import Quantity, in_one_unit, quantity
+from designer.report.office.quantities import FormattedNumber, in_one_unit, quantity
 from designer.report.origins import ASSUMED, assumed_note
 from designer.report.sections.control import title_of, watermark
 
@@ -120,7 +120,7 @@ def _fill(sheet: Worksheet, table: Table, translator: Translator) -> dict[str, f
     return results
 
 
-def _put_formula(target: Worksheet, formula: Formula, figure: Quantity) -> float:
+def _put_formula(target: Worksheet, formula: Formula, figure: FormattedNumber) -> float:
     """Write the formula, which shows zero as a dash, and return its result."""
     if formula is Formula.SUM:
         target.value = f"=SUM({target.column_letter}2:{target.offset(row=-1).coordinate})"
@@ -142,9 +142,9 @@ def _calculated(saved: io.BytesIO, totals: dict[Worksheet, dict[str, float]]) ->
         return {name: with_results(archive.read(name).decode(), results).encode() for name, results in by_name.items()}
 
 
-def _put(target: Worksheet, cell: Cell, number: Quantity | None, translator: Translator) -> int:
+def _put(target: Worksheet, cell: Cell, number: FormattedNumber | None, translator: Translator) -> int:
     """Write the cell as that number or as text, and return the length of its longest line."""
-    mark = ASSUMED if cell.origin is Origin.ASSUMED else ""
+    mark = ASSUMED if cell.origin is FigureOrigin.ASSUMED else ""
     shown = translator.render(cell.text) + mark
     if number is not None and math.isfinite(number.value):
         target.value, target.number_format = number.value, number.number_format(mark)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.availability.assess import Availability
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
-from designer.analysis.availability.importance import Cause
+from designer.analysis.availability.importance import OutageCutSet
 from designer.analysis.availability.monte_carlo import CONFIDENCE, estimate
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.sensitivity import tornado
@@ -165,7 +165,7 @@ def _causes(found: Availability) -> Iterator[Block]:
     )
 
 
-def _cause(cause: Cause) -> Row:
+def _cause(cause: OutageCutSet) -> Row:
     return (
         Cell(cause.title, capital=True),
         Cell(cause.reason if cause.outcome in AUTOMATIC else OUTCOME_WORDS[cause.outcome].meaning, capital=True),

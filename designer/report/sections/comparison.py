@@ -6,8 +6,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, criterion_title, in_detail
-from designer.comparison.criterion import HEADROOM, Criterion, figure_text
-from designer.comparison.criterion import Cell as Value
+from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.weights import order_text, range_text, weigh
 from designer.drawing.charts.downtime_bars import yearly_bars
@@ -19,7 +18,7 @@ from designer.report.content import (
     Cell,
     Column,
     Figure,
-    Origin,
+    FigureOrigin,
     Paragraph,
     Section,
     Table,
@@ -84,7 +83,7 @@ def _cells(criterion: Criterion) -> tuple[Cell, ...]:
     )
 
 
-def criterion_cell(criterion: Criterion, figure: Value, *, strong: bool = False) -> Cell:
+def criterion_cell(criterion: Criterion, figure: CriterionValue, *, strong: bool = False) -> Cell:
     """Format one design's value with its unit, its origin and whether it meets the target."""
     value = figure.value
     if value is None:
@@ -92,12 +91,12 @@ def criterion_cell(criterion: Criterion, figure: Value, *, strong: bool = False)
     if isinstance(value, str):
         impact = outcome_impact(Outcome(value))
         return Cell(figure.told or impact.label, JUDGEMENT[figure.judgement or impact.tone])
-    origin = Origin.ASSUMED if criterion.id in _ASSUMED and value else Origin.COMPUTED
+    origin = FigureOrigin.ASSUMED if criterion.id in _ASSUMED and value else FigureOrigin.COMPUTED
     shown = _value_text(criterion, figure, value)
     return Cell(_against_target(criterion, figure, shown), JUDGEMENT[figure.judgement], origin, strong=strong)
 
 
-def _against_target(criterion: Criterion, figure: Value, shown: Message) -> Message:
+def _against_target(criterion: Criterion, figure: CriterionValue, shown: Message) -> Message:
     """Add the target status in words, so that colour is not the only indication."""
     if criterion.id == HEADROOM:
         return msg("{value}, below target", value=shown) if figure.is_met is False else shown
@@ -108,7 +107,7 @@ def _against_target(criterion: Criterion, figure: Value, shown: Message) -> Mess
     return msg("{value}, target met", value=shown) if figure.is_met else msg("{value}, target missed", value=shown)
 
 
-def _value_text(criterion: Criterion, figure: Value, value: float) -> Message:
+def _value_text(criterion: Criterion, figure: CriterionValue, value: float) -> Message:
     """Format the value with the precision used elsewhere in the document."""
     match criterion.unit:
         case "s":

@@ -11,12 +11,12 @@ from designer.replica.clusters import each_cluster, is_single_host
 from designer.report.content import (
     Callout,
     Column,
-    Contents,
     Cover,
     PageBreak,
     Row,
     Section,
     Table,
+    TableOfContents,
     Text,
     Tone,
 )
@@ -90,7 +90,7 @@ def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprin
 
 def contents_section(profile: Profile = Profile.HLD) -> Section:
     """The chapters of the high-level design are short, so their sections are not listed."""
-    return Section(msg("Contents"), (Contents(1 if profile is Profile.HLD else 2), PageBreak()), plain=True)
+    return Section(msg("Contents"), (TableOfContents(1 if profile is Profile.HLD else 2), PageBreak()), plain=True)
 
 
 def title_of(project: Project, subject: Design | None = None) -> Text:

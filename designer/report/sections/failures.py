@@ -18,8 +18,8 @@ from designer.report.content import (
     Block,
     Cell,
     Column,
+    FigureOrigin,
     Landscape,
-    Origin,
     Paragraph,
     Row,
     Section,
@@ -194,7 +194,7 @@ def _title(design: Design, group: FailureGroup, loss: Loss) -> Message:
 
 def _outage(design: Design, effect: Effect) -> Cell:
     time = effect.outage_us
-    origin = Origin.ASSUMED if time else Origin.COMPUTED
+    origin = FigureOrigin.ASSUMED if time else FigureOrigin.COMPUTED
     if exceeds_rto(design, effect):
         return Cell(msg("{value}, target missed", value=outage_text(time)), Tone.BAD, origin)
     return Cell(outage_text(time), origin=origin)

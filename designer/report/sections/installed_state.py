@@ -5,9 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n
-from designer.inventory.as_built.checks import Check, Topic
-from designer.inventory.as_built.collected import CollectedCluster
-from designer.inventory.as_built.collected import Facts as Properties
+from designer.inventory.as_built.checks import Check, CheckTopic
+from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
 from designer.inventory.as_built.comparison import compare
 from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
@@ -50,7 +49,9 @@ def installed_state_section(design: Design, collected: CollectedCluster | None) 
 
 def _checks(cluster: Design, collected: CollectedCluster) -> tuple[Check, ...]:
     return tuple(
-        check for check in compare(cluster, collected) if check.topic is not Topic.CLUSTER or not is_plain_host(cluster)
+        check
+        for check in compare(cluster, collected)
+        if check.topic is not CheckTopic.CLUSTER or not is_plain_host(cluster)
     )
 
 
@@ -76,14 +77,14 @@ def _state(design: Design, collected: CollectedCluster | None) -> tuple[Block, .
 def _names_only(design: Design) -> CollectedCluster:
     """Return a cluster that has the design's elements but no values, so that every setting is left to fill in."""
 
-    def named(names: Iterator[str]) -> tuple[Properties, ...]:
-        return tuple(Properties({"Name": name}) for name in names)
+    def named(names: Iterator[str]) -> tuple[CollectedProperties, ...]:
+        return tuple(CollectedProperties({"Name": name}) for name in names)
 
     return CollectedCluster(
         made="",
-        cluster=Properties(),
-        quorum=Properties(),
-        access_point=Properties(),
+        cluster=CollectedProperties(),
+        quorum=CollectedProperties(),
+        access_point=CollectedProperties(),
         nodes=named(node.name for node in design.nodes),
         hosts=None,
         fault_domains=None,
@@ -131,7 +132,7 @@ def _counts(checks: Sequence[Check]) -> KeyFigures:
 def _differences(checks: Sequence[Check]) -> Block:
     """List every difference with the names of all elements that have it."""
     rows: list[Row] = []
-    for topic in Topic:
+    for topic in CheckTopic:
         alike = _by_values([check for check in checks if check.topic is topic and check.is_different])
         rows += [GroupRow(topic.label)] if alike else []
         for check, names in alike:
@@ -147,7 +148,7 @@ def _differences(checks: Sequence[Check]) -> Block:
 
 def _settings(checks: Sequence[Check], *, by_hand: bool) -> Table:
     rows: list[Row] = []
-    for topic in Topic:
+    for topic in CheckTopic:
         by_item: defaultdict[Text, list[Check]] = defaultdict(list)
         for check in checks:
             if check.topic is topic:

@@ -12,7 +12,7 @@ from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
-from designer.engine.kernel.timeline import Outcome, Step, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -23,14 +23,14 @@ from designer.report.content import (
     Cell,
     Column,
     Figure,
-    Frame,
+    FigureOrigin,
     Landscape,
     Look,
-    Origin,
     Paragraph,
     Row,
     Section,
     Storyboard,
+    StoryFrame,
     Table,
     Tone,
 )
@@ -110,12 +110,12 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
         return Section(title, (Callout(msg("No migration to show"), why, Tone.CAUTION),))
     spans = phases_of(timeline)
     notes = (saving_note(studied.design), figures_note(studied.design), caveats_note(studied.design, Result.MIGRATION))
-    if briefly and spans and timeline.outcome is Outcome.COMPLETED:
+    if briefly and spans and timeline.outcome is RunOutcome.COMPLETED:
         times_us = {span.phase: sum(same.duration_us for same in spans if same.phase is span.phase) for span in spans}
         story = storyboard_blocks(studied.design, timeline, times_us, Lettering(evidence.ruler, evidence.translator))
         return Section(title, (*story, *([Paragraph(sentences(*notes), Look.NOTE)] if any(notes) else [])))
     blocks: list[Block] = [Paragraph(sentences(_intro(studied, timeline), *notes))]
-    if timeline.outcome is not Outcome.COMPLETED:
+    if timeline.outcome is not RunOutcome.COMPLETED:
         why = timeline.steps[-1].text if timeline.steps else msg("The run has no steps.")
         blocks.append(Callout(msg("The migration does not complete"), why, Tone.BAD))
         if briefly or not timeline.rounds:  # refused: the time spent on pre-checks is not a migration time
@@ -129,7 +129,7 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
 def _chart(evidence: Evidence, timeline: Timeline, spans: tuple[PhaseSpan, ...]) -> list[Block]:
     """The duration of each phase that takes any time, and whether the VM runs during it."""
     phases = [(PHASE[span.phase], span.duration_us, span.phase in _PAUSED) for span in spans if span.duration_us]
-    if not phases or timeline.outcome is not Outcome.COMPLETED:
+    if not phases or timeline.outcome is not RunOutcome.COMPLETED:
         return []
     bars = phase_bars(Lettering(evidence.ruler, evidence.translator), phases, BARS_WIDTH)
     each = tuple(msg("{title}: {value}", title=title, value=duration_text(time)) for title, time, _ in phases)
@@ -144,7 +144,9 @@ def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...
             Cell(PHASE[span.phase], strong=True),
             Cell(
                 duration_text(span.duration_us),
-                origin=Origin.COMPUTED if span.phase is Phase.MEMORY and not saving_percent(design) else Origin.ASSUMED,
+                origin=FigureOrigin.COMPUTED
+                if span.phase is Phase.MEMORY and not saving_percent(design)
+                else FigureOrigin.ASSUMED,
             ),
             _driver(design, timeline, span.phase),
         )
@@ -289,13 +291,13 @@ def without_third_site(design: Design) -> Design:
     )
 
 
-def _frame(film: Film, number: int, span: PhaseSpan) -> Frame:
+def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
     """Take the film's frame of a phase, with the captions of the beats that tell the phase."""
     indices = range(span.steps[0].n - 1, span.steps[-1].n)
     step = min(max(film.timeline.index_at(span.shown_us), indices[0]), indices[-1])
     cue = replace(film.step_cue(step), time_us=span.shown_us)
     beats = (film.beats[beat] for beat in dict.fromkeys(film.step_cue(index).beat for index in indices))
-    return Frame(
+    return StoryFrame(
         number=number,
         scene=film.frame(cue, reduced_motion=True),
         title=PHASE[span.phase],

@@ -18,8 +18,8 @@ from designer.report.content import (
     Checklist,
     Column,
     Commands,
+    FigureOrigin,
     Look,
-    Origin,
     Paragraph,
     Row,
     Section,
@@ -35,7 +35,17 @@ from designer.report.sections.assumptions import assumed_writes
 from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
 from designer.runbook.procedures.branch import Branch
-from designer.runbook.steps import ANY_NODE, PREAMBLE, SESSION, Procedure, Role, Runbook, Schedule, Step, where_text
+from designer.runbook.steps import (
+    ANY_NODE,
+    PREAMBLE,
+    SESSION,
+    DesignSchedule,
+    Runbook,
+    RunbookProcedure,
+    RunbookStep,
+    StaffRole,
+    where_text,
+)
 from designer.runbook.writers.name_lists import with_named_lists
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
@@ -44,7 +54,11 @@ _MOST_VMS = 250
 _ROOM_TO_WRITE = "\u00a0"
 _DRILLS = 3
 _POWERSHELL_REFERENCE = "S60"
-_CHAPTERS = {Schedule.ADDRESSES: Chapter.ADDRESSES, Schedule.CABLES: Chapter.CABLING, Schedule.ZONES: Chapter.STORAGE}
+_CHAPTERS = {
+    DesignSchedule.ADDRESSES: Chapter.ADDRESSES,
+    DesignSchedule.CABLES: Chapter.CABLING,
+    DesignSchedule.ZONES: Chapter.STORAGE,
+}
 _NEED_FAILBACK = ("Move", "Loss")
 """The procedures that leave VMs away from their home nodes and therefore need a failback."""
 
@@ -90,7 +104,7 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False, printed: Colle
 
 
 def _with_references(runbook: Runbook, evidence: Evidence, printed: Collection[Chapter]) -> Runbook:
-    def referring(step: Step) -> Step:
+    def referring(step: RunbookStep) -> RunbookStep:
         if step.schedule is None or (chapter := _CHAPTERS[step.schedule]) not in printed:
             return step
         title = listed_title(evidence.project, Profile.LLD, chapter, evidence.chosen.design)
@@ -145,9 +159,9 @@ def _overview(runbook: Runbook, *, assumed: bool) -> Table:
     return Table(msg("Procedures"), columns, rows)
 
 
-def _owners(procedure: Procedure) -> Message:
+def _owners(procedure: RunbookProcedure) -> Message:
     owners = {step.owner for step in procedure.steps}
-    return msg("{roles}", roles=tuple(role.label for role in Role if role in owners))
+    return msg("{roles}", roles=tuple(role.label for role in StaffRole if role in owners))
 
 
 def _contacts() -> Table:
@@ -157,23 +171,23 @@ def _contacts() -> Table:
         Column(msg("Telephone"), least=90),
         Column(msg("Alternate contact"), least=90),
     )
-    rows: tuple[Row, ...] = tuple((role.label, *[_ROOM_TO_WRITE] * 3) for role in Role)
+    rows: tuple[Row, ...] = tuple((role.label, *[_ROOM_TO_WRITE] * 3) for role in StaffRole)
     return Table(msg("Roles and contacts"), columns, rows)
 
 
-def _time(procedure: Procedure, *, assumed: bool) -> Cell:
+def _time(procedure: RunbookProcedure, *, assumed: bool) -> Cell:
     if procedure.time_us is None:
         return Cell("–")
-    origin = Origin.ASSUMED if assumed and _has_resync(procedure) else Origin.COMPUTED
+    origin = FigureOrigin.ASSUMED if assumed and _has_resync(procedure) else FigureOrigin.COMPUTED
     return Cell(duration_text(procedure.time_us), origin=origin)
 
 
-def _has_resync(procedure: Procedure) -> bool:
+def _has_resync(procedure: RunbookProcedure) -> bool:
     """Whether the procedure includes a resync, the only storage step with a known duration."""
-    return any(step.owner is Role.STORAGE and step.time_us is not None for step in procedure.steps)
+    return any(step.owner is StaffRole.STORAGE and step.time_us is not None for step in procedure.steps)
 
 
-def _procedure(runbook: Runbook, procedure: Procedure, *, assumed: bool) -> Section:
+def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) -> Section:
     blocks: list[Block] = [Paragraph(sentences(*procedure.about))]
     if assumed and _has_resync(procedure):
         blocks.append(Paragraph(_writes_note(), Look.NOTE))
@@ -205,7 +219,9 @@ def _writes_note() -> Message:
     )
 
 
-def _step_sections(procedure: Procedure, *, assumed: bool = False, earlier: Sequence[Procedure] = ()) -> list[Section]:
+def _step_sections(
+    procedure: RunbookProcedure, *, assumed: bool = False, earlier: Sequence[RunbookProcedure] = ()
+) -> list[Section]:
     """One section per step, or per series of steps. A step that is printed in an ``earlier`` procedure refers to it."""
     sections = []
     for steps in _headed(procedure):
@@ -217,14 +233,14 @@ def _step_sections(procedure: Procedure, *, assumed: bool = False, earlier: Sequ
     return sections
 
 
-def _headed(procedure: Procedure) -> Iterator[tuple[Step, ...]]:
+def _headed(procedure: RunbookProcedure) -> Iterator[tuple[RunbookStep, ...]]:
     """Yield the steps that share a heading."""
     for series, steps in groupby(procedure.steps, key=lambda step: step.series):
         same = tuple(steps)
         yield from ((step,) for step in same) if series is None else (same,)
 
 
-def _repeated(title: Message, steps: tuple[Step, ...], earlier: Sequence[Procedure]) -> Section | None:
+def _repeated(title: Message, steps: tuple[RunbookStep, ...], earlier: Sequence[RunbookProcedure]) -> Section | None:
     """Refer to the procedure that has these steps, and no others, under this heading."""
     first = next((procedure for procedure in earlier if steps in _headed(procedure)), None)
     if first is None or isinstance(steps[0], Branch):
@@ -233,12 +249,12 @@ def _repeated(title: Message, steps: tuple[Step, ...], earlier: Sequence[Procedu
     return Section(title, (Checklist((text,)),), whole=True)
 
 
-def _step(step: Step, *, assumed: bool) -> Section:
+def _step(step: RunbookStep, *, assumed: bool) -> Section:
     blocks: list[Block] = []
-    is_usual = step.owner is Role.CLUSTER and step.time_us is None and step.places == (ANY_NODE,)
+    is_usual = step.owner is StaffRole.CLUSTER and step.time_us is None and step.places == (ANY_NODE,)
     if step.is_done and not is_usual:
         who = _owner_text(step.owner, step.time_us)
-        is_marked = assumed and step.owner is Role.STORAGE and step.time_us is not None
+        is_marked = assumed and step.owner is StaffRole.STORAGE and step.time_us is not None
         blocks.append(_byline(msg("{figure}{sign}", figure=who, sign=ASSUMED) if is_marked else who, step.places[:1]))
     blocks += [Paragraph(note) for note in step.notes if not isinstance(step, Branch)]
     if step.points:
@@ -253,7 +269,7 @@ def _step(step: Step, *, assumed: bool) -> Section:
     return Section(step.title, tuple(blocks), whole=True)
 
 
-def _series(title: Message, steps: tuple[Step, ...]) -> Section:
+def _series(title: Message, steps: tuple[RunbookStep, ...]) -> Section:
     """Similar steps under one heading, each with its own check box."""
     times = [step.time_us for step in steps if step.time_us is not None]
     points = tuple(
@@ -269,7 +285,7 @@ def _series(title: Message, steps: tuple[Step, ...]) -> Section:
     return Section(title, (byline, *_commands(steps), Checklist(points)), whole=True)
 
 
-def _places(steps: tuple[Step, ...]) -> tuple[Message, ...]:
+def _places(steps: tuple[RunbookStep, ...]) -> tuple[Message, ...]:
     return tuple(dict.fromkeys(place for step in steps for place in step.places))
 
 
@@ -277,13 +293,13 @@ def _byline(who: Message, places: tuple[Message, ...]) -> Paragraph:
     return Paragraph(sentences(msg("{role}.", role=who), where_text(*places)) if places else who, Look.NOTE)
 
 
-def _owner_text(owner: Role, time_us: int | None) -> Message:
+def _owner_text(owner: StaffRole, time_us: int | None) -> Message:
     if time_us is None:
         return owner.label
     return msg("{who}; expected time {time}", who=owner.label, time=duration_text(time_us))
 
 
-def _commands(steps: tuple[Step, ...]) -> Iterator[Block]:
+def _commands(steps: tuple[RunbookStep, ...]) -> Iterator[Block]:
     """Yield the steps' commands, under the name of their machine or array if there are several."""
     placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.looks))
     for place, same in groupby(placed, key=lambda pair: pair[0]):

@@ -15,10 +15,10 @@ from designer.report.content import (
     Block,
     Facts,
     Figure,
+    FigureOrigin,
     KeyFigure,
     KeyFigures,
     Landscape,
-    Origin,
     Paragraph,
     Section,
     Text,
@@ -119,9 +119,9 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
     witness = msg("no witness") if design.witness is None else design.witness.name
     nodes = msg("nodes") if design.is_single_site else msg("nodes at the primary and the secondary site")
     figures = (
-        KeyFigure(_nodes(design), nodes, Origin.TYPED),
-        KeyFigure(str(len(design.vms) - len(others)), vms, Origin.TYPED),
-        KeyFigure(memory_text(memory), msg("total node memory"), Origin.TYPED),
+        KeyFigure(_nodes(design), nodes, FigureOrigin.TYPED),
+        KeyFigure(str(len(design.vms) - len(others)), vms, FigureOrigin.TYPED),
+        KeyFigure(memory_text(memory), msg("total node memory"), FigureOrigin.TYPED),
         KeyFigure(
             str(votes),
             msg(
@@ -129,7 +129,7 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
                 mode=QUORUM_MODE[design.cluster.quorum.mode],
                 witness=witness,
             ),
-            Origin.TYPED,
+            FigureOrigin.TYPED,
         ),
     )
     return figures[:-1] if design.replica or is_plain_host(design) else figures

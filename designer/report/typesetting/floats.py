@@ -3,7 +3,7 @@
 from reportlab.platypus import CondPageBreak, Flowable, NextPageTemplate, PageBreak
 
 from designer.report.typesetting.flowables import Anchored, Kept, Picture, stacked_height
-from designer.report.typesetting.frames import TextArea
+from designer.report.typesetting.frames import TextFrame
 
 _SMALL_GAP, _LARGE_GAP = 0.2, 0.45
 """Shares of a page. A small gap is left empty, and only a large one is filled from the next chapter."""
@@ -20,7 +20,7 @@ class Floats:
         self._waiting: Flowable | None = None
         self._page = 0
 
-    def arrange(self, story: list[Flowable], area: TextArea, page: int) -> None:
+    def arrange(self, story: list[Flowable], area: TextFrame, page: int) -> None:
         """Put first in ``story`` what comes next on this page."""
         if self._waiting is not None and (page != self._page or _stops_float(story, area)):
             story.insert(0, self._waiting)
@@ -33,7 +33,7 @@ class Floats:
             self.arrange(story, area, page)
 
 
-def _fit(kept: Kept, area: TextArea) -> bool:
+def _fit(kept: Kept, area: TextFrame) -> bool:
     """Reduce the group's picture, if it has one, to the rest of the page; return whether that succeeds."""
     picture = next((part for part in kept.parts if isinstance(part, Picture)), None)
     if picture is None:
@@ -42,7 +42,7 @@ def _fit(kept: Kept, area: TextArea) -> bool:
     return picture.reduce_by(stacked_height(kept.parts, area.sheet) - area.room_left)
 
 
-def _stops_float(story: list[Flowable], area: TextArea) -> bool:
+def _stops_float(story: list[Flowable], area: TextFrame) -> bool:
     """Whether a waiting figure must be placed before the rest of the story."""
     if len(story) < 2 or isinstance(story[0], PageBreak | NextPageTemplate | Floating):
         return True

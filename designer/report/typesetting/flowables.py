@@ -16,7 +16,7 @@ from reportlab.platypus import Table as PdfTable
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
-from designer.report.content import Callout, Frame, Tone
+from designer.report.content import Callout, StoryFrame, Tone
 from designer.report.images import Bitmap
 from designer.report.paper import SMALLEST_TEXT, Sheet
 from designer.report.typesetting.marks import draw_marks
@@ -280,7 +280,7 @@ class StoryPicture(PdfTable):  # type: ignore[misc]  # reportlab has no types
     """A storyboard frame with its text, sized so that two fill a page."""
 
 
-def story_frame(frame: Frame, setter: Typesetter, *, scale: float, width: float) -> Flowable:
+def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> Flowable:
     """Place the diagram on the left and its description on the right."""
     box = frame.scene.bounds
     picture = Picture(frame.scene, scale, box.width * scale)
@@ -303,7 +303,7 @@ def story_frame(frame: Frame, setter: Typesetter, *, scale: float, width: float)
     return made
 
 
-def story_row(frames: Sequence[Frame], setter: Typesetter, *, scale: float, pitch: float) -> Flowable:
+def story_row(frames: Sequence[StoryFrame], setter: Typesetter, *, scale: float, pitch: float) -> Flowable:
     """Place the frames side by side, ``pitch`` apart, each above its description."""
     widths = [frame.scene.bounds.width * scale for frame in frames]
     cells = [
@@ -324,7 +324,7 @@ def story_row(frames: Sequence[Frame], setter: Typesetter, *, scale: float, pitc
     return made
 
 
-def _frame_words(frame: Frame, setter: Typesetter) -> list[Flowable]:
+def _frame_words(frame: StoryFrame, setter: Typesetter) -> list[Flowable]:
     return [
         setter.paragraph(frame.title, FRAME_TITLE, label=str(frame.number or "")),
         *([setter.paragraph(frame.time, FRAME_TIME)] if frame.time else []),

@@ -6,7 +6,7 @@ from reportlab.platypus import Flowable, Frame
 from designer.report.paper import Sheet
 
 
-class TextArea(Frame):  # type: ignore[misc]  # reportlab has no types
+class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
     """The frame inside a sheet's margins. In a trial it places flowables without drawing them."""
 
     def __init__(self, sheet: Sheet) -> None:

@@ -32,7 +32,7 @@ from designer.report.typesetting.flowables import (
     Places,
     StoryPicture,
 )
-from designer.report.typesetting.frames import TextArea
+from designer.report.typesetting.frames import TextFrame
 from designer.report.typesetting.grid import Grid
 from designer.report.typesetting.marks import register_fonts
 from designer.report.typesetting.page_balance import PartEnd, PartHeights
@@ -143,7 +143,7 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         self._needs_footnote = False
         self._part, self._part_begins, self._is_measured = 0, 1, False
         for name, sheet in ((_COVER, brand.portrait), (UPRIGHT, brand.portrait), (TURNED, brand.landscape)):
-            self.addPageTemplates(PageTemplate(name, [TextArea(sheet)], pagesize=(sheet.width, sheet.height)))
+            self.addPageTemplates(PageTemplate(name, [TextFrame(sheet)], pagesize=(sheet.width, sheet.height)))
 
     def write(self, story: list[Flowable]) -> bytes:
         """Return the PDF, with the cover before the story."""

@@ -21,7 +21,6 @@ from designer.report.content import (
     Checklist,
     Code,
     Commands,
-    Contents,
     Document,
     Facts,
     Figure,
@@ -36,6 +35,7 @@ from designer.report.content import (
     Section,
     Storyboard,
     Table,
+    TableOfContents,
     Text,
 )
 from designer.report.paper import Sheet
@@ -151,7 +151,7 @@ class Story:
                 ]
             case Landscape():
                 return self._landscape(block, level)
-            case Contents():
+            case TableOfContents():
                 return self._contents(block.levels)
             case _:
                 assert_never(block)
@@ -180,7 +180,7 @@ class Story:
         room = _ROOM_FROM_HEADING[min(level, 3)]
         if inside and isinstance(inside[0], CondPageBreak):
             return [CondPageBreak(max(room, _HEADING_ROOM[min(level, 3)] + inside[0].height)), heading, *inside[1:]]
-        if section.blocks[:1] and isinstance(section.blocks[0], Contents):
+        if section.blocks[:1] and isinstance(section.blocks[0], TableOfContents):
             return [CondPageBreak(room), heading, *inside]
         if inside and _is_tall_text(inside[0], self._sheet):
             return [CondPageBreak(max(room, _HEADING_ROOM[min(level, 3)] + ROOM_FOR_START)), heading, *inside]

@@ -9,7 +9,7 @@ from reportlab.platypus import CondPageBreak, Flowable, TableStyle
 from reportlab.platypus import Table as PdfTable
 
 from designer.drawing.graphics.ink import Face, Role
-from designer.report.content import Align, Cell, Column, Facts, GroupRow, KeyFigures, Origin, Table, Text
+from designer.report.content import Align, Cell, Column, Facts, FigureOrigin, GroupRow, KeyFigures, Table, Text
 from designer.report.origins import ASSUMED
 from designer.report.typesetting.flowables import Kept
 from designer.report.typesetting.grid import (
@@ -87,7 +87,7 @@ def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) 
     """Typeset key figures side by side, separated by hairlines."""
     values, labels = [], []
     for item in figures.items:
-        mark = f'<font size="{_MARK_BESIDE_FIGURE}">{ASSUMED}</font>' if item.origin is Origin.ASSUMED else ""
+        mark = f'<font size="{_MARK_BESIDE_FIGURE}">{ASSUMED}</font>' if item.origin is FigureOrigin.ASSUMED else ""
         values.append(setter.paragraph(item.value, key_value(item.tone, is_crowded=len(figures.items) > 3), mark=mark))
         labels.append(setter.paragraph(item.label, KEY_LABEL))
     share = width / len(figures.items)
@@ -200,13 +200,13 @@ def _has_mark(table: Table, at: int) -> bool:
     if table.columns[at].align is not Align.RIGHT:
         return False
     cells = (_as_cell(row[at]) for row in table.rows if isinstance(row, tuple))
-    return any(cell.origin is Origin.ASSUMED for cell in cells)
+    return any(cell.origin is FigureOrigin.ASSUMED for cell in cells)
 
 
 def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
     """With ``hang``, an unmarked value leaves space for the mark, so that digits line up."""
     style = _style_of(cell, column.align)
-    mark = ASSUMED if cell.origin is Origin.ASSUMED else ""
+    mark = ASSUMED if cell.origin is FigureOrigin.ASSUMED else ""
     if hang and not mark:
         style = _hanging(style, setter)
     return setter.paragraph(cell.text, style, mark=mark, capital=cell.capital)
@@ -229,7 +229,7 @@ def _indented(style: ParagraphStyle, room: float) -> ParagraphStyle:
 
 
 def _is_assumed(cell: Cell | Text) -> bool:
-    return _as_cell(cell).origin is Origin.ASSUMED
+    return _as_cell(cell).origin is FigureOrigin.ASSUMED
 
 
 def _ground(cell: Cell) -> Role | None:
@@ -246,7 +246,7 @@ def _style_of(cell: Cell, align: Align) -> ParagraphStyle:
 
 def _fact_value(value: Cell | Text, setter: Typesetter) -> Flowable:
     if isinstance(value, Cell):
-        mark = ASSUMED if value.origin is Origin.ASSUMED else ""
+        mark = ASSUMED if value.origin is FigureOrigin.ASSUMED else ""
         return setter.paragraph(value.text, FACT_VALUE, mark=mark)
     return setter.paragraph(value, FACT_VALUE)
 
@@ -261,7 +261,7 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
         for row in table.rows:
             if isinstance(row, tuple):
                 cell = _as_cell(row[at])
-                mark = ASSUMED if hangs or cell.origin is Origin.ASSUMED else ""
+                mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
                 texts.append(_extent(cell.text, _style_of(cell, column.align), setter, mark))
         more = _AFTER_FIGURES if at in close else 0.0
         found.append([(word + more, line + more) for word, line in texts])

@@ -15,7 +15,7 @@ from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
 from designer.storage.access import arrays_at_paths, nodes_with_pool, replication_up
 from designer.storage.lookup import kind_of
-from designer.storage.pair import COPYING, PairCondition
+from designer.storage.pair import COPYING, PairStatus
 from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 from designer.topology.reach import partitions
@@ -35,7 +35,7 @@ class Condition:
 
     down: Down
     votes: Votes
-    pairs: tuple[PairCondition, ...]
+    pairs: tuple[PairStatus, ...]
     vms: tuple[tuple[str, str | None], ...]
     idle: frozenset[str] = frozenset()
     crashes: tuple[str, ...] = ()
@@ -43,7 +43,7 @@ class Condition:
     clusters: tuple["Condition", ...] = ()
     stale: frozenset[str] = frozenset()
 
-    def pair(self, lun_id: str) -> PairCondition:
+    def pair(self, lun_id: str) -> PairStatus:
         """The condition of one pair; raises ``KeyError`` for an unknown id."""
         return self._pair_by_lun[lun_id]
 
@@ -97,7 +97,7 @@ class Condition:
         return []
 
     @cached_property
-    def _pair_by_lun(self) -> dict[str, PairCondition]:
+    def _pair_by_lun(self) -> dict[str, PairStatus]:
         return {pair.lun: pair for pair in self.pairs}
 
     @cached_property
@@ -281,7 +281,7 @@ def joined_condition(design: Design, down: Down, clusters: tuple[Condition, ...]
     )
 
 
-def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairCondition]) -> tuple[str, ...]:
+def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairStatus]) -> tuple[str, ...]:
     """Return the VMs that cannot run even before any failure, in design order.
 
     Either the cluster never starts on their node, or the node has no path to one of their disks. ``living`` are the
@@ -309,13 +309,13 @@ def is_unprotected(case: Case, after: Condition) -> bool:
 
 
 @memoize()
-def _distinct_pairs(case: Case) -> tuple[PairCondition, ...]:
+def _distinct_pairs(case: Case) -> tuple[PairStatus, ...]:
     """Return one pair for each class of LUN and state."""
     first_of = case.design.classes.luns.of
     return tuple({(first_of[pair.lun], pair.state): pair for pair in case.before.pairs}.values())
 
 
-def settle_pair(case: Case, lun: LunPair, pair: PairCondition, *, written: bool) -> PairCondition:
+def settle_pair(case: Case, lun: LunPair, pair: PairStatus, *, written: bool) -> PairStatus:
     """Return a pair's settled state when its roles do not change."""
     kind = kind_of(case.design, lun)
     return kind.settle(lun, pair, case.sides(lun), replicating=case.replicates(lun), written=written)

@@ -20,7 +20,7 @@ class FailoverKind(IntEnum):
 
 
 @record
-class Option:
+class FailoverOption:
     """A node on which a VM could start: failover kind, data loss, decision table row, and LUNs that change roles.
 
     ``beside`` names those LUNs whose old side is still writable by hosts outside the surviving partition (split brain).
@@ -35,9 +35,11 @@ class Option:
     beside: tuple[str, ...] = ()
     over_limit: bool = False
 
-    def on(self, node_id: str) -> "Option":
+    def on(self, node_id: str) -> "FailoverOption":
         """Return the same failover to another node."""
-        return Option(node_id, self.effort, self.data_loss, self.decision, self.changes, self.beside, self.over_limit)
+        return FailoverOption(
+            node_id, self.effort, self.data_loss, self.decision, self.changes, self.beside, self.over_limit
+        )
 
     @property
     def row(self) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
 from designer.model.design import Design
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.storage.lookup import kind_of
 
@@ -70,27 +70,27 @@ class Claims:
         """Whether other VMs constrain where this VM runs."""
         return vm_id in self._of
 
-    def add(self, vm_id: str, option: Option | None = None) -> None:
+    def add(self, vm_id: str, option: FailoverOption | None = None) -> None:
         """Record a VM that takes this option or, without an option, keeps running."""
         for bond in self._of.get(vm_id, ()):
             if bond not in self._first:
                 self._first[bond] = Claim(vm_id, bond, None if option is None else self._new_site(bond, option))
 
-    def against(self, vm_id: str, option: Option) -> Claim | None:
+    def against(self, vm_id: str, option: FailoverOption) -> Claim | None:
         """Return another VM's claim that conflicts with the option, or None."""
         claims = (self._first[bond] for bond in self._of.get(vm_id, ()) if bond in self._first)
         return next((claim for claim in claims if claim.turned_to != self._new_site(claim.bond, option)), None)
 
-    def open(self, vm_id: str, options: Iterable[Option]) -> tuple[Option, ...]:
+    def open(self, vm_id: str, options: Iterable[FailoverOption]) -> tuple[FailoverOption, ...]:
         """Return :meth:`unclaimed` as a tuple."""
         return tuple(self.unclaimed(vm_id, options))
 
-    def unclaimed(self, vm_id: str, options: Iterable[Option]) -> Iterator[Option]:
+    def unclaimed(self, vm_id: str, options: Iterable[FailoverOption]) -> Iterator[FailoverOption]:
         """Yield the VM's options that conflict with no claim, in order."""
         if not self.binds(vm_id):
             return iter(options)
         return (option for option in options if self.against(vm_id, option) is None)
 
-    def _new_site(self, bond: str, option: Option) -> str | None:
+    def _new_site(self, bond: str, option: FailoverOption) -> str | None:
         turns = any(bond in {lun_id, self._design.lun(lun_id).consistency_group} for lun_id in option.changes)
         return self._design.node(option.node).site if turns else None

@@ -7,7 +7,7 @@ from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
-from designer.resilience.evaluation.recovery import Recovery
+from designer.resilience.evaluation.recovery import RecoveryState
 from designer.resilience.failover.protected_network import DETECTION_US, migration_targets
 from designer.resilience.failover.shared_routes import spare_mbit
 from designer.resilience.network.migration_path import MigrationPath
@@ -17,7 +17,7 @@ from designer.topology.links import nodes_without_uplink
 _RUNNING = AUTOMATIC | {Outcome.N}
 
 
-def migrate_disconnected(recovery: Recovery) -> None:
+def migrate_disconnected(recovery: RecoveryState) -> None:
     """Live migrate these VMs, one after another. Those that no node can take stay unreachable."""
     case, design, verdicts = recovery.case, recovery.case.design, recovery.verdicts
     if not (cut := nodes_without_uplink(design, case.down)):

@@ -9,7 +9,7 @@ from designer.base.memoize import memoize
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
@@ -19,7 +19,7 @@ from designer.storage.lookup import kind_of
 
 
 @dataclass
-class Recovery:
+class RecoveryState:
     """What is decided so far: verdicts and failovers by VM id, the memory in use, and the claims on shared storage."""
 
     case: Case
@@ -27,7 +27,7 @@ class Recovery:
     verdicts: dict[str, VmVerdict]
     loads: Loads
     claims: Claims
-    failovers: dict[str, Option] = field(default_factory=dict)
+    failovers: dict[str, FailoverOption] = field(default_factory=dict)
     paused: list[str] = field(default_factory=list)
     """The VMs that wait on their nodes while their volumes fail over."""
 
@@ -43,7 +43,7 @@ class Recovery:
         """Return the VMs without a verdict, in design order."""
         return list(self.case.design.vms_by_id(filterfalse(self.verdicts.__contains__, self.case.before.vm_ids)))
 
-    def place(self, vm: VirtualMachine, node_id: str, option: Option) -> None:
+    def place(self, vm: VirtualMachine, node_id: str, option: FailoverOption) -> None:
         """Record that the VM runs on the node after the storage failover of ``option``."""
         self.loads.add(vm, node_id)
         self.claims.add(vm.id, option)
@@ -54,7 +54,9 @@ class Recovery:
                     reached = self.case.arrays_at_paths(node_id)
                     self.resumed.setdefault(lun.id, next(array for array in reached if array in lun.arrays))
 
-    def at_resumed_sides(self, vm: VirtualMachine, tiers: Iterable[Iterable[Option]]) -> Iterable[Iterable[Option]]:
+    def at_resumed_sides(
+        self, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]
+    ) -> Iterable[Iterable[FailoverOption]]:
         """Keep the options at the arrays that were resumed for earlier VMs. Resuming both would be a split brain."""
         if not self.resumed:
             return tiers

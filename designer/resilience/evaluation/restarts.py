@@ -6,10 +6,10 @@ from designer.base.record import record
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
-from designer.resilience.evaluation.recovery import Recovery, claims_of
+from designer.resilience.evaluation.recovery import RecoveryState, claims_of
 from designer.resilience.evaluation.vm_verdicts import kept_down, outcome_of, started, stranded, without_room
 from designer.resilience.failover.durations import decided_us, storage_failover_us
 from designer.resilience.failover.failed_resources import repeated_failover
@@ -22,7 +22,7 @@ from designer.storage.failover_table import DataLoss
 
 
 @record
-class Start:
+class VmStart:
     """A VM's start. ``verdict`` is that of a VM that takes as long, on any node and without the wait for others.
 
     ``released_us`` is when the cluster or an administrator begins the start, unless it waits for a resync.
@@ -30,7 +30,7 @@ class Start:
     """
 
     vm: VirtualMachine
-    option: Option
+    option: FailoverOption
     verdict: VmVerdict
     released_us: int
     storage_us: int
@@ -43,15 +43,15 @@ class _Starter:
         self._case, self._quorum = case, quorum
         self._known: dict[Hashable, tuple[VmVerdict, int, int] | None] = {}
 
-    def start(self, vm: VirtualMachine, failover: Failover, option: Option) -> Start | None:
+    def start(self, vm: VirtualMachine, failover: Failover, option: FailoverOption) -> VmStart | None:
         """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
         key = failover, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
         if key not in self._known:
             self._known[key] = self._timed(failover.vm, option)
         timed = self._known[key]
-        return None if timed is None else Start(vm, as_own(option, failover.vm, vm), *timed)
+        return None if timed is None else VmStart(vm, as_own(option, failover.vm, vm), *timed)
 
-    def _timed(self, vm: VirtualMachine, option: Option) -> tuple[VmVerdict, int, int] | None:
+    def _timed(self, vm: VirtualMachine, option: FailoverOption) -> tuple[VmVerdict, int, int] | None:
         case, quorum = self._case, self._quorum
         if not comes_online(case, quorum, vm, option.effort):
             return None
@@ -60,7 +60,7 @@ class _Starter:
         return verdict, released_us, storage_failover_us(case.design, vm, verdict.outcome)
 
 
-def restart_stopped(recovery: Recovery) -> list[Start]:
+def restart_stopped(recovery: RecoveryState) -> list[VmStart]:
     """Place the undecided VMs and return their starts, in order. Those that stay off get their verdicts."""
     case, quorum, stopped = recovery.case, recovery.quorum, recovery.undecided()
     failovers = recovery.ways.of(stopped) if stopped else {}
@@ -83,7 +83,9 @@ def restart_stopped(recovery: Recovery) -> list[Start]:
     return starts
 
 
-def _left_off(recovery: Recovery, vm: VirtualMachine, failover: Failover, tried: Option | None) -> VmVerdict:
+def _left_off(
+    recovery: RecoveryState, vm: VirtualMachine, failover: Failover, tried: FailoverOption | None
+) -> VmVerdict:
     """Return the verdict that says why the VM does not start."""
     case = recovery.case
     if vm.id in case.before.idle:
@@ -98,7 +100,7 @@ def _left_off(recovery: Recovery, vm: VirtualMachine, failover: Failover, tried:
     return without_room(recovery.quorum, vm, best)
 
 
-def fail_over_faulty_groups(recovery: Recovery) -> None:
+def fail_over_faulty_groups(recovery: RecoveryState) -> None:
     """Fail over the groups of running VMs that have a faulty additional resource."""
     case, quorum, verdicts = recovery.case, recovery.quorum, recovery.verdicts
     broken = {resource.partition("/")[0] for resource in case.down.resources}
@@ -112,7 +114,7 @@ def fail_over_faulty_groups(recovery: Recovery) -> None:
             recovery.failovers[vm.id] = way.option
 
 
-def _available_options(recovery: Recovery, vm: VirtualMachine) -> tuple[Option, ...]:
+def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[FailoverOption, ...]:
     """Return a group's options while other VMs stay put: nodes with enough memory and no storage conflict."""
     case = recovery.case
     verdicts = ((other, recovery.verdicts[other.id]) for other in case.design.vms if other.id != vm.id)

@@ -7,7 +7,7 @@ from functools import cache, partial
 from designer.base.memoize import memoize
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case, Condition, settle_pair
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
 from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler, preferred_owners
@@ -15,17 +15,19 @@ from designer.resilience.failover.pending_timeout import is_left_halfway
 from designer.resilience.failover.representatives import pair_classes, vm_classes
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
-from designer.storage.pair import PairCondition, apply_consistency_groups
+from designer.storage.pair import PairStatus, apply_consistency_groups
 from designer.storage.pool_repair import settled_pool
 
 
-def settle(case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers: dict[str, Option]) -> Condition:
+def settle(
+    case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers: dict[str, FailoverOption]
+) -> Condition:
     """Return the cluster's settled condition, before any manual intervention."""
     design, down = case.design, case.down
     moved = {vm.vm: vm.node if vm.started and (vm.disconnected or vm.outcome in AUTOMATIC) else None for vm in touched}
     places = case.before.places_after(moved)
     running = dict(places)
-    actors: dict[str, Option] = {}
+    actors: dict[str, FailoverOption] = {}
     for vm_id, option in failovers.items():
         if running[vm_id] is not None:
             actors |= {lun_id: actors.get(lun_id, option) for lun_id in option.changes}
@@ -87,8 +89,8 @@ def with_last_writes(case: Case, quorum: Quorum) -> Case:
 
 
 def _settled_pairs(
-    case: Case, running: Mapping[str, str | None], actors: Mapping[str, Option], *, halfway: Collection[str]
-) -> tuple[PairCondition, ...]:
+    case: Case, running: Mapping[str, str | None], actors: Mapping[str, FailoverOption], *, halfway: Collection[str]
+) -> tuple[PairStatus, ...]:
     """Return the settled pairs. ``actors`` gives the failover of each LUN that changes roles."""
     design = case.design
     in_use, unused = _pairs_without_failover(case.base)
@@ -110,7 +112,7 @@ def _settled_pairs(
     return apply_consistency_groups(design, tuple(pairs))
 
 
-def _after_failover(case: Case, lun_id: str, *, swaps: bool, split_brain: bool, written: bool) -> PairCondition:
+def _after_failover(case: Case, lun_id: str, *, swaps: bool, split_brain: bool, written: bool) -> PairStatus:
     lun = case.design.lun(lun_id)
     pair = kind_of(case.design, lun).after_failover(
         lun, case.before.pair(lun_id), replicating=case.replicates(lun), swaps=swaps, split_brain=split_brain
@@ -119,14 +121,14 @@ def _after_failover(case: Case, lun_id: str, *, swaps: bool, split_brain: bool, 
 
 
 @memoize()
-def _pairs_in_use(case: Case) -> tuple[PairCondition, ...]:
+def _pairs_in_use(case: Case) -> tuple[PairStatus, ...]:
     return apply_consistency_groups(case.design, _pairs_without_failover(case)[0])
 
 
 @memoize()
-def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapping[str, PairCondition]]:
+def _pairs_without_failover(case: Case) -> tuple[tuple[PairStatus, ...], Mapping[str, PairStatus]]:
     """Return the settled pairs if all LUNs are written to, and by class those that settle differently if not."""
-    classes, changed, unused = pair_classes(case), dict[str, PairCondition](), {}
+    classes, changed, unused = pair_classes(case), dict[str, PairStatus](), {}
     for lun in map(case.design.lun, classes.members):
         pair = case.before.pair(lun.id)
         if (settled := settle_pair(case, lun, pair, written=True)) != pair:

@@ -9,8 +9,8 @@ from designer.base.units import US_PER_MS
 from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.outcome import AUTOMATIC
-from designer.resilience.evaluation.recovery import Recovery
-from designer.resilience.evaluation.restarts import Start
+from designer.resilience.evaluation.recovery import RecoveryState
+from designer.resilience.evaluation.restarts import VmStart
 from designer.resilience.evaluation.vm_verdicts import copy_ready_us
 from designer.resilience.failover.durations import start_queue_us
 from designer.resilience.failover.pausing import pause_us
@@ -18,7 +18,7 @@ from designer.resilience.failover.resync_wait import copied_back_us
 from designer.storage.lookup import kind_of
 
 
-def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
+def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
     """Give the started VMs their verdicts, with the recovery time of the last VM in their queues.
 
     Starts at the same instant share one storage queue. VMs with the same failover kind all get the time of the last of
@@ -52,7 +52,7 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
         recovery.verdicts[vm_id] = evolve(recovery.verdicts[vm_id], rto_us=online_us)
 
 
-def _switched_us(recovery: Recovery) -> dict[str, int]:
+def _switched_us(recovery: RecoveryState) -> dict[str, int]:
     """Return when the volumes of paused VMs have changed sides; 0 for an active-active volume in resync."""
     design = recovery.case.design
     switched = {lun_id: 0 for lun_id in recovery.case.copied if not kind_of(design, design.lun(lun_id)).has_one_source}
@@ -63,7 +63,7 @@ def _switched_us(recovery: Recovery) -> dict[str, int]:
     return switched
 
 
-def _spared_us(recovery: Recovery, start: Start, begins_us: int, switched_us: int) -> int:
+def _spared_us(recovery: RecoveryState, start: VmStart, begins_us: int, switched_us: int) -> int:
     """Return the time that a start saves because its volumes change sides without it, at ``switched_us``.
 
     A VM that is paused and cannot continue restarts as soon as they are online.
@@ -80,7 +80,7 @@ def _mount_us(design: Design) -> int:
     return design.cluster.timings.disk_online_ms * US_PER_MS
 
 
-def _copy_back_us(recovery: Recovery, starts: Sequence[Start]) -> list[int]:
+def _copy_back_us(recovery: RecoveryState, starts: Sequence[VmStart]) -> list[int]:
     """Return how long each start waits for R1 to be updated. A LUN's copy begins when the first VM needs it."""
     needed_us: dict[str, int] = {}
     for start in starts:

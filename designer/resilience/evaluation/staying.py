@@ -12,7 +12,7 @@ from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
-from designer.resilience.evaluation.recovery import Recovery, claims_of
+from designer.resilience.evaluation.recovery import RecoveryState, claims_of
 from designer.resilience.evaluation.vm_verdicts import WITH_QUORUM, kept_down
 from designer.resilience.failover.dependencies import VM, group_chain
 from designer.resilience.failover.durations import crashed_for_us, is_passed_on, notice_us
@@ -41,7 +41,7 @@ class NodeVms:
     carried: tuple[str, ...] = ()
 
 
-def keep_running(case: Case, quorum: Quorum) -> Recovery:
+def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
     """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
     verdicts: dict[str, VmVerdict] = {}
     running = []
@@ -51,10 +51,10 @@ def keep_running(case: Case, quorum: Quorum) -> Recovery:
                 continue
             running.append((there.node, there.ids))
         verdicts |= there.verdicts
-    return Recovery(case, quorum, verdicts, Loads(case.design, running), claims_of(case, verdicts.values()))
+    return RecoveryState(case, quorum, verdicts, Loads(case.design, running), claims_of(case, verdicts.values()))
 
 
-def continue_paused(recovery: Recovery) -> None:
+def continue_paused(recovery: RecoveryState) -> None:
     """Decide the VMs that are paused on their nodes while their volumes fail over, one volume after another."""
     case, quorum, design = recovery.case, recovery.quorum, recovery.case.design
     queues: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)

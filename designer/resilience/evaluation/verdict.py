@@ -19,7 +19,7 @@ from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
 from designer.resilience.evaluation.disconnected import migrate_disconnected
 from designer.resilience.evaluation.reasons import reason
-from designer.resilience.evaluation.recovery import Recovery
+from designer.resilience.evaluation.recovery import RecoveryState
 from designer.resilience.evaluation.restarts import fail_over_faulty_groups, restart_stopped
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
@@ -130,7 +130,7 @@ def _evaluate_from(
     )
 
 
-def _recover(case: Case, quorum: Quorum) -> tuple[Recovery, tuple[VmVerdict, ...]]:
+def _recover(case: Case, quorum: Quorum) -> tuple[RecoveryState, tuple[VmVerdict, ...]]:
     case = with_last_writes(_with_resyncs(case, quorum), quorum)
     recovery = keep_running(case, quorum)  # 2. Storage
     continue_paused(recovery)

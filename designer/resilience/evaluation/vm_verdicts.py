@@ -4,7 +4,7 @@ from designer.base.units import US_PER_MS
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import has_halted_lun
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.isolation import held_us
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
@@ -22,7 +22,7 @@ WITH_QUORUM = {
 }
 
 
-def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> VmVerdict:
+def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: FailoverOption) -> VmVerdict:
     """Return the verdict for a VM that starts by this option, without the wait for other VMs."""
     outcome, row = outcome_of(option, quorum), option.row
     held = _waited_us(case, quorum, vm, outcome)
@@ -42,7 +42,7 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> V
     )
 
 
-def without_room(quorum: Quorum, vm: VirtualMachine, best: Option) -> VmVerdict:
+def without_room(quorum: Quorum, vm: VirtualMachine, best: FailoverOption) -> VmVerdict:
     """Return the verdict for a VM that has options, but fits on none of their nodes."""
     return VmVerdict(vm.id, outcome_of(best, quorum), None, best.data_loss, None, started=False, row=best.row)
 
@@ -60,7 +60,7 @@ def kept_down(vm: VirtualMachine, resource: str) -> VmVerdict:
     return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, broken=resource)
 
 
-def outcome_of(option: Option, quorum: Quorum) -> Outcome:
+def outcome_of(option: FailoverOption, quorum: Quorum) -> Outcome:
     """Return the outcome code of a start by this option."""
     if not quorum.winners:
         if option.effort is FailoverKind.LOCAL:
@@ -71,7 +71,7 @@ def outcome_of(option: Option, quorum: Quorum) -> Outcome:
     return WITH_QUORUM[option.effort]
 
 
-def copy_ready_us(case: Case, option: Option) -> int:
+def copy_ready_us(case: Case, option: FailoverOption) -> int:
     """Return when the resyncs that the option needs are complete; 0 if there are none."""
     return max((case.copied.get(lun_id, 0) for lun_id in option.changes), default=0) if case.copied else 0
 

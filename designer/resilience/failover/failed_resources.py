@@ -5,7 +5,7 @@ from designer.base.units import US_PER_MS, US_PER_S
 from designer.model.workload import RestartAction, VirtualMachine
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.failover.dependencies import CONFIGURATION, DISK, ENABLER, VM, WORDS, Chain, group_chain
 from designer.resilience.failover.durations import start_ms, stop_us
 from designer.resilience.failover.options import failovers_of
@@ -17,7 +17,7 @@ from designer.resilience.failover.resync import saving_us
 class RepeatedFailover:
     """Repeated failovers caused by a faulty additional resource: the final node, and when the VM runs again."""
 
-    option: Option
+    option: FailoverOption
     runs_us: int
 
 
@@ -33,7 +33,7 @@ def keeps_down(case: Case, vm: VirtualMachine) -> str | None:
     return chain.name_of(key)
 
 
-def repeated_failover(case: Case, vm: VirtualMachine, ways: tuple[Option, ...]) -> RepeatedFailover | None:
+def repeated_failover(case: Case, vm: VirtualMachine, ways: tuple[FailoverOption, ...]) -> RepeatedFailover | None:
     """Follow the failovers that a faulty additional resource causes for a running VM; None if the group stays.
 
     ``ways`` are the group's options from its current node, including that node. Untried nodes come first. Once the

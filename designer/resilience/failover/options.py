@@ -14,7 +14,7 @@ from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_access
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.failover.representatives import storage_classes
 from designer.resilience.failover.storage_plan import storage_plan
@@ -30,10 +30,10 @@ class Choices:
     ``preferable`` are the nodes that go before all others if they are preferred owners.
     """
 
-    by_node: Mapping[str, Option]
+    by_node: Mapping[str, FailoverOption]
     preferable: frozenset[str] = frozenset()
 
-    def in_order(self, preferred: Sequence[str]) -> Iterator[Option]:
+    def in_order(self, preferred: Sequence[str]) -> Iterator[FailoverOption]:
         """Yield the preferred owners, then the other nodes by failover kind. Most VMs need only the first few."""
         option_on, preferable = self.by_node.__getitem__, self.preferable
         yield from map(option_on, filter(preferable.__contains__, preferred))
@@ -54,7 +54,7 @@ class Choices:
         return [(nodes[effort], frozenset(nodes[effort]) - self.preferable) for effort in sorted(nodes)]
 
 
-def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[Option, ...]:
+def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[FailoverOption, ...]:
     """Return the nodes among ``node_ids`` that can start the VM, in the order in which the cluster tries them."""
     return tuple(choices(case, vm, node_ids).in_order(preferred_owners(case.design, vm)))
 
@@ -75,7 +75,7 @@ def choices(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> Choice
         return Choices({})
     if not vm.luns:
         is_there = vm.node in node_ids and vm.node not in case.down.nodes
-        return Choices({vm.node: Option(vm.node, FailoverKind.LOCAL, DataLoss.NONE, None)} if is_there else {})
+        return Choices({vm.node: FailoverOption(vm.node, FailoverKind.LOCAL, DataLoss.NONE, None)} if is_there else {})
     return _choices_among(case, vm, group, node_ids)
 
 
@@ -108,10 +108,12 @@ def has_lossy_option(case: Case, node_ids: tuple[str, ...]) -> bool:
     return any(option.data_loss is not DataLoss.NONE for by_node in plans for option in by_node.values())
 
 
-def _redirected(case: Case, vm: VirtualMachine, direct: Mapping[str, Option], others: list[str]) -> dict[str, Option]:
+def _redirected(
+    case: Case, vm: VirtualMachine, direct: Mapping[str, FailoverOption], others: list[str]
+) -> dict[str, FailoverOption]:
     """Return those of the ``others`` that get CSV redirected access, at once or after an active-active resync."""
     found = {
-        owner: Option(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
+        owner: FailoverOption(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
         for owner in others
         if case.carrier_of(vm, owner) is not None
     }
@@ -128,9 +130,11 @@ def _policy_key(group: ResourceGroup) -> Hashable:
 
 
 @memoize(lambda _, vm, group, outside: (vm.luns, _policy_key(group), outside))
-def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> dict[str, Option]:
+def _option_by_node(
+    case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]
+) -> dict[str, FailoverOption]:
     """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
-    found: dict[str, Option] = {}
+    found: dict[str, FailoverOption] = {}
     for (_, policy), node_ids in _nodes_by_access(case, group).items():
         option = storage_plan(case, vm, policy, node_ids[0], outside)
         if option is not None:
@@ -155,20 +159,22 @@ def _delays_failback(case: Case, vm: VirtualMachine, group: ResourceGroup) -> bo
     return is_away and design.cluster.enabler.delay_failback and has_enabler(design, group)
 
 
-def as_manual(option: Option) -> Option:
+def as_manual(option: FailoverOption) -> FailoverOption:
     """Turn an option into a manual start, for a group that has reached its failover threshold."""
     alone = option.effort in {FailoverKind.TAKE_OVER, FailoverKind.MANUAL_TAKE_OVER}
     effort = FailoverKind.MANUAL_TAKE_OVER if alone else FailoverKind.MANUAL_SWAP
     over_limit = option.effort < FailoverKind.MANUAL_SWAP
-    return Option(option.node, effort, option.data_loss, option.decision, option.changes, option.beside, over_limit)
+    return FailoverOption(
+        option.node, effort, option.data_loss, option.decision, option.changes, option.beside, over_limit
+    )
 
 
-def needs_check_when_forced(option: Option) -> bool:
+def needs_check_when_forced(option: FailoverOption) -> bool:
     """Whether the option is a storage failover without the other array, which forced quorum makes manual."""
     return option.effort is FailoverKind.TAKE_OVER and option.decision is not None
 
 
-def after_forced_quorum(option: Option) -> Option:
+def after_forced_quorum(option: FailoverOption) -> FailoverOption:
     """Adapt an option to forced quorum: a storage failover without the other array needs a manual check.
 
     A forced minority cannot tell whether the other side has failed or is still writing (split brain).
@@ -247,8 +253,8 @@ def is_tried_in_vain(case: Case, vm: VirtualMachine, neighbour: str | None) -> b
 
 
 def choose_with_anti_affinity(
-    design: Design, vm: VirtualMachine, fits: Iterable[Option], neighbours: Mapping[str, Iterable[str]]
-) -> Option | None:
+    design: Design, vm: VirtualMachine, fits: Iterable[FailoverOption], neighbours: Mapping[str, Iterable[str]]
+) -> FailoverOption | None:
     """Choose among the ordered options ``fits``, honouring anti-affinity; None if there are none.
 
     Groups that share an anti-affinity class are kept apart if that needs no harder kind of failover (soft

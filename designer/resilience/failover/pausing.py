@@ -12,7 +12,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.isolation import supports_resiliency
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.storage.failover_table import DataLoss
@@ -26,19 +26,19 @@ def pause_us(design: Design, vm: VirtualMachine) -> int:
     return design.cluster.resiliency.storage_timeout_s * US_PER_S
 
 
-def first_automatic(options: Iterable[Option]) -> Option | None:
+def first_automatic(options: Iterable[FailoverOption]) -> FailoverOption | None:
     """The first option that needs no administrator."""
     return next((option for option in options if option.effort < FailoverKind.MANUAL_SWAP), None)
 
 
-def volume_failover_us(design: Design, option: Option) -> int:
+def volume_failover_us(design: Design, option: FailoverOption) -> int:
     """Microseconds until the volume is online at the other array."""
     timings = design.cluster.timings
     roles = timings.takeover_link_up_ms if option.effort is FailoverKind.SWAP else timings.takeover_link_down_ms
     return (roles + timings.disk_online_ms) * US_PER_MS
 
 
-def continues_after(case: Case, option: Option, left_us: int, *, at_us: int = 0) -> bool:
+def continues_after(case: Case, option: FailoverOption, left_us: int, *, at_us: int = 0) -> bool:
     """Whether a VM that may stay paused for ``left_us`` continues after this storage failover, without a boot.
 
     The failover begins ``at_us`` after the loss; a resync may be over by then, but an asynchronous copy still lags.

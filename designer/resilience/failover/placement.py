@@ -9,7 +9,7 @@ from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.failed_resources import keeps_down
@@ -42,8 +42,8 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
 
 
 def choose_option(
-    design: Design, vm: VirtualMachine, turns: Iterable[Iterable[Option]], loads: Loads, *, mib: int
-) -> Option | None:
+    design: Design, vm: VirtualMachine, turns: Iterable[Iterable[FailoverOption]], loads: Loads, *, mib: int
+) -> FailoverOption | None:
     """Return the best option of the first tier that has a node with ``mib`` free, or None."""
     if vm.id in design.kept_apart:
         fitting = ([option for option in turn if loads.has_room(option.node, mib)] for turn in turns)
@@ -58,12 +58,12 @@ def choose_option(
 def place_in_start_order(
     design: Design,
     waiting: Iterable[VirtualMachine],
-    turns_of: Callable[[VirtualMachine], Iterable[Iterable[Option]]],
+    turns_of: Callable[[VirtualMachine], Iterable[Iterable[FailoverOption]]],
     *,
     loads: Loads,
     claims: Claims,
     has_quorum: bool,
-) -> Iterator[tuple[VirtualMachine, Option | None]]:
+) -> Iterator[tuple[VirtualMachine, FailoverOption | None]]:
     """Yield each VM with its option or None. The caller must update ``loads`` and ``claims`` before the next.
 
     No memory is reserved for a waiting VM. Immediate automatic starts come first, then those waiting for a resync, then
@@ -86,7 +86,7 @@ def place_in_start_order(
                 yield vm, option
 
 
-def _wave_of(option: Option) -> int:
+def _wave_of(option: FailoverOption) -> int:
     if option.effort in _MANUAL:
         return _MANUAL_START
     return _AFTER_COPY if option.decision is not None and option.decision.action is RoleAction.WAIT else _AT_ONCE
@@ -108,12 +108,12 @@ class Prospect:
     """
 
     stays: str | None
-    turns: tuple[tuple[Option, ...], ...] = ()
+    turns: tuple[tuple[FailoverOption, ...], ...] = ()
     in_vain: frozenset[FailoverKind] = frozenset()
     is_missed: bool = False
 
 
-def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[Option]]) -> Prospect:
+def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]) -> Prospect:
     turns = tuple(map(tuple, tiers))
     efforts = {option.effort for turn in turns for option in turn}
     in_vain = frozenset(effort for effort in efforts if not comes_online(case, quorum, vm, effort))

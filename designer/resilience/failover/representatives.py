@@ -6,7 +6,7 @@ from designer.base.memoize import memoize
 from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverOption
 
 
 def vm_classes(case: Case) -> Grouping:
@@ -35,13 +35,15 @@ def pair_classes(case: Case) -> Grouping:
     return _pair_classes(_for_grouping(case))
 
 
-def as_own(option: Option, representative: VirtualMachine, vm: VirtualMachine) -> Option:
+def as_own(option: FailoverOption, representative: VirtualMachine, vm: VirtualMachine) -> FailoverOption:
     """Turn an option of the VM's representative into one that names the VM's own LUNs."""
     if representative.luns == vm.luns or not option.changes:
         return option
     own = dict(zip(representative.luns, vm.luns, strict=True))  # the rest of a consistency group is common to both
     changes, beside = (tuple([own.get(lun, lun) for lun in luns]) for luns in (option.changes, option.beside))
-    return Option(option.node, option.effort, option.data_loss, option.decision, changes, beside, option.over_limit)
+    return FailoverOption(
+        option.node, option.effort, option.data_loss, option.decision, changes, beside, option.over_limit
+    )
 
 
 def _for_grouping(case: Case) -> Case:

@@ -9,19 +9,19 @@ from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import is_halted
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.storage.access import is_pool_split, replicates_until_regroup
 from designer.storage.failover_table import LOSS_RANK, CopyAge, DataLoss, RoleAction, RoleDecision, Situation
 from designer.storage.kind import StorageKind
 from designer.storage.lookup import kind_of
-from designer.storage.pair import R2_WRITABLE, PairCondition
+from designer.storage.pair import R2_WRITABLE, PairStatus
 
 
 def storage_plan(  # noqa: PLR0917 - the result depends on all of them
     case: Case, vm: VirtualMachine, policy: FailoverPolicy, node_id: str, outside: frozenset[str]
-) -> Option | None:
+) -> FailoverOption | None:
     """Plan the storage for the node, and all that reach the same arrays; None if some LUN cannot come online there."""
-    best, arrays = Option(node_id, FailoverKind.LOCAL, DataLoss.NONE, None), case.arrays_at_paths(node_id)
+    best, arrays = FailoverOption(node_id, FailoverKind.LOCAL, DataLoss.NONE, None), case.arrays_at_paths(node_id)
     for lun_id in moved_together(case.design, vm):
         lun, pair = case.design.lun(lun_id), case.before.pair(lun_id)
         decision = _decision(case, policy, lun, arrays)
@@ -75,14 +75,16 @@ def _effort(kind: StorageKind, decision: RoleDecision) -> FailoverKind:
             )
 
 
-def _worse(best: Option, lun_id: str, decision: RoleDecision, effort: FailoverKind, *, beside: bool) -> Option:
+def _worse(
+    best: FailoverOption, lun_id: str, decision: RoleDecision, effort: FailoverKind, *, beside: bool
+) -> FailoverOption:
     loss = DataLoss.SECONDS if beside and decision.data_loss is DataLoss.NONE else decision.data_loss
     # A resync of any one LUN keeps the whole group waiting.
     waits, waited = (
         candidate is not None and candidate.action is RoleAction.WAIT for candidate in (decision, best.decision)
     )
     is_worse = (effort, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
-    return Option(
+    return FailoverOption(
         node=best.node,
         effort=max(effort, best.effort),
         data_loss=max(loss, best.data_loss, key=LOSS_RANK.__getitem__),
@@ -92,7 +94,7 @@ def _worse(best: Option, lun_id: str, decision: RoleDecision, effort: FailoverKi
     )
 
 
-def _is_split_brain(case: Case, decision: RoleDecision, pair: PairCondition, outside: frozenset[str]) -> bool:
+def _is_split_brain(case: Case, decision: RoleDecision, pair: PairStatus, outside: frozenset[str]) -> bool:
     """Detect split brain: whether hosts outside the surviving partition can still write to the old side alone."""
     acts = decision.would_be if decision.action is RoleAction.MANUAL else decision.action
     if acts is not RoleAction.TAKE_OVER or not (sides := case.sides(case.design.lun(pair.lun))):

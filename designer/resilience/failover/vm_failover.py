@@ -6,7 +6,7 @@ from itertools import chain
 
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.storage_affinity import Claims
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import fails_over, is_passed_on
@@ -35,7 +35,7 @@ class Failover:
         at_owner = self.choices.by_node.get(case.before.owner_of(vm))
         self._in_place = at_owner if at_owner is not None and at_owner.effort is FailoverKind.LOCAL else None
 
-    def options(self, vm: VirtualMachine) -> Iterator[Option]:
+    def options(self, vm: VirtualMachine) -> Iterator[FailoverOption]:
         """Yield the options in the order in which the cluster tries them for this VM.
 
         A group stays on its owner if that node can run it: preferred owners apply only to a failover.
@@ -43,11 +43,11 @@ class Failover:
         ordered, in_place = self.choices.in_order(preferred_owners(self._design, vm)), self._in_place
         return ordered if in_place is None else chain((in_place,), (way for way in ordered if way is not in_place))
 
-    def tiers(self, vm: VirtualMachine) -> tuple[Iterable[Option], ...]:
+    def tiers(self, vm: VirtualMachine) -> tuple[Iterable[FailoverOption], ...]:
         """Return the VM's options :meth:`in_tiers`."""
         return self.in_tiers(self.options(vm))
 
-    def in_tiers(self, found: Iterable[Option]) -> tuple[Iterable[Option], ...]:
+    def in_tiers(self, found: Iterable[FailoverOption]) -> tuple[Iterable[FailoverOption], ...]:
         """Divide ordered options: automatic ones first, then manual ones in case none of those has enough memory."""
         if self.stays_failed:
             return ((replace(as_manual(option), over_limit=False) for option in found),)

@@ -9,15 +9,14 @@ from designer.assessment.site_link import site_switch
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
-from designer.engine.kernel.timeline import Outcome as RunOutcome
-from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.scenario import Scenario
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.matrix import Row as FailureRow
+from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
@@ -72,7 +71,7 @@ class PlannedTest:
     method: Message | None = None
 
 
-def plan_tests(design: Design, rows: Sequence[FailureRow], migration: Timeline | None) -> tuple[PlannedTest, ...]:
+def plan_tests(design: Design, rows: Sequence[Row], migration: Timeline | None) -> tuple[PlannedTest, ...]:
     """Number the tests. Repetitions come last, so that every document gives a test the same id."""
     tested = set(tested_events(design, [row.event for row in rows]))
     single = [row for row in rows if row.event in tested]
@@ -107,7 +106,7 @@ def tested_events(design: Design, events: Sequence[str]) -> Iterator[str]:
             yield event
 
 
-def _repetitions(design: Design, rows: list[FailureRow]) -> Iterator[str]:
+def _repetitions(design: Design, rows: list[Row]) -> Iterator[str]:
     """Yield further nodes and drives, and the nodes of a rack, which holds nothing else."""
     yield from _further_nodes(design, rows)
     yield from [row.event for row in rows if row.event.startswith("drive:")][1:]
@@ -115,7 +114,7 @@ def _repetitions(design: Design, rows: list[FailureRow]) -> Iterator[str]:
         yield from (row.event for row in rows if row.event.startswith("nodes:"))
 
 
-def _further_nodes(design: Design, rows: list[FailureRow]) -> Iterator[str]:
+def _further_nodes(design: Design, rows: list[Row]) -> Iterator[str]:
     """Yield the node failures other than the one with the longest outage at each site."""
     tested: set[str] = set()
     nodes = (row for row in rows if row.event.startswith("node:"))
@@ -176,7 +175,7 @@ def _migration(design: Design, scenario: Scenario | None, run: Timeline | None) 
     yield MIGRATION, step, expected, msg("No restart; blackout at most {time}.", time=duration_text(limit_us))
 
 
-def _failure(design: Design, row: FailureRow) -> tuple[str, Message, Message, Message, Message]:
+def _failure(design: Design, row: Row) -> tuple[str, Message, Message, Message, Message]:
     instants = parse_target(row.event, design)
     effect = effect_of(design, instants, row.verdict)
     method = fault_method(design, instants[0])
@@ -187,7 +186,7 @@ def _failure(design: Design, row: FailureRow) -> tuple[str, Message, Message, Me
     return row.event, step, _expected(effect), _pass_limit(design, effect, others), method
 
 
-def _follow_up(effect: Effect, row: FailureRow) -> Message | None:
+def _follow_up(effect: Effect, row: Row) -> Message | None:
     """Say what an administrator must do, because nothing fails over between two clusters by itself."""
     if effect.outcome is Outcome.M_T:
         return msg("Then run an unplanned failover; after the repair, protect the VMs again and fail back.")

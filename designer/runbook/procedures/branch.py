@@ -4,18 +4,20 @@ from collections.abc import Iterable
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 
 @record
-class Branch(Step):
+class Branch(RunbookStep):
     """If the answer to ``question`` is no, the next ``length`` steps are skipped."""
 
     question: Message | None = None
     length: int = 0
 
 
-def only_if(title: Message, look: Command, question: Message, steps: Iterable[Step]) -> tuple[Step, ...]:
+def only_if(
+    title: Message, look: RunbookCommand, question: Message, steps: Iterable[RunbookStep]
+) -> tuple[RunbookStep, ...]:
     """Put a question before the steps, if there are any."""
     inside = tuple(steps)
     if not inside:

@@ -29,17 +29,25 @@ from designer.runbook.provisioning.roles import role_steps
 from designer.runbook.provisioning.single_host import host_vm_steps
 from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step, is_plain_host
-from designer.runbook.timing.rehearsal import Moves, SitePair
-from designer.runbook.tools import Tool
+from designer.runbook.steps import (
+    EVERY_NODE,
+    AcceptanceTest,
+    RunbookCommand,
+    RunbookProcedure,
+    RunbookStep,
+    StaffRole,
+    is_plain_host,
+)
+from designer.runbook.timing.rehearsal import RehearsedMoves, SitePair
+from designer.runbook.tools import ReplicationTool
 from designer.storage.racks import site_fault_domains
 from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
-_AGENTS = {Tool.SRDF: "Solutions Enabler", Tool.MIRRORVIEW: "Navisphere Secure CLI"}
+_AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW: "Navisphere Secure CLI"}
 
 
-def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Procedure:
+def build(design: Design, dialect: Dialect, whole: Design | None = None) -> RunbookProcedure:
     """``whole`` is the design with Hyper-V Replica of which this is one cluster."""
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
     # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
@@ -58,7 +66,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Proc
             *disks.format_step(design, dialect),
             *host_vm_steps(design, dialect),
         )
-        return Procedure(
+        return RunbookProcedure(
             "Build", msg("Build and validate"), (about,), (*servers, *(() if networking else features), *own)
         )
     steps = (
@@ -73,17 +81,17 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Proc
         _quorum_step(design, dialect),
         *_workload_steps(design, dialect),
     )
-    return Procedure("Build", msg("Build and validate"), (about,), steps)
+    return RunbookProcedure("Build", msg("Build and validate"), (about,), steps)
 
 
-def trials_of(design: Design, ends: SitePair | None, moves: Moves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
+def trials_of(design: Design, ends: SitePair | None, moves: RehearsedMoves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
     """Return the tests of the design's plan, then a move of every role that is not a VM."""
     rows = [row(design, event) for event in tested_events(design, events_of(design))]
     planned = plan_tests(design, rows, simulate_migration(design)[0])
     return (*(AcceptanceTest(test.step, test.expected, test.id, test.limit) for test in planned), *_role_moves(moves))
 
 
-def _role_moves(moves: Moves) -> Iterator[AcceptanceTest]:
+def _role_moves(moves: RehearsedMoves) -> Iterator[AcceptanceTest]:
     for move in moves.each:
         if move.refused is None and not move.vm.is_vm:
             yield AcceptanceTest(
@@ -96,16 +104,16 @@ def _role_moves(moves: Moves) -> Iterator[AcceptanceTest]:
             )
 
 
-def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     # Array pairs exist beforehand; the other kinds create their copies in later steps.
     mirrors = storage.mirrors_of(design, (lun.id for lun in array_pairs(design)))
     words = storage.show(mirrors, dialect)
-    yield Step(
+    yield RunbookStep(
         msg("Check the prerequisites"),
         looks=words.commands,
         points=tuple(_conditions(design, mirrors)),
         notes=words.notes,
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
         runs_on=EVERY_NODE,
     )
@@ -113,12 +121,12 @@ def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Step]:
         yield from kind.prepare_arrays(design, dialect)
 
 
-def _features_step(design: Design, dialect: Dialect) -> Step:
+def _features_step(design: Design, dialect: Dialect) -> RunbookStep:
     if is_plain_host(design):
         installed = msg("The role is installed and still present after a restart.")
-        return Step(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
+        return RunbookStep(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
     replicas = bool(replica_volumes(design))
-    return Step(
+    return RunbookStep(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")
         if replicas
         else msg("Install Hyper-V and failover clustering on every node"),
@@ -127,13 +135,13 @@ def _features_step(design: Design, dialect: Dialect) -> Step:
     )
 
 
-def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield from hosts.switch_step(design, dialect)
     yield from disks.format_step(design, dialect)
     for kind in storage_steps(design):
         yield from kind.prepare_volumes(design)
     yield _validation_step(design)
-    yield Step(
+    yield RunbookStep(
         msg("Create the cluster"),
         (cmdlets.create(design),),
         (cmdlets.show_nodes(),),
@@ -141,20 +149,20 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     )
 
 
-def _validation_step(design: Design) -> Step:
+def _validation_step(design: Design) -> RunbookStep:
     title = msg("Validate the nodes")
     documented = msg("The validation report shows no failures, and any skipped tests are documented.")
     if commands := tuple(command for kind in storage_steps(design) if (command := kind.validation(design))):
-        return Step(title, commands, seen=documented)
+        return RunbookStep(title, commands, seen=documented)
     if mirrored_volumes(design) or cmdlets.shares_disks(design):
-        return Step(
+        return RunbookStep(
             title,
             (cmdlets.validate(design.nodes, storage=True),),
             seen=msg("The validation report shows no failures, and includes the storage tests."),
             notes=(msg("The storage tests interrupt access to the shared disks, so nothing may be using them."),),
         )
     skipped = msg("Storage tests may be skipped if the nodes at the two sites do not share disks.")
-    return Step(title, (cmdlets.validate(design.nodes),), seen=documented, notes=(skipped,))
+    return RunbookStep(title, (cmdlets.validate(design.nodes),), seen=documented, notes=(skipped,))
 
 
 def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Message]:
@@ -172,7 +180,7 @@ def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Messag
         yield msg("Multipathing works on every node.")
 
 
-def _quorum_step(design: Design, dialect: Dialect) -> Step:
+def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
     non_voting = [node for node in design.nodes if not node.votes]
     quorum = cmdlets.set_quorum(design, dialect)
     commands = [] if quorum is None else [quorum]
@@ -193,7 +201,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
     core_site = design.cluster.quorum.core_group_site
     if core_site is not None and (owners := design.nodes_in(core_site)):
         commands.append(_move_core_group(owners[0].name, dialect))
-    return Step(
+    return RunbookStep(
         msg("Configure quorum and votes"),
         tuple(commands),
         (cmdlets.show_quorum(),),
@@ -203,29 +211,29 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
     )
 
 
-def _move_core_group(node: str, dialect: Dialect) -> Command:
-    return Command(
+def _move_core_group(node: str, dialect: Dialect) -> RunbookCommand:
+    return RunbookCommand(
         f"$Core = {dialect.find_group(BuiltInGroup.CORE)}\n"
         f"if ($Core.OwnerNode.Name -ne {quoted(node)}) {{\n"
         f"    Move-ClusterGroup -Name $Core.Name -Node {quoted(node)}\n}}"
     )
 
 
-def _site_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _site_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """The sites precede the storage, because Storage Spaces Direct creates a pool for each site that it finds."""
     if is_site_aware(design, dialect):
-        yield Step(msg("Configure site awareness"), (cmdlets.name_sites(design, site_fault_domains(design)),))
+        yield RunbookStep(msg("Configure site awareness"), (cmdlets.name_sites(design, site_fault_domains(design)),))
 
 
-def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     if dialect is Dialect.W2016 and sum(site.role is not SiteRole.THIRD for site in design.sites) > 1:
         why = msg(
             "By default, Windows migrates VMs off busy nodes when a node joins and every 30 minutes. The procedures "
             "and the simulation assume that it does not. Check Dynamic Optimization too if VMM manages the cluster."
         )
-        yield Step(msg("Turn off VM load balancing"), (cmdlets.stop_balancing(),), notes=(why,))
+        yield RunbookStep(msg("Turn off VM load balancing"), (cmdlets.stop_balancing(),), notes=(why,))
     yield from networks.network_steps(design, dialect)
-    yield Step(
+    yield RunbookStep(
         msg("Configure the heartbeat and VM resiliency")
         if dialect is Dialect.W2016
         else msg("Configure the heartbeat"),
@@ -252,7 +260,7 @@ def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Messag
     )
 
 
-def _workload_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _workload_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield from disks.shared_volume_step(design, dialect)
     yield from place_volumes(design, dialect)
     yield from vm_steps(design, dialect)
@@ -270,7 +278,7 @@ def _workload_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield groups.start_step(design)
 
 
-def _enabler_step(design: Design) -> Iterator[Step]:
+def _enabler_step(design: Design) -> Iterator[RunbookStep]:
     """The Cluster Enabler is configured in its own console, following S1."""
     enabled = [group for group in design.groups if has_enabler(design, group)]
     if not enabled:
@@ -282,7 +290,7 @@ def _enabler_step(design: Design) -> Iterator[Step]:
         (group.name, msg("set the failover policy: {policy}.", policy=name_of_choice(group.policy or settings.policy)))
         for group in enabled
     )
-    yield Step(
+    yield RunbookStep(
         msg("Install {product} and enable the groups", product=product),
         seen=msg_n(
             "{n} group has a Cluster Enabler resource, on which its disk depends.",

@@ -12,7 +12,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import MAP_AGAIN
-from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, Command, Procedure, Role, Step
+from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import SitePair, copies_at
 from designer.storage.lookup import kind_of
 from designer.storage.selection import mirrored_volumes
@@ -20,18 +20,20 @@ from designer.storage.selection import mirrored_volumes
 WHEN_QUORUM = msg("When the cluster has stopped at both sites for lack of votes.")
 WHEN_STORAGE = msg("When the cluster runs, but VMs wait for their storage or for an administrator.")
 IF_STOPPED = msg("If replication stopped before the failure, the copies lack everything written since then.")
-START_VOLUMES = Command("Get-ClusterSharedVolume | Where-Object { $_.State -ne 'Online' } | Start-ClusterResource")
+START_VOLUMES = RunbookCommand(
+    "Get-ClusterSharedVolume | Where-Object { $_.State -ne 'Online' } | Start-ClusterResource"
+)
 _ONE_ARRAY = msg(
     "If both arrays have stopped, first try to restore their link or the mediator. Otherwise choose one site that has "
     "quorum, force only its array, and move all VMs there. Never force a volume on both arrays."
 )
-_GROUPS = Command("Get-ClusterGroup")
+_GROUPS = RunbookCommand("Get-ClusterGroup")
 
 
-def quorum_procedure(design: Design, dialect: Dialect) -> Procedure:
+def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
     """Build the procedure for whichever nodes survive; the script displays its commands, which run on each node."""
     steps = (
-        Step(
+        RunbookStep(
             msg("Choose the site that continues"),
             seen=msg("The incident lead has chosen a site and recorded the time."),
             points=(
@@ -42,10 +44,10 @@ def quorum_procedure(design: Design, dialect: Dialect) -> Procedure:
             ),
             notes=(msg("Quorum that is forced at both sites causes split brain and data divergence."),),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
-            owner=Role.LEAD,
+            owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Force quorum on one node"),
             (cmdlets.force_local_quorum(dialect),),
             seen=msg("Get-ClusterNode shows this node as Up."),
@@ -53,7 +55,7 @@ def quorum_procedure(design: Design, dialect: Dialect) -> Procedure:
             runs_on=msg("one running node of the chosen site"),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Join the other running nodes"),
             (cmdlets.join_locally(dialect),),
             (cmdlets.show_nodes(), _GROUPS),
@@ -65,14 +67,14 @@ def quorum_procedure(design: Design, dialect: Dialect) -> Procedure:
             ),
         ),
     )
-    return Procedure("Quorum", FORCE_QUORUM, (WHEN_QUORUM,), steps)
+    return RunbookProcedure("Quorum", FORCE_QUORUM, (WHEN_QUORUM,), steps)
 
 
-def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> Procedure:
+def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
     """Build the procedure that makes either site's copies writable, and starts what the cluster has not started."""
     forcing = tuple(step for site in (ends.other, ends.home) for step in _force_copies(design, dialect, site))
     volumes = (START_VOLUMES,) if any(lun.csv for lun in design.luns) else ()
-    starting = Step(
+    starting = RunbookStep(
         msg("Start the VMs that are still off"),
         (*volumes, cmdlets.start_groups(design.groups)) if design.groups else volumes,
         (_GROUPS,),
@@ -80,7 +82,7 @@ def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> Proce
         points=(msg("First move each role whose node cannot write to its storage, with Move-ClusterGroup."),),
     )
     if not forcing:
-        return Procedure("Storage", FORCE_STORAGE, (WHEN_STORAGE,), (starting,))
+        return RunbookProcedure("Storage", FORCE_STORAGE, (WHEN_STORAGE,), (starting,))
     timings = design.cluster.timings
     allowed = msg(
         "The calculated outages allow {decision} for the decision, and {check} more to check the copies if quorum was "
@@ -89,18 +91,18 @@ def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> Proce
         check=duration_text(timings.manual_storage_ms * US_PER_MS),
     )
     about = (WHEN_STORAGE, *((_ONE_ARRAY,) if mirrored_volumes(design) else ()), allowed)
-    return Procedure("Storage", FORCE_STORAGE, about, (*forcing, starting, _resync(design, dialect)))
+    return RunbookProcedure("Storage", FORCE_STORAGE, about, (*forcing, starting, _resync(design, dialect)))
 
 
-def _resync(design: Design, dialect: Dialect) -> Step:
+def _resync(design: Design, dialect: Dialect) -> RunbookStep:
     """Storage Replica resumes automatically; arrays must be told the direction."""
     luns = [lun for lun in design.luns if lun.r2 is not None]
     mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
-    step = Step(
+    step = RunbookStep(
         msg("Resume replication after the repair"),
         looks=storage.show(mirrors, dialect).commands,
         seen=storage.in_sync(design, luns),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
     )
     if storage.consoles_of(mirrors) is None:
         return replace(step, title=msg("Check that replication resumes after the repair"))
@@ -115,37 +117,37 @@ def _resync(design: Design, dialect: Dialect) -> Step:
     )
 
 
-def consent_step(mirrors: tuple[storage.Mirrors, ...], dialect: Dialect) -> Step:
+def consent_step(mirrors: tuple[storage.Mirrors, ...], dialect: Dialect) -> RunbookStep:
     states = storage.show(mirrors, dialect)
-    return Step(
+    return RunbookStep(
         msg("Decide whether to use the stale copies"),
         runs_on=storage.consoles_of(mirrors),
         looks=states.commands,
         seen=msg("The data owner has accepted the data loss in writing."),
         points=(*states.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, msg("A stale copy is never brought online automatically."), *states.notes),
-        owner=Role.LEAD,
+        owner=StaffRole.LEAD,
         is_condition=True,
     )
 
 
 def promotion_step(
     design: Design, dialect: Dialect, site: Site, mirrors: tuple[storage.Mirrors, ...], *notes: Message
-) -> Step:
+) -> RunbookStep:
     words = storage.take_over(mirrors, dialect, design.cluster.name)
-    return Step(
+    return RunbookStep(
         msg("Make the copies at {site} writable", site=site.name),
         words.commands,
         seen=msg("Hosts at {site} can write to them.", site=site.name),
         points=words.points,
         notes=(msg("Skip copies that are already writable."), *notes, *words.notes),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=storage.consoles_of(mirrors),
         is_condition=True,
     )
 
 
-def _force_copies(design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
+def _force_copies(design: Design, dialect: Dialect, site: Site) -> Iterator[RunbookStep]:
     """Either side can be the one that waits, since the source may have changed sides before the failure."""
     pairs = [(lun, kind_of(design, lun)) for lun in design.luns if lun.r2 is not None]
     waiting = (lun.id for lun, kind in pairs if kind.has_mediator or kind.has_one_source)

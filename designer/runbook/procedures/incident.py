@@ -16,8 +16,8 @@ from designer.runbook.procedures.moving import catch_up, health_check_step, repa
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import shared_volumes
-from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, Command, Procedure, Role, Step
-from designer.runbook.timing.rehearsal import Loss, Return, SitePair, copies_at
+from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import is_on_routes
@@ -30,11 +30,11 @@ _LOST = {
 }
 
 
-def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> Procedure:
+def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedFailure) -> RunbookProcedure:
     """Build the failover procedure for a failure of the primary site, from this design's verdict."""
     manual = (*_force(design, dialect, loss), *_promote(design, dialect, loss))
     steps = (_declare(design, ends, loss), *manual) if manual and not _is_unrecoverable(design, loss) else ()
-    return Procedure(
+    return RunbookProcedure(
         "Loss",
         msg("{site} fails", site=ends.home.name),
         (loss.verdict.reason, *((_IF_STOPPED_EVERYWHERE,) if loss.verdict.quorum.living else ())),
@@ -48,7 +48,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> P
     )
 
 
-def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
+def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
     """Build the procedure for a failure of the secondary site, which is ``ends.home`` here, up to its return."""
     procedure, kinds = take_over(design, ends, dialect, back.loss), storage_steps(design)
     moved = [lun for move in back.moves.each for lun in shared_volumes(design, move.vm)]
@@ -63,19 +63,19 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     return replace(procedure, word="LossSecondary", about=about, steps=(*procedure.steps, *returning))
 
 
-def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
+def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
     """Build the procedure for a partition between the sites, up to the restored links."""
     loss, kinds = back.loss, storage_steps(design)
     links = (
         *(link.name for link in design.network_links),
         *(link.name for link in design.replication_links if not is_on_routes(design, link)),
     )
-    repaired = Step(
+    repaired = RunbookStep(
         msg("Restore the inter-site links"),
         looks=(cmdlets.show_nodes(),),
         seen=msg("Every node is Up."),
         points=tuple(msg("{line} is up.", line=line) for line in links),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         wait=nodes_wait(design.nodes),
     )
     stopped = ends.other if loss.site.id == ends.home.id else ends.home
@@ -95,19 +95,19 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         health_check_step(design),
     )
     title = msg("Link failure between {home} and {other}", home=ends.home.name, other=ends.other.name)
-    return Procedure("Cut", title, (loss.verdict.reason,), steps, loss.verdict.outage_us or None)
+    return RunbookProcedure("Cut", title, (loss.verdict.reason,), steps, loss.verdict.outage_us or None)
 
 
-def _storage_checks(design: Design, loss: Loss) -> Iterator[Step]:
+def _storage_checks(design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
     """Yield the checks of storage that continues without a failover command."""
     if not _is_unrecoverable(design, loss):
         for kind in storage_steps(design):
             yield from kind.check_takeover(design, loss)
 
 
-def _declare(design: Design, ends: SitePair, loss: Loss) -> Step:
+def _declare(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookStep:
     """Confirm that the site is down rather than unreachable, to prevent split brain."""
-    return Step(
+    return RunbookStep(
         msg("Declare a disaster at {site}", site=ends.home.name),
         seen=msg(
             "The failure is confirmed out of band, by staff at {site} or by the status of its power and links.",
@@ -125,12 +125,12 @@ def _declare(design: Design, ends: SitePair, loss: Loss) -> Step:
             *_deadline(design, loss),
         ),
         time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
-        owner=Role.LEAD,
+        owner=StaffRole.LEAD,
         is_condition=True,
     )
 
 
-def _deadline(design: Design, loss: Loss) -> Iterator[Message]:
+def _deadline(design: Design, loss: RehearsedFailure) -> Iterator[Message]:
     """Yield the decision deadline: the RTO target less the recovery time after the decision."""
     target_s, outage_us = design.cluster.recovery_targets(FailureCase.SITE).rto_s, loss.verdict.outage_us
     if target_s is None or outage_us is None:
@@ -145,7 +145,7 @@ def _deadline(design: Design, loss: Loss) -> Iterator[Message]:
         yield msg("The RTO target cannot be met, however soon the disaster is declared.")
 
 
-def _confirm_partition(design: Design, ends: SitePair, loss: Loss) -> Step:
+def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookStep:
     notes = [
         msg(
             "Never force quorum at one site while VMs are running at the other: this causes split brain and data "
@@ -167,7 +167,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: Loss) -> Step:
         )
     if loss.forced_on is None:
         notes.append(_IF_STOPPED_EVERYWHERE)
-    return Step(
+    return RunbookStep(
         msg("Confirm that only the links have failed"),
         looks=(cmdlets.show_nodes(),) if loss.forced_on is None else (),  # without quorum, the cmdlet fails
         seen=msg("Staff at each site confirm that its nodes and arrays are healthy.")
@@ -179,7 +179,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: Loss) -> Step:
             *_routes_down(design),
         ),
         notes=tuple(notes),
-        owner=Role.LEAD,
+        owner=StaffRole.LEAD,
         is_condition=True,
     )
 
@@ -189,11 +189,11 @@ def _routes_down(design: Design) -> Iterator[Message]:
         yield msg("{routes} are down. While one route is up, this procedure does not apply.", routes=routes)
 
 
-def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
+def _force(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterator[RunbookStep]:
     node = loss.forced_on
     if node is None:
         return
-    yield Step(
+    yield RunbookStep(
         msg("Force quorum on {node}", node=node.name),
         (cmdlets.force_quorum(node, dialect),),
         (cmdlets.show_nodes(),),
@@ -211,7 +211,7 @@ def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
     others = [other for other in design.nodes_in(loss.site.id) if other.id != node.id]
     if others:
         names = tuple(other.name for other in others)
-        yield Step(
+        yield RunbookStep(
             msg("Join {nodes} to the cluster", nodes=names),
             (cmdlets.join(others, dialect),),
             (cmdlets.show_nodes(),),
@@ -221,12 +221,12 @@ def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
         )
 
 
-def _promote(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
+def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterator[RunbookStep]:
     if not loss.promoted:
         return
     mirrors = storage.mirrors_of(design, loss.promoted, copies_at(design, loss.promoted, loss.site))
     seen = storage.show(mirrors, dialect)
-    yield Step(
+    yield RunbookStep(
         msg("Check how current the copies at {site} are", site=loss.site.name),
         looks=seen.commands,
         seen=msg("The copies were in sync until the failure, or the data owner accepts the data loss."),
@@ -234,13 +234,15 @@ def _promote(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
         points=(*seen.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, *seen.notes),
         runs_on=storage.consoles_of(mirrors),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
     yield from _fail_over(design, dialect, loss, loss.promoted)
 
 
-def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str, ...]) -> Iterator[Step]:
+def _fail_over(
+    design: Design, dialect: Dialect, loss: RehearsedFailure, lun_ids: tuple[str, ...]
+) -> Iterator[RunbookStep]:
     """Yield the steps that follow the consent: promote the copies, then start what waited for them."""
     mirrors = storage.mirrors_of(design, lun_ids, copies_at(design, lun_ids, loss.site))
     yield promotion_step(design, dialect, loss.site, mirrors)
@@ -249,10 +251,10 @@ def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str,
     commands = [START_VOLUMES] if any(design.lun(lun_id).csv for lun_id in lun_ids) else []
     if groups:
         commands.append(cmdlets.start_groups(groups))
-    yield Step(msg("Start the VMs that were waiting for storage"), tuple(commands))
+    yield RunbookStep(msg("Start the VMs that were waiting for storage"), tuple(commands))
 
 
-def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> tuple[Step, ...]:
+def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedFailure) -> tuple[RunbookStep, ...]:
     """Return the branch for a rolling disaster, for the copies that otherwise fail over automatically."""
     used = {lun_id for vm in design.vms for lun_id in vm.luns if design.lun(lun_id).r2} - set(loss.promoted)
     luns = (lun for lun in design.luns if lun.id in used and design.site_of(lun.writable_array) == ends.home.id)
@@ -262,13 +264,13 @@ def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) 
     consent = consent_step(storage.mirrors_of(design, copies, copies), dialect)
     return only_if(
         msg("Check whether the VMs have failed over"),
-        Command("Get-ClusterGroup"),
+        RunbookCommand("Get-ClusterGroup"),
         msg("Are VMs still waiting for storage, because replication had stopped before the failure?"),
         (consent, *_fail_over(design, dialect, loss, tuple(copies))),
     )
 
 
-def _verify_running(design: Design, loss: Loss) -> Step:
+def _verify_running(design: Design, loss: RehearsedFailure) -> RunbookStep:
     down = tuple(vm.name for vm in loss.down)
     notes = []
     if down:
@@ -283,25 +285,27 @@ def _verify_running(design: Design, loss: Loss) -> Step:
     if loss.verdict.data_loss in _LOST:
         notes.append(_LOST[loss.verdict.data_loss])
     if _is_unrecoverable(design, loss):
-        return Step(msg("Notify users that all VMs are down until the repair"), notes=tuple(notes), owner=Role.USERS)
+        return RunbookStep(
+            msg("Notify users that all VMs are down until the repair"), notes=tuple(notes), owner=StaffRole.USERS
+        )
     saved = _recovered_groups(design, loss)
     every = msg("Every VM is Online and accessible to its users.")
-    return Step(
+    return RunbookStep(
         msg("Verify that the VMs are running"),
         looks=(cmdlets.show_groups(saved),) if saved else (),
         seen=msg("All other VMs are Online and accessible to their users.") if down else every,
         time_us=loss.restart_us if loss.verdict.outage_us else None,
         notes=tuple(notes),
-        owner=Role.USERS,
+        owner=StaffRole.USERS,
         wait=groups_wait(saved, loss.restart_us) if saved else None,
     )
 
 
-def _is_unrecoverable(design: Design, loss: Loss) -> bool:
+def _is_unrecoverable(design: Design, loss: RehearsedFailure) -> bool:
     """Whether no VM can run before the repair, even with manual intervention."""
     return len(loss.down) == len(design.vms)
 
 
-def _recovered_groups(design: Design, loss: Loss) -> tuple[ResourceGroup, ...]:
+def _recovered_groups(design: Design, loss: RehearsedFailure) -> tuple[ResourceGroup, ...]:
     down = {vm.id for vm in loss.down}
     return tuple(group for group in design.groups if group.vm not in down)

@@ -22,18 +22,20 @@ from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
-from designer.runbook.steps import Procedure, Role, Step
-from designer.runbook.timing.rehearsal import Move, Moves, Return, SitePair
+from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
 from designer.runbook.timing.waits import nodes_wait, resync_wait
 
 
-def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect, moves: Moves) -> Procedure:
+def planned_migration_procedure(
+    design: Design, ends: SitePair, dialect: Dialect, moves: RehearsedMoves
+) -> RunbookProcedure:
     """Build the procedure that live-migrates every VM of the primary site to the other site."""
     title = msg("Move the VMs to {site}", site=ends.other.name)
     if not moves.each:
         why = msg("No clustered VM of {site} can run at {other}.", site=ends.home.name, other=ends.other.name)
-        return Procedure("Move", title, (why,))
+        return RunbookProcedure("Move", title, (why,))
     about = msg("For planned maintenance at {site}. No VM is restarted.", site=ends.home.name)
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
@@ -48,17 +50,17 @@ def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect
         *_maintenance(design, ends, dialect, moves.each),
     )
     time_us = _total_us(before) + moves.time_us
-    return Procedure("Move", title, (sentences(about, saving_note(design)),), steps, time_us or None)
+    return RunbookProcedure("Move", title, (sentences(about, saving_note(design)),), steps, time_us or None)
 
 
-def _total_us(steps: Iterable[Step]) -> int:
+def _total_us(steps: Iterable[RunbookStep]) -> int:
     return sum(step.time_us or 0 for step in steps)
 
 
-def _check(design: Design, dialect: Dialect) -> Step:
+def _check(design: Design, dialect: Dialect) -> RunbookStep:
     mirrors = storage.mirrors_of(design, (lun.id for lun in design.luns))
     words = storage.show(mirrors, dialect)
-    return Step(
+    return RunbookStep(
         msg("Check cluster health"),
         looks=(cmdlets.show_nodes(), *words.commands),
         seen=sentences(msg("Every node is Up."), storage.in_sync(design, design.luns) if mirrors else None),
@@ -68,12 +70,12 @@ def _check(design: Design, dialect: Dialect) -> Step:
     )
 
 
-def move_steps(design: Design, dialect: Dialect, moves: tuple[Move, ...]) -> Iterator[Step]:
+def move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> Iterator[RunbookStep]:
     """Yield one step per VM; with many VMs, one loop for those that live-migrate to the same node."""
     return _each_command_once(_move_steps(design, dialect, moves))
 
 
-def _each_command_once(steps: Iterable[Step]) -> Iterator[Step]:
+def _each_command_once(steps: Iterable[RunbookStep]) -> Iterator[RunbookStep]:
     """Drop repeated lines: VMs that share a volume each ask for its reversal."""
     known: set[str] = set()
     for step in steps:
@@ -85,7 +87,7 @@ def _each_command_once(steps: Iterable[Step]) -> Iterator[Step]:
         yield replace(step, commands=tuple(commands))
 
 
-def _move_steps(design: Design, dialect: Dialect, moves: tuple[Move, ...]) -> Iterator[Step]:
+def _move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> Iterator[RunbookStep]:
     looped = [move for move in moves if move.vm.is_vm and move.refused is None]
     if len(looped) <= cmdlets.MOST_LINES:
         yield from (move_step(design, dialect, move) for move in moves)
@@ -94,7 +96,7 @@ def _move_steps(design: Design, dialect: Dialect, moves: tuple[Move, ...]) -> It
         batch, node = [move for move in looped if move.to.id == node_id], design.node(node_id)
         groups = [group for move in batch if (group := design.group_of(move.vm.id)) is not None]
         blackout = duration_text(max(move.blackout_us for move in batch))
-        yield Step(
+        yield RunbookStep(
             msg_n("Move {n} VM to {node}", "Move {n} VMs to {node}", len(batch), node=node.name),
             (cmdlets.live_migrate_each(groups, node, dialect),),
             (cmdlets.show_groups(groups),),
@@ -106,20 +108,20 @@ def _move_steps(design: Design, dialect: Dialect, moves: tuple[Move, ...]) -> It
     yield from (move_step(design, dialect, move) for move in moves if not move.vm.is_vm or move.refused is not None)
 
 
-def move_step(design: Design, dialect: Dialect, move: Move) -> Step:
+def move_step(design: Design, dialect: Dialect, move: RehearsedMove) -> RunbookStep:
     """Build the step that live-migrates one VM, or explains why it cannot be migrated."""
     group = design.group_of(move.vm.id)
     assert group is not None
     if not move.vm.is_vm:
         return _role_step(move, group)
     if move.refused is not None:
-        return Step(
+        return RunbookStep(
             msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name),
             reverse_manually(design, move.vm, move.to),
             notes=(move.refused, msg("Resolve this first, or shut the VM down beforehand.")),
         )
     blackout = msg("This includes a blackout of {time}.", time=duration_text(move.blackout_us))
-    return Step(
+    return RunbookStep(
         msg("Move {vm} to {node}", vm=move.vm.name, node=move.to.name),
         (cmdlets.live_migrate(group, move.to, dialect),),
         (cmdlets.show_groups((group,)),),
@@ -130,15 +132,17 @@ def move_step(design: Design, dialect: Dialect, move: Move) -> Step:
     )
 
 
-def _role_step(move: Move, group: ResourceGroup) -> Step:
+def _role_step(move: RehearsedMove, group: ResourceGroup) -> RunbookStep:
     """Build the step that moves a role other than a VM, which takes it offline."""
     if move.refused is not None:
-        return Step(msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name), notes=(move.refused,))
+        return RunbookStep(
+            msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name), notes=(move.refused,)
+        )
     offline = msg(
         "The role cannot be live-migrated. It is offline for {time}; notify its users.",
         time=duration_text(move.blackout_us),
     )
-    return Step(
+    return RunbookStep(
         msg("Move {vm} to {node}", vm=move.vm.name, node=move.to.name),
         (cmdlets.move_group(group, move.to),),
         (cmdlets.show_groups((group,)),),
@@ -148,7 +152,9 @@ def _role_step(move: Move, group: ResourceGroup) -> Step:
     )
 
 
-def _maintenance(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, ...]) -> tuple[Step, ...]:
+def _maintenance(
+    design: Design, ends: SitePair, dialect: Dialect, moves: tuple[RehearsedMove, ...]
+) -> tuple[RunbookStep, ...]:
     """Pause the nodes of the emptied site: all at once, unless the storage has its own way."""
     steps = [step for kind in storage_steps(design) for step in kind.maintenance(design, dialect, ends.home)]
     if not steps:
@@ -157,7 +163,7 @@ def _maintenance(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[
     return (replace(first, notes=(*_left_behind(design, ends, moves), *first.notes)), *others)
 
 
-def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, ...]) -> Step:
+def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> RunbookStep:
     """Pause the nodes, and check whether quorum survives their sequential shutdown (static votes may not)."""
     nodes = design.nodes_in(ends.home.id)
     verdict = row(design, ">".join(f"node:{node.id}" for node in nodes)).verdict
@@ -165,7 +171,7 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, 
         note = msg("The nodes can be shut down one at a time; the cluster retains quorum.")
     else:
         note = msg("Do not shut down all of these nodes: the cluster would lose quorum and every VM would stop.")
-    return Step(
+    return RunbookStep(
         msg("Pause the nodes of {site}", site=ends.home.name),
         (cmdlets.pause(nodes, dialect),),
         (cmdlets.show_nodes(),),
@@ -178,7 +184,7 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, 
     )
 
 
-def _left_behind(design: Design, ends: SitePair, moves: tuple[Move, ...]) -> tuple[Message, ...]:
+def _left_behind(design: Design, ends: SitePair, moves: tuple[RehearsedMove, ...]) -> tuple[Message, ...]:
     """Name the VMs that cannot migrate: not clustered, or restricted to nodes of this site."""
     moved = {move.vm.id for move in moves if move.refused is None}
     homes = {node.id for node in design.nodes_in(ends.home.id)}
@@ -188,7 +194,7 @@ def _left_behind(design: Design, ends: SitePair, moves: tuple[Move, ...]) -> tup
     return (msg_n("{vms} remains at this site.", "{vms} remain at this site.", len(left), vms=left),)
 
 
-def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
+def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
     """Build the failback procedure. After a planned migration, the steps that repair a failure are skipped."""
     about, kinds = failback_text(design, ends.home), storage_steps(design)
     before = [step for kind in kinds for step in kind.before_return(design, design.luns, ends.home)]
@@ -199,7 +205,7 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
             msg("Did the site fail, as opposed to a planned move?"),
             repair_steps(design, ends, dialect, back),
         ),
-        Step(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
+        RunbookStep(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
         *before,
         *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
@@ -210,10 +216,10 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
         back.resync_us and resync_time(design, [pair.lun for pair in back.pairs], back.resync_us).time_us is None
     )
     time_us = 0 if is_unknown else back.resync_us + _total_us(before) + back.moves.time_us
-    return Procedure("Return", msg("Failback to {site}", site=ends.home.name), (about,), steps, time_us or None)
+    return RunbookProcedure("Return", msg("Failback to {site}", site=ends.home.name), (about,), steps, time_us or None)
 
 
-def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Iterator[Step]:
+def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Iterator[RunbookStep]:
     """Yield the steps after which the repaired site's nodes are Up and its copies replicate again."""
     at_home = [lun for lun in design.luns if lun.r2 and design.site_of(lun.writable_array) == ends.home.id]
     yield _join_again(design, ends, dialect)
@@ -222,7 +228,7 @@ def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return)
         yield from kind.recover(design, at_home)
 
 
-def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> Iterator[Step]:
+def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> Iterator[RunbookStep]:
     """Yield the moves back: live where the storage follows, else offline; then check the pairs that failed back."""
     promoted, moved = set(back.loss.promoted), {move.vm.id for move in back.moves.each}
     offline = {vm.id: vm.node for vm in design.vms if vm.id not in moved and promoted.intersection(vm.luns)}
@@ -238,7 +244,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
     if updated := _updated(design, back):
         mirrors = storage.mirrors_of(design, updated)
         words = storage.show(mirrors, dialect)
-        yield Step(
+        yield RunbookStep(
             msg("Check that the pairs have failed back"),
             looks=words.commands,
             seen=storage.in_sync(design, map(design.lun, updated)),
@@ -249,7 +255,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
                     "moves; otherwise take its VMs offline and run an SRDF failback."
                 ),
             ),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             runs_on=storage.consoles_of(mirrors),
         )
 
@@ -269,22 +275,22 @@ def _caught_up(design: Design, back: Return) -> Message:
     return msg("The pairs that had failed over are R1 Updated, and the others are replicating.")
 
 
-def health_check_step(design: Design) -> Step:
+def health_check_step(design: Design) -> RunbookStep:
     """Build the final health check of a failback."""
     seen = [msg("Every node is Up.")]
     if design.witness is not None:
         seen.append(msg("The witness is Online."))
-    return Step(
+    return RunbookStep(
         msg("Verify that normal operation is restored"),
         looks=(cmdlets.show_quorum(), cmdlets.show_nodes()),
         seen=sentences(*seen),
     )
 
 
-def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> Step:
+def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep:
     nodes = design.nodes_in(ends.home.id)
     names = tuple(node.name for node in nodes)
-    return Step(
+    return RunbookStep(
         msg("Restore the arrays and links first, then {nodes}", nodes=names)
         if design.arrays
         else msg("Restore the links first, then {nodes}", nodes=names),
@@ -304,7 +310,7 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> Step:
     )
 
 
-def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
+def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[RunbookStep]:
     """Yield the manual resync steps for pairs that have stopped replicating, if any."""
     pairs = [pair for pair in back.pairs if not pair.needs_recovery]
     if not pairs:
@@ -326,7 +332,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
         notes.append(
             msg("Both copies have been written to. First decide which one to keep; the other will be overwritten.")
         )
-    yield Step(
+    yield RunbookStep(
         msg("Resume replication"),
         tuple(command for words in instructions for command in words.commands),
         every.commands,
@@ -335,16 +341,16 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
         wait=resync_wait(design, written),
         points=tuple(point for words in instructions for point in words.points),
         notes=(*notes, *dict.fromkeys(note for words in (*instructions, every) for note in words.notes)),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
         runs_on=storage.consoles_of(behind),
     )
 
 
-def _check_direction(mirrors: tuple[Mirrors, ...], dialect: Dialect) -> Step:
+def _check_direction(mirrors: tuple[Mirrors, ...], dialect: Dialect) -> RunbookStep:
     """Verify the direction before a resync, so that a stale copy never overwrites the current one."""
     words = storage.show_direction(mirrors, dialect)
-    return Step(
+    return RunbookStep(
         msg("Check which copy will be overwritten"),
         looks=words.commands,
         seen=sentences(*storage.right_direction(mirrors)),
@@ -357,7 +363,7 @@ def _check_direction(mirrors: tuple[Mirrors, ...], dialect: Dialect) -> Step:
             ),
             *words.notes,
         ),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
         runs_on=storage.consoles_of(mirrors),
     )

@@ -13,7 +13,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.products import storage
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import copies_at
 from designer.storage.lookup import kind_of
 from designer.storage.selection import configured_kind
@@ -35,7 +35,7 @@ def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]
     )
 
 
-def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mapping[str, str]) -> tuple[Step, ...]:
+def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mapping[str, str]) -> tuple[RunbookStep, ...]:
     """Take the VMs offline, switch each volume once, and start the VMs on their ``targets`` (node ids by VM id)."""
     luns = {lun.id: lun for vm_id in targets for lun in switched_manually(design, design.vm(vm_id))}
     together = {lun.consistency_group for lun in luns.values()} - {None}
@@ -47,9 +47,9 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
     steps = (
         _stop(groups, [lun.name for lun in luns.values() if lun.csv]),
         _switch(design, dialect, home, luns),
-        Step(
+        RunbookStep(
             msg("Start the VMs at {site}", site=home.name),
-            (Command("\n".join(_moves(design, home, luns.values(), places))), cmdlets.start_groups(groups)),
+            (RunbookCommand("\n".join(_moves(design, home, luns.values(), places))), cmdlets.start_groups(groups)),
             (cmdlets.show_groups(groups),),
             msg("Every VM is Online."),
         ),
@@ -62,13 +62,13 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
     )
 
 
-def _stop(groups: list[ResourceGroup], volumes: list[str]) -> Step:
+def _stop(groups: list[ResourceGroup], volumes: list[str]) -> RunbookStep:
     lines = [cmdlets.for_each((group.name for group in groups), "Stop-ClusterGroup -Name $_")]
     if volumes:
         lines.append(f"Get-ClusterSharedVolume -Name {listed(volumes)} | Stop-ClusterResource")
-    return Step(
+    return RunbookStep(
         msg("Take the VMs offline"),
-        (Command("\n".join(lines)),),
+        (RunbookCommand("\n".join(lines)),),
         (cmdlets.show_groups(groups),),
         msg("These VMs are Offline."),
         notes=(msg("Their storage cannot be switched while they run. Agree on the downtime with their users first."),),
@@ -76,17 +76,17 @@ def _stop(groups: list[ResourceGroup], volumes: list[str]) -> Step:
     )
 
 
-def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -> Step:
+def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -> RunbookStep:
     arrays = copies_at(design, luns, home)
     mirrors = storage.mirrors_of(design, arrays, arrays)
     words = storage.fail_back(mirrors, dialect, design.cluster.name)
-    return Step(
+    return RunbookStep(
         msg("Make the copies at {site} writable", site=home.name),
         words.commands,
         seen=msg("Hosts at {site} can write to them.", site=home.name),
         points=words.points,
         notes=words.notes,
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=storage.consoles_of(mirrors),
         is_condition=True,
     )

@@ -11,8 +11,8 @@ from designer.model.design import Design
 from designer.model.site import Site
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
-from designer.runbook.steps import Step
-from designer.runbook.timing.rehearsal import Move
+from designer.runbook.steps import RunbookStep
+from designer.runbook.timing.rehearsal import RehearsedMove
 from designer.storage.lookup import kind_of
 from designer.storage.racks import site_fault_domains
 from designer.storage.selection import mirrored_volumes
@@ -26,13 +26,13 @@ def is_site_aware(design: Design, dialect: Dialect) -> bool:
     return dialect is Dialect.W2016 and len(site_fault_domains(design)) > 1
 
 
-def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:
+def place_volumes(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the steps of Build that give each site the CSVs of its VMs."""
     for site in design.sites:
         yield from return_volumes(design, dialect, site)
 
 
-def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
+def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[RunbookStep]:
     """Yield the step that moves the CSVs that belong at the site there."""
     volumes = [lun for lun in _volumes(design) if kind_of(design, lun).owner_site(design, lun) == site.id]
     used = {lun.id for lun in volumes}
@@ -40,7 +40,9 @@ def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Ste
     yield from _step(design, dialect, volumes, site, away=away)
 
 
-def evacuate_volumes(design: Design, dialect: Dialect, moves: Iterable[Move], to: Site) -> Iterator[Step]:
+def evacuate_volumes(
+    design: Design, dialect: Dialect, moves: Iterable[RehearsedMove], to: Site
+) -> Iterator[RunbookStep]:
     """Yield the step that moves the CSVs of the migrating VMs ahead of them."""
     used = {lun_id for move in moves if move.refused is None for lun_id in move.vm.luns}
     yield from _step(design, dialect, [lun for lun in _volumes(design) if lun.id in used], to)
@@ -52,12 +54,12 @@ def _volumes(design: Design) -> list[LunPair]:
 
 def _step(
     design: Design, dialect: Dialect, volumes: list[LunPair], site: Site, *, away: tuple[str, ...] = ()
-) -> Iterator[Step]:
+) -> Iterator[RunbookStep]:
     owners = spread_owners(design, volumes, site.id)
     if not owners:
         return
     is_followed = is_site_aware(design, dialect)
-    yield Step(
+    yield RunbookStep(
         msg("Move the Cluster Shared Volumes to {site}", site=site.name),
         (cmdlets.move_volumes({lun.name: owners[lun.id] for lun in volumes}),),
         (cmdlets.show_shared_volumes(),),

@@ -9,14 +9,22 @@ from designer.model.design import Design
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE
-from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, Command, Procedure, Role, ScriptParameter, Step
+from designer.runbook.steps import (
+    FORCE_QUORUM,
+    FORCE_STORAGE,
+    RunbookCommand,
+    RunbookProcedure,
+    RunbookStep,
+    ScriptParameter,
+    StaffRole,
+)
 
 NODE = ScriptParameter("NodeName", msg("name of the node to maintain"))
-_GROUPS = Command("Get-ClusterGroup")
+_GROUPS = RunbookCommand("Get-ClusterGroup")
 _ALL_ONLINE = msg("Every VM is Online and accessible to its users.")
 
 
-def local_procedures(design: Design, clusters: Sequence[Design], dialect: Dialect) -> Iterator[Procedure]:
+def local_procedures(design: Design, clusters: Sequence[Design], dialect: Dialect) -> Iterator[RunbookProcedure]:
     """Yield what applies to each of the design's clusters; the first one runs the VMs."""
     if any(len(cluster.nodes) > 1 for cluster in clusters):
         yield _maintenance(dialect)
@@ -26,41 +34,43 @@ def local_procedures(design: Design, clusters: Sequence[Design], dialect: Dialec
         yield _storage(design, clusters[0])
 
 
-def _maintenance(dialect: Dialect) -> Procedure:
+def _maintenance(dialect: Dialect) -> RunbookProcedure:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     back = " -Failback Immediate" if drain else ""
     steps = (
-        Step(
+        RunbookStep(
             msg("Check cluster health"),
             looks=(cmdlets.show_nodes(), cmdlets.show_quorum()),
             seen=msg("Every node is Up."),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Drain the node"),
-            (Command(f"Suspend-ClusterNode -Name ${NODE.name}{drain}"),),
+            (RunbookCommand(f"Suspend-ClusterNode -Name ${NODE.name}{drain}"),),
             (_GROUPS,),
             msg("The node is Paused and runs no VM."),
             points=() if drain else (msg("First live migrate its VMs in Failover Cluster Manager."),),
         ),
-        Step(msg("Maintain the node"), seen=msg("The work is done, and the node has rejoined the cluster.")),
-        Step(
+        RunbookStep(msg("Maintain the node"), seen=msg("The work is done, and the node has rejoined the cluster.")),
+        RunbookStep(
             msg("Resume the node"),
-            (Command(f"Resume-ClusterNode -Name ${NODE.name}{back}"),),
+            (RunbookCommand(f"Resume-ClusterNode -Name ${NODE.name}{back}"),),
             (cmdlets.show_nodes(),),
             msg("Every node is Up."),
         ),
     )
-    return Procedure("Maintain", msg("Maintain a node"), (msg("For updates and repairs, one node at a time."),), steps)
+    return RunbookProcedure(
+        "Maintain", msg("Maintain a node"), (msg("For updates and repairs, one node at a time."),), steps
+    )
 
 
-def _node_failure(design: Design, production: Design) -> Procedure:
+def _node_failure(design: Design, production: Design) -> RunbookProcedure:
     events = {f"node:{node.id}" for node in production.nodes}
     effects = (it for it in single_effects(design).of(FailureKind.NODE) if it.event in events)
     worst = max(effects, key=lambda effect: effect.outage_s, default=None) if len(events) > 1 else None
     resync = msg("The restarted VMs are unprotected until they have been resynchronized.")
     steps = (
-        Step(
+        RunbookStep(
             msg("Verify that the VMs are running"),
             looks=(cmdlets.show_nodes(), _GROUPS),
             seen=msg("The failed node's VMs run on the other nodes."),
@@ -69,16 +79,16 @@ def _node_failure(design: Design, production: Design) -> Procedure:
                 *((resync,) if design.replica else ()),
             ),
         ),
-        Step(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
+        RunbookStep(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
     )
     time_us = worst.outage_us if worst else None
-    return Procedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
+    return RunbookProcedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
 
 
-def _quorum(design: Design, dialect: Dialect) -> Procedure:
+def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
     only_here = msg("No VM has been failed over. Otherwise keep the stopped cluster's VMs cut off from the clients.")
     steps = (
-        Step(
+        RunbookStep(
             msg("Decide to force quorum"),
             seen=msg("The incident lead has chosen a node and recorded the time."),
             points=(
@@ -87,10 +97,10 @@ def _quorum(design: Design, dialect: Dialect) -> Procedure:
                 *((only_here,) if design.replica else ()),
             ),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
-            owner=Role.LEAD,
+            owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Force quorum on one node"),
             (cmdlets.force_local_quorum(dialect),),
             seen=msg("Get-ClusterNode shows this node as Up."),
@@ -98,7 +108,7 @@ def _quorum(design: Design, dialect: Dialect) -> Procedure:
             runs_on=msg("the chosen node"),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Join the other running nodes"),
             (cmdlets.join_locally(dialect),),
             (cmdlets.show_nodes(), _GROUPS),
@@ -113,25 +123,25 @@ def _quorum(design: Design, dialect: Dialect) -> Procedure:
     about = [msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")]
     if design.replica:
         about.append(msg("Each cluster has its own quorum, so the loss of one site does not stop the other."))
-    return Procedure("Quorum", FORCE_QUORUM, tuple(about), steps)
+    return RunbookProcedure("Quorum", FORCE_QUORUM, tuple(about), steps)
 
 
-def _storage(design: Design, cluster: Design) -> Procedure:
+def _storage(design: Design, cluster: Design) -> RunbookProcedure:
     """A role that was stopped on purpose is Offline, not Failed, and is left to the administrator."""
-    failed = Command("Get-ClusterGroup | Where-Object { $_.State -eq 'Failed' } | Start-ClusterGroup")
+    failed = RunbookCommand("Get-ClusterGroup | Where-Object { $_.State -eq 'Failed' } | Start-ClusterGroup")
     volumes = (START_VOLUMES,) if any(lun.csv for lun in cluster.luns) else ()
     steps = (
-        Step(
+        RunbookStep(
             msg("Restore the power, the storage and its paths"),
             seen=msg("Every running node sees all its disks."),
             points=(
                 msg("If data is lost, restore the VMs from a backup."),
                 *((msg("No VM has been failed over; its old copy must stay off."),) if design.replica else ()),
             ),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Start the VMs that are still off"),
             (*volumes, failed),
             (_GROUPS,),
@@ -139,8 +149,8 @@ def _storage(design: Design, cluster: Design) -> Procedure:
             points=(msg("Start any role that is still Offline in Failover Cluster Manager."),),
         )
         if cluster.groups
-        else Step(msg("Start the VMs that are still off"), seen=msg("Every VM is running.")),
+        else RunbookStep(msg("Start the VMs that are still off"), seen=msg("Every VM is running.")),
     )
     about = WHEN_STORAGE if cluster.groups else msg("After a failure of the host or its storage.")
     computers = tuple(node.name for node in cluster.nodes) if design.replica else ()
-    return Procedure("Storage", FORCE_STORAGE, (about,), steps, computers=computers)
+    return RunbookProcedure("Storage", FORCE_STORAGE, (about,), steps, computers=computers)

@@ -15,10 +15,10 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.storage_steps import StorageSteps
-from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, Side, commands_of
+from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, Instruction, commands_of
 from designer.runbook.provisioning.addressing import address_points
-from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, FORCE_STORAGE, Command, Role, Step
-from designer.runbook.timing.rehearsal import Loss, copies_at
+from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, FORCE_STORAGE, RunbookCommand, RunbookStep, StaffRole
+from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.arbitration import arbitration_of, lacks_preference
 from designer.storage.selection import mirrored_volumes
@@ -36,7 +36,7 @@ _ENDS_DETOUR = msg("Only one array serves a volume, so until this step the I/O o
 
 
 class ActiveActiveSteps(StorageSteps):
-    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterator[Step]:
+    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         """Yield the steps that connect the arrays, register the mediator, and mirror the volumes."""
         batches = _batches(design, mirrored_volumes(design))
         for lun in {product_of(design, luns[0]).id: luns[0] for luns in reversed(batches)}.values():
@@ -53,7 +53,7 @@ class ActiveActiveSteps(StorageSteps):
             yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
         yield _multipath_step(design, dialect)
 
-    def change_preference(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+    def change_preference(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
         """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
         at_home = (lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == home.id)
         preferring = (lun for lun in at_home if not lacks_preference(lun))
@@ -78,7 +78,7 @@ class ActiveActiveSteps(StorageSteps):
             preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
             yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
 
-    def check_takeover(self, design: Design, loss: Loss) -> Iterator[Step]:
+    def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
         """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""
         luns = mirrored_volumes(design)
         arrays = copies_at(design, (lun.id for lun in luns), loss.site)
@@ -86,7 +86,7 @@ class ActiveActiveSteps(StorageSteps):
             return
         mirrors = storage.mirrors_of(design, arrays, arrays)
         showing = storage.from_table(mirrors, lambda known: known.survive or known.show or storage.CHECK_STATE)
-        yield Step(
+        yield RunbookStep(
             msg("Check that the arrays have kept the volumes online"),
             looks=showing.commands,
             seen=msg("Every volume is online on an array that the running nodes reach."),
@@ -95,11 +95,11 @@ class ActiveActiveSteps(StorageSteps):
                 msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),
                 msg("If a volume is offline nevertheless, continue with “{procedure}”.", procedure=FORCE_STORAGE),
             ),
-            owner=Role.STORAGE,
-            runs_on=Side.HERE.named(mirrors[0].here, mirrors[0].there),
+            owner=StaffRole.STORAGE,
+            runs_on=ArraySide.HERE.named(mirrors[0].here, mirrors[0].there),
         )
 
-    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterator[Step]:
+    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterator[RunbookStep]:
         """Yield the steps that a product needs before volumes that have failed over replicate again."""
         for luns in _batches(design, (lun for lun in failed_over if lun in mirrored_volumes(design))):
             mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
@@ -112,21 +112,21 @@ class ActiveActiveSteps(StorageSteps):
                     step = _until_in_sync(_step(title, mirrors, instruction), design, luns, mirrors)
                     yield replace(step, is_condition=True)
 
-    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
         """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
         if mirrored := mirrored_volumes(design):
             mirrors = storage.mirrors_of(design, (lun.id for lun in mirrored))
-            step = Step(
+            step = RunbookStep(
                 msg("Wait until the arrays are in sync"),
                 points=(_RESYNC_FORCED, MAP_AGAIN),
-                owner=Role.STORAGE,
+                owner=StaffRole.STORAGE,
                 is_condition=True,
-                runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+                runs_on=ArraySide.BOTH.named(mirrors[0].here, mirrors[0].there),
             )
             yield _until_in_sync(step, design, mirrored, mirrors)
 
 
-def _multipath_step(design: Design, dialect: Dialect) -> Step:
+def _multipath_step(design: Design, dialect: Dialect) -> RunbookStep:
     """Build the step that installs MPIO, without which a node sees each path as a disk of its own."""
     verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
     uniform = any(design.array(link.array).site != design.node(link.node).site for link in design.san_links)
@@ -138,10 +138,10 @@ def _multipath_step(design: Design, dialect: Dialect) -> Step:
     )
     if design.uses_iscsi:  # MPIO came with the initiator
         title = msg("Map the volumes to the nodes")
-        return Step(title, seen=seen, points=(mapping,), owner=Role.STORAGE, runs_on=EVERY_ARRAY)
-    return Step(
+        return RunbookStep(title, seen=seen, points=(mapping,), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
+    return RunbookStep(
         msg("Configure MPIO on every node"),
-        (Command(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
+        (RunbookCommand(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
         seen=seen,
         points=(
             msg(
@@ -166,26 +166,28 @@ def _known(mirrors: tuple[Mirrors, ...]) -> ArrayCommands:
     return commands_of(mirrors[0].product_id)
 
 
-def _step(title: Message, mirrors: tuple[Mirrors, ...], *instructions: Instruction | Message) -> Step:
+def _step(title: Message, mirrors: tuple[Mirrors, ...], *instructions: Instruction | Message) -> RunbookStep:
     """Build a step from a vendor's instructions. A message stands for one that is not known."""
     parts = [storage.instructed((mirror, chosen) for mirror in mirrors) for chosen in instructions]
     known = [instruction for instruction in instructions if isinstance(instruction, Instruction)]
     sides = {instruction.on for instruction in known}
-    return Step(
+    return RunbookStep(
         title,
         tuple(command for part in parts for command in part.commands),
         points=tuple(point for part in parts for point in part.points),
         notes=tuple(dict.fromkeys(note for part in parts for note in part.notes)),
         references=tuple(dict.fromkeys(number for instruction in known for number in instruction.references)),
-        owner=Role.STORAGE,
-        runs_on=(sides.pop() if len(sides) == 1 else Side.BOTH).named(mirrors[0].here, mirrors[0].there),
+        owner=StaffRole.STORAGE,
+        runs_on=(sides.pop() if len(sides) == 1 else ArraySide.BOTH).named(mirrors[0].here, mirrors[0].there),
     )
 
 
-def _until_in_sync(step: Step, design: Design, luns: tuple[LunPair, ...], mirrors: tuple[Mirrors, ...]) -> Step:
+def _until_in_sync(
+    step: RunbookStep, design: Design, luns: tuple[LunPair, ...], mirrors: tuple[Mirrors, ...]
+) -> RunbookStep:
     """Make a step wait for the mirrors."""
     show, looks = _known(mirrors).show, storage.from_table(mirrors, lambda known: known.show).commands
-    if show is not None and show.on is Side.HERE:  # either array reports the state, so stay in the step's console
+    if show is not None and show.on is ArraySide.HERE:  # either array reports the state, so stay in the step's console
         looks = tuple(replace(look, runs_on=None) for look in looks)
     return replace(
         step,
@@ -195,7 +197,7 @@ def _until_in_sync(step: Step, design: Design, luns: tuple[LunPair, ...], mirror
     )
 
 
-def _connection_step(design: Design, lun: LunPair) -> Step:
+def _connection_step(design: Design, lun: LunPair) -> RunbookStep:
     mirrors, ends = storage.mirrors_of(design, (lun.id,)), {copy.array for copy in lun.copies}
     protocols = dict.fromkeys(link.protocol for link in design.replication_links if {link.a, link.b} == ends)
     known = _known(mirrors)
@@ -213,11 +215,11 @@ def _connection_step(design: Design, lun: LunPair) -> Step:
         step,
         seen=msg("Each array reports its partner as connected."),
         points=tuple(points),
-        runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+        runs_on=ArraySide.BOTH.named(mirrors[0].here, mirrors[0].there),
     )
 
 
-def _mediator_step(design: Design, lun: LunPair) -> Iterator[Step]:
+def _mediator_step(design: Design, lun: LunPair) -> Iterator[RunbookStep]:
     mediator = mediator_of(design)
     if mediator is None:
         return
@@ -230,12 +232,12 @@ def _mediator_step(design: Design, lun: LunPair) -> Iterator[Step]:
         step,
         seen=msg("Both arrays reach the mediator."),
         points=(*_mediator_points(design, mediator), *address_points(design, mediator.id), *step.points),
-        runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+        runs_on=ArraySide.BOTH.named(mirrors[0].here, mirrors[0].there),
     )
 
 
-def _fixed_preference_step(product: str, home: Site, mirrors: tuple[Mirrors, ...]) -> Step:
-    return Step(
+def _fixed_preference_step(product: str, home: Site, mirrors: tuple[Mirrors, ...]) -> RunbookStep:
+    return RunbookStep(
         msg("Keep the array of {site} running", site=home.name),
         notes=(
             msg(
@@ -244,8 +246,8 @@ def _fixed_preference_step(product: str, home: Site, mirrors: tuple[Mirrors, ...
                 product=product,
             ),
         ),
-        owner=Role.STORAGE,
-        runs_on=Side.THERE.named(mirrors[0].here, mirrors[0].there),
+        owner=StaffRole.STORAGE,
+        runs_on=ArraySide.THERE.named(mirrors[0].here, mirrors[0].there),
     )
 
 

@@ -14,13 +14,13 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, unless_found
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import Command, Role, Step, Wait
-from designer.runbook.timing.rehearsal import Loss
+from designer.runbook.steps import RunbookCommand, RunbookStep, StaffRole, Wait
+from designer.runbook.timing.rehearsal import RehearsedFailure
 from designer.storage.pool_quorum import copies_per_node
 
 _SOURCES = ("S87", "S60")
-_HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S151", "S60"))
-_VERSION = Command(
+_HEALTH = RunbookCommand("Get-VirtualDisk\nGet-StorageJob", ("S151", "S60"))
+_VERSION = RunbookCommand(
     "(Get-CimInstance -Namespace root/microsoft/windows/storage -ClassName MSFT_StoragePool "
     "-Filter 'IsPrimordial = false').CimInstanceProperties['Version'].Value",
     _SOURCES,
@@ -38,18 +38,18 @@ class PoolSteps(StorageSteps):
 
     maintenance_notes: ClassVar[tuple[Message, ...]] = (_ONE_AT_A_TIME,)
 
-    def validation(self, design: Design) -> Command:
-        return Command(
+    def validation(self, design: Design) -> RunbookCommand:
+        return RunbookCommand(
             f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${cmdlets.POOL_TESTS}"
         )
 
-    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
         return _repair_steps(design)
 
-    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
+    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterator[RunbookStep]:
         """Pause, resume and repair each node in turn: a drain is refused while a volume is unhealthy (S151)."""
         for index, node in enumerate(design.nodes_in(site.id)):
-            yield Step(
+            yield RunbookStep(
                 msg("Pause {node}", node=node.name),
                 (cmdlets.pause((node,), dialect),),
                 (cmdlets.show_nodes(),),
@@ -58,9 +58,9 @@ class PoolSteps(StorageSteps):
                 references=("S151",),
                 is_condition=True,
             )
-            yield Step(
+            yield RunbookStep(
                 msg("Resume {node} after its maintenance", node=node.name),
-                (Command(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
+                (RunbookCommand(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
                 (cmdlets.show_nodes(),),
                 msg("Every node is Up."),
                 points=(msg("The maintenance of {node} is complete, and the node is running.", node=node.name),),
@@ -68,7 +68,7 @@ class PoolSteps(StorageSteps):
             )
             yield from _repair_steps(design)
 
-    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
         return _repair_steps(design)
 
 
@@ -84,11 +84,11 @@ class CampusSteps(PoolSteps):
             yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
         yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
 
-    def create_storage(self, design: Design) -> Iterator[Step]:
-        yield Step(
+    def create_storage(self, design: Design) -> Iterator[RunbookStep]:
+        yield RunbookStep(
             msg("Define the racks as fault domains"),
             (_racks(design),),
-            (Command("Get-ClusterFaultDomain"),),
+            (RunbookCommand("Get-ClusterFaultDomain"),),
             msg("Every node is listed under its rack."),
             notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
             is_condition=True,
@@ -96,55 +96,55 @@ class CampusSteps(PoolSteps):
         for pool in design.pools:
             yield from _pool_steps(design, pool)
 
-    def check_takeover(self, design: Design, loss: Loss) -> Iterator[Step]:
-        yield Step(
+    def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
+        yield RunbookStep(
             msg("Check that the volumes are online"),
-            looks=(Command("Get-ClusterSharedVolume"), _HEALTH),
+            looks=(RunbookCommand("Get-ClusterSharedVolume"), _HEALTH),
             seen=msg("Every volume is Online. It is reported as degraded until the other rack returns."),
             notes=(
                 msg("After forced quorum, bring any volume that stays Offline online in Failover Cluster Manager."),
                 msg("Do not retire or remove the drives of a rack that is expected to return."),
             ),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
         )
 
 
-def _pool_steps(design: Design, pool: StoragePool) -> Iterator[Step]:
+def _pool_steps(design: Design, pool: StoragePool) -> Iterator[RunbookStep]:
     name = quoted(pool.name)
     enabling = cmdlets.enable_pools(f" -PoolFriendlyName {name}") + f"\nUpdate-StoragePool -FriendlyName {name}"
-    yield Step(
+    yield RunbookStep(
         msg("Enable Storage Spaces Direct"),
-        (Command(enabling, _SOURCES),),
-        (_VERSION, Command(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
+        (RunbookCommand(enabling, _SOURCES),),
+        (_VERSION, RunbookCommand(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
         msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
         notes=(msg("The pool claims every eligible drive of the nodes."),),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
     volumes = design.luns_on(pool.id)
     if volumes:
-        yield Step(
+        yield RunbookStep(
             msg_n("Create {n} volume", "Create {n} volumes", len(volumes)),
             (_volumes(pool, volumes),),
-            (Command("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
+            (RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
             msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
             notes=(_NESTED,) if copies_per_node(design) > 1 else (),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
         )
 
 
-def _repair_steps(design: Design) -> Iterator[Step]:
+def _repair_steps(design: Design) -> Iterator[RunbookStep]:
     """Yield the wait until every volume has all its copies, which must precede any further interruption."""
     if design.pools:
         pool = design.pools[0]  # pools that replicate each other hold the same volumes
-        yield Step(
+        yield RunbookStep(
             msg("Wait until the pool has all its copies")
             if len(design.pools) == 1
             else msg("Wait until the pools have all their copies"),
             looks=(_HEALTH,),
             seen=msg("Every volume is Healthy, and no repair job is running."),
             notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             is_condition=True,
             wait=_repair_wait(design, pool),
         )
@@ -160,7 +160,7 @@ def _repair_wait(design: Design, pool: StoragePool) -> Wait:
     )
 
 
-def _racks(design: Design) -> Command:
+def _racks(design: Design) -> RunbookCommand:
     campus = f"{design.cluster.name} campus"
     lines = [*cmdlets.add_fault_domain(campus, "Site")]
     for site in design.sites:
@@ -169,10 +169,10 @@ def _racks(design: Design) -> Command:
             lines += cmdlets.add_fault_domain(site.name, f"Rack -FaultDomain {quoted(campus)}")
             rows = [{"Node": quoted(node.name), "Rack": rack} for node in nodes]
             lines.append(repeated(rows, "Set-ClusterFaultDomain -Name $Node -FaultDomain $Rack"))
-    return Command("\n".join(lines), _SOURCES)
+    return RunbookCommand("\n".join(lines), _SOURCES)
 
 
-def _volumes(pool: StoragePool, luns: Iterable[LunPair]) -> Command:
+def _volumes(pool: StoragePool, luns: Iterable[LunPair]) -> RunbookCommand:
     rows = [{"Name": quoted(lun.name), "Size": f"{lun.r1.size_gib}GB", "Pool": quoted(pool.name)} for lun in luns]
     copies = f" -NumberOfDataCopies {pool.copies}" if pool.copies > 2 else ""
     line = (
@@ -180,4 +180,4 @@ def _volumes(pool: StoragePool, luns: Iterable[LunPair]) -> Command:
         "-FileSystem CSVFS_ReFS -ResiliencySettingName Mirror "
         f"-PhysicalDiskRedundancy {pool.copies - 1}{copies}"
     )
-    return Command(repeated(rows, *unless_found("Get-VirtualDisk -FriendlyName $Name", line)), _SOURCES)
+    return RunbookCommand(repeated(rows, *unless_found("Get-VirtualDisk -FriendlyName $Name", line)), _SOURCES)

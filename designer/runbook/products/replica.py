@@ -23,7 +23,7 @@ from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE
 from designer.runbook.provisioning.networks import replication_networks
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Role, ScriptParameter, Step, Wait
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import kind_of
 from designer.storage.selection import replica_volumes
@@ -33,7 +33,7 @@ REPLICATION_SUBNET = ScriptParameter(
     "ReplicationSubnet", msg("network address of each replication subnet, such as 10.0.9.0"), is_list=True
 )
 _SOURCES = ("S56", "S60")
-_STATUS = Command("(Get-SRGroup).Replicas | Select-Object ReplicationStatus, NumOfBytesRemaining", _SOURCES)
+_STATUS = RunbookCommand("(Get-SRGroup).Replicas | Select-Object ReplicationStatus, NumOfBytesRemaining", _SOURCES)
 _CONTINUOUS = array_of(("ContinuouslyReplicating", "ContinuouslyReplicating_InRPO"))
 _MOVE_VOLUME = (
     "if ((Get-ClusterSharedVolume -Name $Disk).OwnerNode.Name -ne $Node) "
@@ -53,10 +53,10 @@ class ReplicaSteps(StorageSteps):
     def prerequisites(self, design: Design) -> Iterator[Message]:
         return replica_conditions(design)
 
-    def prepare_volumes(self, design: Design) -> Iterator[Step]:
+    def prepare_volumes(self, design: Design) -> Iterator[RunbookStep]:
         """Yield the step that prepares a log volume for each replication group on each site's array."""
         if groups := [luns for luns in _groups(design) if kind_of(design, luns[0]).has_arrays]:
-            yield Step(
+            yield RunbookStep(
                 msg("Prepare the data and log volumes at both sites"),
                 seen=msg_n(
                     "Each site has {n} log volume of at least {size}\u00a0GB.",
@@ -71,16 +71,16 @@ class ReplicaSteps(StorageSteps):
                 ),
                 references=("S56",),
                 runs_on=msg("one node at each site"),
-                owner=Role.STORAGE,
+                owner=StaffRole.STORAGE,
             )
 
-    def start_replication(self, design: Design, dialect: Dialect) -> Iterator[Step]:
+    def start_replication(self, design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         return partnerships(design, dialect)
 
-    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
         return _volume_steps(design, design.luns, home, to)
 
-    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
         return _volume_steps(design, luns, home, home)
 
 
@@ -103,7 +103,7 @@ def replica_conditions(design: Design | None = None) -> Iterator[Message]:
     )
 
 
-def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
+def partnerships(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the test and partnership steps. Disks must belong to roles before they can be tested or replicated."""
     if dialect is not Dialect.W2016:
         return
@@ -111,20 +111,20 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
     if not groups:
         return
     yield from _topology_test(design, groups[0])
-    yield Step(
+    yield RunbookStep(
         msg("Return the disks to Available Storage"),
         _move_to_sources(design, groups),
         seen=msg("The log disks and the destination data disks are in Available Storage."),
         points=(msg("Remove the disks from both temporary roles, then remove the roles and any test files."),),
         runs_on=ANY_NODE,
         references=("S56",),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
-    yield Step(
+    yield RunbookStep(
         msg_n("Create {n} replication partnership", "Create {n} replication partnerships", len(groups)),
-        (Command(_create(design, groups), _SOURCES, by_hand=True, runs_on=ANY_NODE),),
-        (Command("Get-SRPartnership", _SOURCES),),
+        (RunbookCommand(_create(design, groups), _SOURCES, by_hand=True, runs_on=ANY_NODE),),
+        (RunbookCommand("Get-SRPartnership", _SOURCES),),
         msg("Every partnership is listed."),
         points=tuple(_log_points(design, groups)),
         notes=(
@@ -132,7 +132,7 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
             msg("Available Storage moves to each source node, where the other site's disks stay offline."),
             _PLACEHOLDERS,
         ),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
     if _has_own_link(design) or replication_networks(design):
@@ -148,13 +148,13 @@ def shared_volumes(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:
     return tuple(lun for lun in luns if lun.csv and kind_of(design, lun).reverses_automatically(design, lun))
 
 
-def move_volumes(luns: Iterable[LunPair], node: Node) -> Command:
+def move_volumes(luns: Iterable[LunPair], node: Node) -> RunbookCommand:
     """Move CSVs to another site, which reverses their replication. Their VMs are migrated afterwards."""
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node.name)} for lun in luns]
-    return Command(repeated(rows, _MOVE_VOLUME), _SOURCES)
+    return RunbookCommand(repeated(rows, _MOVE_VOLUME), _SOURCES)
 
 
-def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Command, ...]:
+def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[RunbookCommand, ...]:
     """Reverse replication manually for disks that do not follow their group, such as asynchronous ones in 2016."""
     luns = [design.lun(lun_id) for lun_id in vm.luns]
     stuck = [
@@ -167,10 +167,10 @@ def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Co
     at_home = design.site_of(stuck[0].r1.array) == node.site
     mirrors = mirrors_of(design, (lun.id for lun in stuck))
     text = "\n".join(reverse_replica(mirror, design.cluster.name, home=at_home) for mirror in mirrors)
-    return (Command(text, _SOURCES, by_hand=True, runs_on=ANY_NODE),)
+    return (RunbookCommand(text, _SOURCES, by_hand=True, runs_on=ANY_NODE),)
 
 
-def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) -> Iterator[Step]:
+def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) -> Iterator[RunbookStep]:
     """Yield the wait for continuous replication, then move each CSV whose usual source is ``home`` to ``to``."""
     if to == home and Era.W2016 in design.eras:
         yield _return_destination_disks(home)
@@ -187,7 +187,7 @@ def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site)
             "VM follows, its I/O crosses the link.",
             time=duration_text(timings.role_change_ms * US_PER_MS),
         )
-        yield Step(
+        yield RunbookStep(
             msg("Move the Cluster Shared Volumes to {site}", site=to.name),
             tuple(move_volumes(volumes[index :: len(nodes)], node) for index, node in enumerate(nodes)),
             (show_shared_volumes(), _STATUS),
@@ -203,16 +203,16 @@ def _has_own_link(design: Design) -> bool:
     return any(link.carried_by is None and not is_on_routes(design, link) for link in design.replication_links)
 
 
-def _continuous_step(design: Design, note: Message) -> Step:
+def _continuous_step(design: Design, note: Message) -> RunbookStep:
     seen = msg("Every replica is ContinuouslyReplicating.")
     if any(lun.mode is ReplicationMode.ASYNC for lun in replica_volumes(design)):
         seen = msg("Every replica is ContinuouslyReplicating or, if asynchronous, ContinuouslyReplicating_InRPO.")
-    return Step(
+    return RunbookStep(
         msg("Wait until replication is continuous"),
         looks=(_STATUS,),
         seen=seen,
         notes=(note,),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
         wait=_replication_wait(design),
     )
@@ -231,11 +231,11 @@ def _replication_wait(design: Design) -> Wait:
     )
 
 
-def _return_destination_disks(site: Site) -> Step:
+def _return_destination_disks(site: Site) -> RunbookStep:
     """Windows Server 2016 can leave the disks of a site that was down with the nodes of the other site (S56)."""
-    return Step(
+    return RunbookStep(
         msg("Check that the destination disks are at {site}", site=site.name),
-        looks=(Command("Get-ClusterGroup"),),
+        looks=(RunbookCommand("Get-ClusterGroup"),),
         points=(
             msg(
                 "If a node at the other site owns a group with disks of {site}, move the group to a node at {site} "
@@ -245,14 +245,14 @@ def _return_destination_disks(site: Site) -> Step:
         ),
         notes=(msg("After a failure, Windows Server 2016 may not move these disks back by itself."),),
         references=("S56",),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
     )
 
 
-def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Step]:
+def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[RunbookStep]:
     """Yield the steps that test one partnership. The test cannot reach disks in Available Storage (S150)."""
     source, target = _ends(design, luns)
-    yield Step(
+    yield RunbookStep(
         msg("Put the disks to be tested into temporary roles"),
         _move_to_sources(design, (luns,)),
         runs_on=ANY_NODE,
@@ -270,11 +270,11 @@ def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Step]:
             ),
         ),
         references=("S56",),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
     )
-    yield Step(
+    yield RunbookStep(
         msg("Test the replication topology"),
-        (Command(_test(design, luns), _SOURCES, by_hand=True),),
+        (RunbookCommand(_test(design, luns), _SOURCES, by_hand=True),),
         seen=msg("The report shows that all requirements are met and gives the required log size."),
         notes=(
             msg(
@@ -287,7 +287,7 @@ def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Step]:
             ),
             _PLACEHOLDERS,
         ),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=msg("{node}", node=source),
     )
 
@@ -301,15 +301,15 @@ def _log_points(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> Iter
         yield msg("Use these log volumes. {pairs}.", pairs=text)
 
 
-def _move_to_sources(design: Design, groups: Iterable[tuple[LunPair, ...]]) -> tuple[Command, ...]:
+def _move_to_sources(design: Design, groups: Iterable[tuple[LunPair, ...]]) -> tuple[RunbookCommand, ...]:
     """Make the node that the next command names as the source the owner of its CSVs (S150)."""
     rows = [
         {"Disk": quoted(lun.name), "Node": quoted(_ends(design, luns)[0])} for luns in groups for lun in luns if lun.csv
     ]
-    return (Command(repeated(rows, _MOVE_VOLUME), ("S56", "S150")),) if rows else ()
+    return (RunbookCommand(repeated(rows, _MOVE_VOLUME), ("S56", "S150")),) if rows else ()
 
 
-def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> Step:
+def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> RunbookStep:
     """Confine each partnership to the cluster networks of the replication subnets (S150)."""
     subnets, cluster = f"${REPLICATION_SUBNET.name}", quoted(design.cluster.name)
     rows = [{**_row(design, luns), "Cluster": cluster} for luns in groups]
@@ -326,16 +326,16 @@ def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) ->
         *((f"$Found = {array_of(designed)}",) if designed else search),
         repeated(rows, f"Set-SRNetworkConstraint {ends} -SourceNWInterface $Found -DestinationNWInterface $Found"),
     )
-    return Step(
+    return RunbookStep(
         msg("Restrict replication to its network"),
-        (Command("\n".join(lines), ("S150", "S60")),),
-        (Command(repeated(rows, f"Get-SRNetworkConstraint {ends}"), ("S150", "S60")),),
+        (RunbookCommand("\n".join(lines), ("S150", "S60")),),
+        (RunbookCommand(repeated(rows, f"Get-SRNetworkConstraint {ends}"), ("S150", "S60")),),
         msg("Every partnership uses only the replication network."),
         notes=(
             msg("Without this constraint, replication can use any network between the nodes."),
             msg("The failure analysis assumes that the replication network carries no heartbeats."),
         ),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
     )
 
 

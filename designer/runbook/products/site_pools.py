@@ -12,9 +12,9 @@ from designer.runbook.products.pool import PoolSteps
 from designer.runbook.products.storage import copy_of
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE, node_beside
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Role, Step
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole
 
-_POOLS = Command("Get-StoragePool", ("S197", "S60"))
+_POOLS = RunbookCommand("Get-StoragePool", ("S197", "S60"))
 _NEW_VOLUME = (
     "New-Volume -CimSession $Node -StoragePoolFriendlyName $Pool -FriendlyName $Name -Size $Size -FileSystem ReFS "
     "-ResiliencySettingName Mirror -PhysicalDiskRedundancy {redundancy}"
@@ -25,21 +25,21 @@ class SitePoolSteps(PoolSteps):
     def prerequisites(self, design: Design) -> Iterator[Message]:
         yield msg("All pool drives are empty, and both sites have the same number of nodes.")
 
-    def create_storage(self, design: Design) -> Iterator[Step]:
-        yield Step(
+    def create_storage(self, design: Design) -> Iterator[RunbookStep]:
+        yield RunbookStep(
             msg("Enable Storage Spaces Direct"),
-            (Command(enable_pools(), ("S197", "S60")),),
+            (RunbookCommand(enable_pools(), ("S197", "S60")),),
             (_POOLS,),
             msg("Each site has a pool of its own."),
             notes=(msg("The pool claims every eligible drive of the nodes."),),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             is_condition=True,
         )
         yield _naming_step(design)
         yield from (_volume_step(design, pool) for pool in design.pools if design.luns_on(pool.id))
 
 
-def _naming_step(design: Design) -> Step:
+def _naming_step(design: Design) -> RunbookStep:
     rows = [
         {"Found": quoted(f"<POOL of {design.name_of(pool.site or pool.id)}>"), "Pool": quoted(pool.name)}
         for pool in design.pools
@@ -50,18 +50,18 @@ def _naming_step(design: Design) -> Step:
             "Get-StoragePool -FriendlyName $Pool", "Set-StoragePool -FriendlyName $Found -NewFriendlyName $Pool"
         ),
     )
-    return Step(
+    return RunbookStep(
         msg("Name the pools"),
-        (Command(renaming, ("S60",), by_hand=True, runs_on=ANY_NODE),),
+        (RunbookCommand(renaming, ("S60",), by_hand=True, runs_on=ANY_NODE),),
         (_POOLS,),
         msg("The pools are named {names}.", names=tuple(pool.name for pool in design.pools)),
         notes=(msg("Replace <POOL of …> with the name that Windows gave to the pool of that site."),),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
 
 
-def _volume_step(design: Design, pool: StoragePool) -> Step:
+def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
     """Create the volumes as plain cluster disks with their own names. Only the sources become CSVs, in a later step."""
     node = quoted(node_beside(design, pool.id))
     names = {_volume_name(lun, pool): lun for lun in design.luns_on(pool.id)}
@@ -82,15 +82,15 @@ def _volume_step(design: Design, pool: StoragePool) -> Step:
         *when(f"Get-ClusterResource -Name $Disk {IF_ANY}", "(Get-ClusterResource -Name $Disk).Name = $Name"),
     )
     text = "\n".join((repeated([{"Node": node}], *TAKE_AVAILABLE_STORAGE), repeated(rows, *lines)))
-    return Step(
+    return RunbookStep(
         msg("Create the data and log volumes in {pool}", pool=pool.name),
-        (Command(text, ("S198", "S60")),),
-        (Command("Get-ClusterResource"),),
+        (RunbookCommand(text, ("S198", "S60")),),
+        (RunbookCommand("Get-ClusterResource"),),
         msg("Available Storage has a disk for each volume."),
         points=(
             msg("Afterwards, give each volume a drive letter. If the letters run out, note its path from Get-Volume."),
         ),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         is_condition=True,
     )
 

@@ -16,8 +16,8 @@ from designer.runbook.cmdlets import MOST_LINES, for_each
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, commands_of, filled
 from designer.runbook.quoting import comment, is_plain, quoted
-from designer.runbook.steps import ANY_NODE, Command
-from designer.runbook.tools import TOOLS, Tool
+from designer.runbook.steps import ANY_NODE, RunbookCommand
+from designer.runbook.tools import TOOLS, ReplicationTool
 from designer.storage.lookup import kind_of
 
 
@@ -28,7 +28,7 @@ class Mirrors:
     ``here`` is the array that receives the commands, whose copy is or will be writable; ``there`` holds the other copy.
     """
 
-    tool: Tool
+    tool: ReplicationTool
     name: str
     is_group: bool
     is_async: bool
@@ -60,7 +60,7 @@ _PLACEHOLDERS = {
 class StorageCommands:
     """Commands by product, the names of the mirrors for which none is known, and the vendor's checklist items."""
 
-    commands: tuple[Command, ...]
+    commands: tuple[RunbookCommand, ...]
     unsaid: tuple[str, ...]
     told: tuple[Message, ...] = ()
 
@@ -101,17 +101,19 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
     return tuple(mirrors.values())
 
 
-def tool_of(design: Design, lun: LunPair) -> Tool:
+def tool_of(design: Design, lun: LunPair) -> ReplicationTool:
     """Return the command set that fits the arrays of both copies."""
     if not (kind := kind_of(design, lun)).has_arrays:
-        return Tool.STORAGE_REPLICA if kind.replicates_by_nodes else Tool.OTHER
+        return ReplicationTool.STORAGE_REPLICA if kind.replicates_by_nodes else ReplicationTool.OTHER
     ids = {product_for(lun.technology, design.array(copy.array).family).id for copy in lun.copies}
-    return TOOLS.get(ids.pop(), Tool.OTHER) if len(ids) == 1 else Tool.OTHER
+    return TOOLS.get(ids.pop(), ReplicationTool.OTHER) if len(ids) == 1 else ReplicationTool.OTHER
 
 
 def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
     """Name the arrays of the mirrors that are managed in their own console; None if there is no such mirror."""
-    names = tuple(dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is not Tool.STORAGE_REPLICA))
+    names = tuple(
+        dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is not ReplicationTool.STORAGE_REPLICA)
+    )
     return msg("{names}", names=names) if names else None
 
 
@@ -136,7 +138,7 @@ def in_sync(design: Design, luns: Iterable[LunPair]) -> Message:
 
 def is_updated(design: Design, lun: LunPair, state: PairState) -> bool:
     """Whether :func:`catch_up` ends in R1 Updated, which only a failback turns into Synchronized (S30)."""
-    return state is PairState.FAILED_OVER and tool_of(design, lun) is Tool.SRDF
+    return state is PairState.FAILED_OVER and tool_of(design, lun) is ReplicationTool.SRDF
 
 
 def show(mirrors: Iterable[Mirrors], dialect: Dialect) -> StorageCommands:
@@ -251,19 +253,22 @@ def _generic_direction(here: str, there: str) -> Message:
     return msg("The copy on {here} is the source and the copy on {there} is the destination.", here=here, there=there)
 
 
-_DIRECTIONS: dict[Tool, Callable[[str, str], Message]] = {
-    Tool.MIRRORVIEW: _mirrorview_direction,
-    Tool.SRDF: _srdf_direction,
-    Tool.STORAGE_REPLICA: _generic_direction,
-    Tool.OTHER: _generic_direction,
+_DIRECTIONS: dict[ReplicationTool, Callable[[str, str], Message]] = {
+    ReplicationTool.MIRRORVIEW: _mirrorview_direction,
+    ReplicationTool.SRDF: _srdf_direction,
+    ReplicationTool.STORAGE_REPLICA: _generic_direction,
+    ReplicationTool.OTHER: _generic_direction,
 }
 
 
 _ANY = "{name}"
 _Line = Callable[[Mirrors], str]
 _Template = Callable[[ArrayCommands], Instruction | Message | None]
-_SOURCES = {Tool.MIRRORVIEW: ("S170",), Tool.STORAGE_REPLICA: ("S56", "S60")}
-_RUNS_ON = {Tool.MIRRORVIEW: msg("a host with Navisphere Secure CLI"), Tool.STORAGE_REPLICA: ANY_NODE}
+_SOURCES = {ReplicationTool.MIRRORVIEW: ("S170",), ReplicationTool.STORAGE_REPLICA: ("S56", "S60")}
+_RUNS_ON = {
+    ReplicationTool.MIRRORVIEW: msg("a host with Navisphere Secure CLI"),
+    ReplicationTool.STORAGE_REPLICA: ANY_NODE,
+}
 _BY_GUIDE = msg("carry out this step in the array's console, as the vendor's guide describes.")
 CHECK_STATE = msg("check the state of the pairs in the array's console.")
 _SRDF_QUERY = msg("query the state of the SRDF pairs, in Unisphere or Solutions Enabler.")
@@ -282,10 +287,10 @@ def _build_commands(
 
     A message stands for a command that no vendor's document at hand shows; it becomes one checklist item per array.
     """
-    known: dict[Tool, _Line | Message] = {Tool.SRDF: srdf, Tool.MIRRORVIEW: mirrorview}
+    known: dict[ReplicationTool, _Line | Message] = {ReplicationTool.SRDF: srdf, ReplicationTool.MIRRORVIEW: mirrorview}
     if dialect is Dialect.W2016:
-        known[Tool.STORAGE_REPLICA] = replica
-    typed: dict[tuple[Tool, _Line], list[Mirrors]] = {}
+        known[ReplicationTool.STORAGE_REPLICA] = replica
+    typed: dict[tuple[ReplicationTool, _Line], list[Mirrors]] = {}
     worded: dict[tuple[str, Message], list[str]] = {}
     others = []
     for mirror in mirrors:
@@ -297,7 +302,9 @@ def _build_commands(
         else:
             others.append(mirror)
     commands = (
-        Command("\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON[tool])
+        RunbookCommand(
+            "\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON[tool]
+        )
         for (tool, line), own in typed.items()
     )
     items = (_item(names, array, action) for (array, action), names in worded.items())
@@ -358,14 +365,14 @@ def _item(names: list[str], array: str, action: Message) -> Message:
     return msg("{names}, on {array}: {action}", names=", ".join(names), array=array, action=action)
 
 
-def _command(instruction: Instruction, here: str, there: str, units: list[str]) -> Command:
+def _command(instruction: Instruction, here: str, there: str, units: list[str]) -> RunbookCommand:
     """An array's console has no loops: for many units, the commands are given once, below the list of names."""
     is_many = len(units) > MOST_LINES and "{name}" in instruction.command
     texts = (
         filled(instruction.command, name=unit, here=here, there=there) for unit in (["<NAME>"] if is_many else units)
     )
     text = "\n".join((*([_name_list(units)] if is_many else []), *dict.fromkeys(texts)))
-    return Command(text, instruction.references, by_hand=True, runs_on=instruction.on.named(here, there))
+    return RunbookCommand(text, instruction.references, by_hand=True, runs_on=instruction.on.named(here, there))
 
 
 def _list(mirror: Mirrors, array: str) -> str:

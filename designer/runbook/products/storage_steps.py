@@ -8,8 +8,8 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.runbook.dialect import Dialect
-from designer.runbook.steps import Command, Step
-from designer.runbook.timing.rehearsal import Loss
+from designer.runbook.steps import RunbookCommand, RunbookStep
+from designer.runbook.timing.rehearsal import RehearsedFailure
 
 
 class StorageSteps:
@@ -21,46 +21,46 @@ class StorageSteps:
     def prerequisites(self, design: Design) -> Iterable[Message]:
         return ()
 
-    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterable[Step]:
+    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterable[RunbookStep]:
         """Build, before the nodes get their features."""
         return ()
 
-    def prepare_volumes(self, design: Design) -> Iterable[Step]:
+    def prepare_volumes(self, design: Design) -> Iterable[RunbookStep]:
         """Build, after the LUNs are formatted and before the cluster exists."""
         return ()
 
-    def validation(self, design: Design) -> Command | None:
+    def validation(self, design: Design) -> RunbookCommand | None:
         """Return the command that validates the nodes, if this kind needs particular tests."""
         return None
 
-    def create_storage(self, design: Design) -> Iterable[Step]:
+    def create_storage(self, design: Design) -> Iterable[RunbookStep]:
         """Build, as soon as the cluster exists."""
         return ()
 
-    def start_replication(self, design: Design, dialect: Dialect) -> Iterable[Step]:
+    def start_replication(self, design: Design, dialect: Dialect) -> Iterable[RunbookStep]:
         """Build, once the disks belong to their roles."""
         return ()
 
-    def before_move(self, design: Design, home: Site, to: Site) -> Iterable[Step]:
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterable[RunbookStep]:
         """Planned move, before the VMs leave ``home``."""
         return ()
 
-    def change_preference(self, design: Design, home: Site, to: Site) -> Iterable[Step]:
+    def change_preference(self, design: Design, home: Site, to: Site) -> Iterable[RunbookStep]:
         """Planned move and failback: the volumes that belong at ``home`` are now used at ``to``."""
         return ()
 
-    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterable[Step]:
+    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterable[RunbookStep]:
         """Planned move: the steps that replace pausing all nodes of the emptied site at once."""
         return ()
 
-    def check_takeover(self, design: Design, loss: Loss) -> Iterable[Step]:
+    def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterable[RunbookStep]:
         """After a failure: the checks of storage that continues without a failover command."""
         return ()
 
-    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterable[Step]:
+    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterable[RunbookStep]:
         """After the repair: what volumes that have failed over need before they replicate again."""
         return ()
 
-    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterable[Step]:
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterable[RunbookStep]:
         """Failback, before the VMs of ``luns`` return to ``home``."""
         return ()

@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg
 from designer.runbook.quoting import quoted
 
 
-class Side(Enum):
+class ArraySide(Enum):
     """The array that takes an instruction. ``HERE`` is or becomes the preferred side, and ``THERE`` is the other."""
 
     HERE = auto()
@@ -19,9 +19,9 @@ class Side(Enum):
     DESTINATION = auto()
 
     def named(self, here: str, there: str) -> Message:
-        if self is Side.DESTINATION:
+        if self is ArraySide.DESTINATION:
             return msg("{here} or {there}, whichever is the destination", here=here, there=there)
-        names = {Side.HERE: (here,), Side.THERE: (there,), Side.BOTH: (here, there)}
+        names = {ArraySide.HERE: (here,), ArraySide.THERE: (there,), ArraySide.BOTH: (here, there)}
         return msg("{names}", names=names[self])
 
 
@@ -35,7 +35,7 @@ class Instruction:
 
     points: tuple[Message, ...] = ()
     command: str = ""
-    on: Side = Side.HERE
+    on: ArraySide = ArraySide.HERE
     references: tuple[str, ...] = ()
 
 
@@ -106,20 +106,20 @@ _HPE = ArrayCommands(
     prefer=Instruction(
         (msg("Switch over only the groups whose role on this array is Primary."), _LOCAL_NAME),
         "setrcopygroup switchover {name}",
-        Side.THERE,
+        ArraySide.THERE,
         ("S181",),
     ),
     show=Instruction(command="showrcopy", references=("S182",)),
     recover=Instruction(
         (msg("Recover the groups that are Primary-Rev and Stopped. Until then, they do not replicate."), _LOCAL_NAME),
         "setrcopygroup recover {name}",
-        Side.THERE,
+        ArraySide.THERE,
         ("S182",),
     ),
     restore=Instruction(
         (msg("Restore the groups that are Primary-Rev and Synced. They become Secondary on this array."), _LOCAL_NAME),
         "setrcopygroup restore {name}",
-        Side.THERE,
+        ArraySide.THERE,
         ("S182",),
     ),
 )
@@ -136,7 +136,7 @@ _NETAPP = ArrayCommands(
         Instruction(
             (msg("Install the mediator's CA certificate on both arrays before you add the mediator."),),
             "security certificate install -type server-ca -vserver <CLUSTER-NAME>",
-            Side.BOTH,
+            ArraySide.BOTH,
             ("S180",),
         ),
         Instruction(
@@ -162,7 +162,7 @@ _NETAPP = ArrayCommands(
         "snapmirror create -source-path <SVM-of-{here}>:/cg/{name} -destination-path <SVM-of-{there}>:/cg/{name} "
         "-cg-item-mappings <VOLUME>:@<VOLUME> -policy AutomatedFailOverDuplex\n"
         "snapmirror initialize -destination-path <SVM-of-{there}>:/cg/{name}",
-        Side.THERE,
+        ArraySide.THERE,
         ("S180",),
     ),
     prefer=Instruction(
@@ -171,7 +171,7 @@ _NETAPP = ArrayCommands(
         references=("S180",),
     ),
     prefer_needs_mediator=True,
-    show=Instruction(command="snapmirror show", on=Side.DESTINATION, references=("S180",)),
+    show=Instruction(command="snapmirror show", on=ArraySide.DESTINATION, references=("S180",)),
     survive=Instruction(
         (msg("After a failover, rescan the storage paths on the nodes."),),
         "snapmirror failover show",

@@ -10,13 +10,13 @@ from designer.planning.network.addresses import AddressPlan, DeviceAddress, addr
 from designer.planning.network.hosts import host_networks
 from designer.planning.network.routing import TRANSIT, Router, planned_networks, router_of, transits_of
 from designer.runbook.provisioning.checklists import merged
-from designer.runbook.steps import NETWORK_DEVICES, Role, Schedule, Step
+from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
 
-def proposal_step(design: Design) -> Iterator[Step]:
+def proposal_step(design: Design) -> Iterator[RunbookStep]:
     """Yield the step that confirms the proposed addresses, before any device is configured with them."""
     if points := tuple(merged(_proposals(design))):
-        yield Step(
+        yield RunbookStep(
             msg("Confirm the proposed addresses"),
             seen=msg("The network administrator has confirmed every proposed subnet, address and router."),
             points=points,
@@ -26,29 +26,29 @@ def proposal_step(design: Design) -> Iterator[Step]:
                     "generate the runbook again. To use another router, change it in the commands."
                 ),
             ),
-            owner=Role.NETWORK,
+            owner=StaffRole.NETWORK,
             is_condition=True,
             runs_on=NETWORK_DEVICES,
-            schedule=Schedule.ADDRESSES,
+            schedule=DesignSchedule.ADDRESSES,
             scheduled=points,
         )
 
 
-def routing_step(design: Design) -> Iterator[Step]:
+def routing_step(design: Design) -> Iterator[RunbookStep]:
     """Yield the step that gives the switches and the core routers their interfaces and routes."""
     if not design.switches:
         return
     plan = address_plan(design)
     items: tuple[tuple[str | Message, Message], ...] = (*_switch_routing(design, plan), *_core_routing(design, plan))
     if points := tuple(msg("{name}: {value}", name=name, value=text) for name, text in items):
-        yield Step(
+        yield RunbookStep(
             msg("Configure the gateways and routes"),
             seen=msg("Every gateway answers, also with any one switch or router turned off.")
             if design.is_single_site
             else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
             points=points,
             notes=(msg("Two devices share each address by VRRP or a similar protocol."),),
-            owner=Role.NETWORK,
+            owner=StaffRole.NETWORK,
             runs_on=NETWORK_DEVICES,
         )
 

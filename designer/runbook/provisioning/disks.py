@@ -11,7 +11,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Role, Step, is_plain_host
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole, is_plain_host
 from designer.storage.lookup import kind_of
 from designer.storage.selection import array_volumes, mirrored_volumes, replica_volumes
 
@@ -51,11 +51,11 @@ TAKE_AVAILABLE_STORAGE = take_available_storage(Dialect.W2012R2)
 """For steps that exist only from 2012 on."""
 
 
-def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that formats the LUNs. The script never runs it: a wrong disk number destroys data."""
     if not _disk_count(design):
         return
-    commands: tuple[Command, ...] = ()
+    commands: tuple[RunbookCommand, ...] = ()
     if dialect.knows_hyper_v_cmdlets:
         letter = " -AssignDriveLetter" if replica_volumes(design) or is_plain_host(design) else ""
         lines = (
@@ -70,7 +70,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
                 "$Partition | Format-Volume -FileSystem NTFS -NewFileSystemLabel '<LUN>'",
             ),
         )
-        commands = (Command("\n".join(lines), by_hand=True),)
+        commands = (RunbookCommand("\n".join(lines), by_hand=True),)
         how = msg("For each new LUN, replace <NUMBER> with its number from Get-Disk and <LUN> with its name.")
     else:
         how = msg("Use Disk Management, and choose basic disks with NTFS.")
@@ -79,7 +79,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         if mirrored_volumes(design)
         else msg("Present the writable copies first, and each copy to the nodes of its own site only.")
     )
-    yield Step(
+    yield RunbookStep(
         msg("Present the LUNs and format them"),
         commands,
         seen=msg("Every LUN has one volume, labelled with the first 32 characters of its name."),
@@ -88,17 +88,17 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             how,
             msg("Formatting erases the LUN. Only relabel a LUN that already holds data."),
         ),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=msg("a node that can write to the LUN"),
     )
 
 
-def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def disk_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the steps after which each LUN is a cluster disk of the same name."""
     if not (count := _disk_count(design)):
         return
     adding = cmdlets.add_listed_disks(design, dialect)
-    yield Step(
+    yield RunbookStep(
         msg("Add the LUNs as cluster disks"),
         () if adding is None else (adding,),
         seen=msg("All disks are listed. Those of the other site are Offline until a node at that site owns them.")
@@ -109,9 +109,9 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         runs_on=ANY_NODE,
     )
     if adding is not None:
-        yield Step(
+        yield RunbookStep(
             msg("Name the cluster disks after their LUNs"),
-            (Command("\n".join(_RENAME_DISK), by_hand=True),),
+            (RunbookCommand("\n".join(_RENAME_DISK), by_hand=True),),
             seen=msg("Every disk has the name of its LUN; later commands rely on these names."),
             notes=(
                 msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1."),
@@ -126,13 +126,13 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
 
 
-def start_disks(node: str, disks: str, dialect: Dialect) -> Command:
+def start_disks(node: str, disks: str, dialect: Dialect) -> RunbookCommand:
     """Bring unassigned disks, given as a PowerShell expression, online on a node."""
     start = "$Disks | ForEach-Object { Start-ClusterResource -Name $_ }"
-    return Command(repeated([{"Disks": disks, "Node": quoted(node)}], *take_available_storage(dialect), start))
+    return RunbookCommand(repeated([{"Disks": disks, "Node": quoted(node)}], *take_available_storage(dialect), start))
 
 
-def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that makes each CSV from its disk, on a node that can write to it, and names its folder."""
     luns = [lun for lun in design.luns if lun.csv and not kind_of(design, lun).spans_racks]
     if not luns:
@@ -151,9 +151,9 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         [{"Volume": quoted(it.name)} for it in luns if not _NO_FOLDER_NAME.search(it.name)], *_NAME_FOLDER
     )
     enable = msg("First enable Cluster Shared Volumes in Failover Cluster Manager.")
-    yield Step(
+    yield RunbookStep(
         msg("Add the Cluster Shared Volumes"),
-        tuple(Command(text) for text in (adding, naming) if text),
+        tuple(RunbookCommand(text) for text in (adding, naming) if text),
         (cmdlets.show_shared_volumes(),),
         msg("Every Cluster Shared Volume is Online."),
         points=() if dialect.knows_hyper_v_cmdlets else (enable,),

@@ -10,7 +10,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, when
 from designer.runbook.provisioning.generations import vm_generation
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _VM = "-ComputerName $Node -VMName $Name"
 # An empty key protector has 4 bytes. A new one in place of an existing one would lock the VM's virtual TPM.
@@ -20,13 +20,13 @@ _ENCRYPT = (
 )
 
 
-def encryption_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[Step]:
+def encryption_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
     rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in vms if vm_generation(vm) == 2]
     is_supported = dialect is Dialect.W2016 and all(facts(era).encrypts_migration for era in design.eras)
     if rows and is_supported and design.network_links:
-        yield Step(
+        yield RunbookStep(
             msg("Encrypt the live migrations of the VMs"),
-            (Command(repeated(rows, *_ENCRYPT), ("S60", "S66")),),
+            (RunbookCommand(repeated(rows, *_ENCRYPT), ("S60", "S66")),),
             seen=msg(
                 "Every node holds the certificates of all nodes, with their private keys, and they are backed up."
             ),

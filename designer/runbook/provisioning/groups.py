@@ -10,13 +10,13 @@ from designer.resilience.failover.options import has_enabler
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import MOST_LINES, Row, array_of, repeated
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _SOURCES = ("S60", "S6")
 _PRIORITIES = {StartPriority.HIGH: 3000, StartPriority.MEDIUM: 2000, StartPriority.LOW: 1000, StartPriority.NONE: 0}
 
 
-def group_step(design: Design, dialect: Dialect) -> Step:
+def group_step(design: Design, dialect: Dialect) -> RunbookStep:
     """Properties that the design leaves open, such as a failback window, keep the cluster's defaults."""
     rows = [_row(design, group) for group in design.groups]
     lines = [
@@ -39,23 +39,23 @@ def group_step(design: Design, dialect: Dialect) -> Step:
         "$List.AddRange([string[]] $Classes)",
         "(Get-ClusterGroup -Name $Name).AntiAffinityClassNames = $List",
     )
-    return Step(
+    return RunbookStep(
         msg("Configure preferred owners, failover and failback"),
-        tuple(Command(text, _SOURCES) for text in (repeated(rows, *lines), apart) if text),
+        tuple(RunbookCommand(text, _SOURCES) for text in (repeated(rows, *lines), apart) if text),
         seen=msg("No VM has moved."),
     )
 
 
-def start_step(design: Design) -> Step:
+def start_step(design: Design) -> RunbookStep:
     """Start the groups by priority. Starting a group sets its persistent state, so that is cleared afterwards."""
     groups = sorted(design.groups, key=lambda group: -_PRIORITIES[design.vm(group.vm).priority])
     starting = repeated([{"Name": quoted(group.name)} for group in groups], "Start-ClusterGroup -Name $Name")
     manual = [{"Name": quoted(group.name)} for group in groups if not group.persistent_state]
     clearing = repeated(manual, "(Get-ClusterGroup -Name $Name).PersistentState = 0")
-    return Step(
+    return RunbookStep(
         msg("Start the roles"),
-        tuple(Command(text, _SOURCES) for text in (starting, clearing) if text),
-        (Command("Get-ClusterGroup"),),
+        tuple(RunbookCommand(text, _SOURCES) for text in (starting, clearing) if text),
+        (RunbookCommand("Get-ClusterGroup"),),
         msg("Every role is Online on its assigned node."),
     )
 

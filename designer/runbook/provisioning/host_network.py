@@ -15,7 +15,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning import host_commands as lines
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.host_commands import on_each
-from designer.runbook.steps import EVERY_CONSOLE, EVERY_NODE, Command, Role, Step
+from designer.runbook.steps import EVERY_CONSOLE, EVERY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 _AT_CONSOLE = msg(
     "The node is off the network from this step until its addresses are assigned. Use its console or management "
@@ -31,17 +31,17 @@ _NO_ATC = msg(
 )
 
 
-def host_network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def host_network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the steps between the installation of Hyper-V and the domain join."""
     hosts = host_networks(design)
     if not hosts:
         return
     ports = ((host.node.name, _port(design, port)) for host in hosts for port in host.node.ports)
-    yield Step(
+    yield RunbookStep(
         msg("Name the nodes and their ports"),
         points=(*merged(ports), *_preparation(design)),
         notes=(msg("Name each server and port as designed, and restart the server. Later commands use these names."),),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=EVERY_NODE,
     )
     yield from _scripted_steps(design, hosts) if dialect.knows_hyper_v_cmdlets else _manual_steps(hosts)
@@ -79,7 +79,7 @@ def _team_notes(hosts: Sequence[HostNetwork], text: str) -> Iterator[Message]:
         )
 
 
-def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Step]:
+def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
     adapters = on_each(hosts, lines.adapter_lines)
     yield from _console_step(
         msg("Create the team, the virtual switch and the adapters"),
@@ -127,11 +127,17 @@ def _console_step(
     *,
     points: Iterable[Message] = (),
     references: tuple[str, ...] = ("S60",),
-) -> Iterator[Step]:
+) -> Iterator[RunbookStep]:
     """The script never runs these commands, because they would cut off its own session."""
-    if commands := tuple(Command(text, references, by_hand=True) for text in texts if text):
-        yield Step(
-            title, commands, seen=seen, points=tuple(points), notes=notes, owner=Role.NETWORK, runs_on=EVERY_CONSOLE
+    if commands := tuple(RunbookCommand(text, references, by_hand=True) for text in texts if text):
+        yield RunbookStep(
+            title,
+            commands,
+            seen=seen,
+            points=tuple(points),
+            notes=notes,
+            owner=StaffRole.NETWORK,
+            runs_on=EVERY_CONSOLE,
         )
 
 
@@ -142,7 +148,7 @@ def _driver_teams(hosts: Iterable[HostNetwork]) -> Iterator[tuple[str, Message]]
             yield host.node.name, text
 
 
-def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[Step]:
+def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
     """Windows Server 2008 R2 has neither teaming nor network cmdlets, and one virtual adapter for each switch."""
     adapters = ((host.node.name, _adapter(adapter)) for host in hosts for adapter in host.adapters)
     switches = (
@@ -156,11 +162,11 @@ def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[Step]:
         for host in hosts
         if host.node.team
     )
-    yield Step(
+    yield RunbookStep(
         msg("Create the team, the virtual switch and the adapters"),
         points=tuple(merged((*_driver_teams(hosts), *adapters, *switches))),
         notes=(_AT_CONSOLE,),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=EVERY_CONSOLE,
     )
     addresses = (
@@ -176,11 +182,11 @@ def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[Step]:
         for adapter in host.adapters
         for route in adapter.routes
     )
-    yield Step(
+    yield RunbookStep(
         msg("Assign the IP addresses"),
         seen=msg("Every node reaches the other nodes of its site on each network, and resolves the domain's name."),
         points=tuple(merged((*addresses, *routes))),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=EVERY_CONSOLE,
     )
 

@@ -11,10 +11,10 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, unless_found, when
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import EVERY_NODE, Command, Role, Step
+from designer.runbook.steps import EVERY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 
-def domain_steps(design: Design) -> Iterator[Step]:
+def domain_steps(design: Design) -> Iterator[RunbookStep]:
     """Yield the steps that address the adapters of nodes without ports, and join the domain."""
     adapters = tuple(
         merged(
@@ -32,11 +32,11 @@ def domain_steps(design: Design) -> Iterator[Step]:
         )
     )
     if adapters:
-        yield Step(
+        yield RunbookStep(
             msg("Name the network adapters and assign their IP addresses"),
             points=adapters,
             notes=(msg("Each adapter or team takes the name of its network; later commands rely on these names."),),
-            owner=Role.NETWORK,
+            owner=StaffRole.NETWORK,
             runs_on=EVERY_NODE,
         )
     joining = when(
@@ -44,9 +44,9 @@ def domain_steps(design: Design) -> Iterator[Step]:
         "Add-Computer -DomainName '<DOMAIN>' -Credential (Get-Credential) -ErrorAction Stop",
         "Restart-Computer",
     )
-    yield Step(
+    yield RunbookStep(
         msg("Join every node to the domain"),
-        (Command("\n".join(joining), by_hand=True),),
+        (RunbookCommand("\n".join(joining), by_hand=True),),
         seen=msg("All nodes are members of one Active Directory domain."),
         points=(msg("A domain controller and a DNS server run outside the cluster."),)
         if design.cluster.name_services_outside
@@ -56,7 +56,7 @@ def domain_steps(design: Design) -> Iterator[Step]:
     )
 
 
-def switch_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+def switch_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that creates the virtual switch of each node without ports, on its adapter for clients."""
     title, rows, manual = msg("Create the virtual switch"), [], []
     for node in (node for node in design.nodes if node.virtual_switch and not node.ports):
@@ -71,9 +71,9 @@ def switch_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             manual.append((node.name, text))
     line = "New-VMSwitch -ComputerName $Node -Name $VSwitch -NetAdapterName $Adapter -AllowManagementOS $true"
     if rows or manual:
-        yield Step(
+        yield RunbookStep(
             title,
-            (Command(repeated(rows, *unless_found("Get-VMSwitch -ComputerName $Node -Name $VSwitch", line))),)
+            (RunbookCommand(repeated(rows, *unless_found("Get-VMSwitch -ComputerName $Node -Name $VSwitch", line))),)
             if rows
             else (),
             seen=msg("Every node has its virtual switch and is reachable again."),
@@ -83,12 +83,12 @@ def switch_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
 
 
-def service_step(design: Design) -> Iterator[Step]:
+def service_step(design: Design) -> Iterator[RunbookStep]:
     """Yield the step that stops the Cluster service from starting at boot, if the design asks for that."""
     if not design.cluster.auto_start:
-        yield Step(
+        yield RunbookStep(
             msg("Set the Cluster service to manual start on every node"),
-            (Command("Set-Service -Name ClusSvc -StartupType Manual", by_hand=True),),
+            (RunbookCommand("Set-Service -Name ClusSvc -StartupType Manual", by_hand=True),),
             runs_on=EVERY_NODE,
         )
 

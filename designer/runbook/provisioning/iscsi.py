@@ -14,7 +14,7 @@ from designer.runbook.loops import repeated, when
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.host_commands import on_each, ping
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import EVERY_ARRAY, EVERY_CONSOLE, EVERY_NODE, Command, Role, Step
+from designer.runbook.steps import EVERY_ARRAY, EVERY_CONSOLE, EVERY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 _SOURCES = ("S60", "S262")
 _INITIATOR = (
@@ -38,16 +38,16 @@ _SESSION = (
 )
 
 
-def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the steps that follow the domain join, which changes a node's initiator name."""
     hosts = [host for host in host_networks(design) if design.uses_iscsi and design.san_links_of(host.node.id)]
     if not hosts:
         return
     has_cmdlets = dialect.knows_hyper_v_cmdlets
     manual = msg("Add the MPIO feature with support for iSCSI devices, and start the iSCSI Initiator.")
-    yield Step(
+    yield RunbookStep(
         msg("Install MPIO and start the iSCSI initiator"),
-        (Command("\n".join(_INITIATOR), _SOURCES, by_hand=True),) if has_cmdlets else (),
+        (RunbookCommand("\n".join(_INITIATOR), _SOURCES, by_hand=True),) if has_cmdlets else (),
         seen=msg("Every node has been restarted, and its initiator name (IQN) is recorded."),
         points=(
             *(() if has_cmdlets else (manual,)),
@@ -55,10 +55,10 @@ def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         ),
         runs_on=EVERY_NODE,
     )
-    yield Step(
+    yield RunbookStep(
         msg("Register the initiators on the arrays"),
         points=tuple(merged(_host_groups(design))),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=EVERY_ARRAY,
     )
     paths = {host.node.id: _paths(design, host) for host in hosts}
@@ -66,14 +66,16 @@ def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     seen = msg("Every portal answers, and its session is connected again after a restart of the node.")
     if not has_cmdlets:
         points = merged((host.node.name, _portals_text(paths[host.node.id])) for host in hosts)
-        yield Step(title, seen=seen, points=tuple(points), runs_on=EVERY_CONSOLE)
+        yield RunbookStep(title, seen=seen, points=tuple(points), runs_on=EVERY_CONSOLE)
         return
     text = on_each(hosts, partial(_session_lines, design, paths))
     note = msg(
         "Replace <IQN of …> with the array's target name, or with that of the port if each port has its own. Add the "
         "CHAP parameters if the array requires them."
     )
-    yield Step(title, (Command(text, _SOURCES, by_hand=True),), seen=seen, notes=(note,), runs_on=EVERY_CONSOLE)
+    yield RunbookStep(
+        title, (RunbookCommand(text, _SOURCES, by_hand=True),), seen=seen, notes=(note,), runs_on=EVERY_CONSOLE
+    )
 
 
 _Path = tuple[HostAdapter, DeviceAddress]

@@ -15,7 +15,7 @@ from designer.resilience.network.migration_options import (
 )
 from designer.runbook.dialect import Dialect
 from designer.runbook.quoting import listed
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _OPTIONS = {
     MigrationTransport.TCP: "TCPIP",
@@ -24,7 +24,7 @@ _OPTIONS = {
 }
 
 
-def migration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def migration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Set the number of parallel migrations and the transport, as far as the Windows version has these options."""
     version = cluster_facts(design)
     if not (design.nodes and dialect.knows_hyper_v_cmdlets and allows_parallel_migrations(version)):
@@ -33,7 +33,7 @@ def migration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     hosts = listed(node.name for node in design.nodes)
     commands, notes = [], []
     if version.cluster_limits_migrations:
-        commands.append(Command(f"(Get-Cluster).MaximumParallelMigrations = {parallel}", ("S71",)))
+        commands.append(RunbookCommand(f"(Get-Cluster).MaximumParallelMigrations = {parallel}", ("S71",)))
     else:
         commands.append(_set_hosts(hosts, f"-MaximumVirtualMachineMigrations {parallel}"))
     if version.cluster_limits_migrations and Era.W2022 in design.eras:
@@ -42,7 +42,7 @@ def migration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         commands.append(_set_hosts(hosts, f"-VirtualMachineMigrationPerformanceOption {_OPTIONS[transport]}"))
     if transport is MigrationTransport.SMB:
         notes.append(msg("Live migration over SMB needs TCP port 445 open between all nodes on its networks."))
-    yield Step(
+    yield RunbookStep(
         msg("Set the live migration options"),
         tuple(commands),
         seen=msg(
@@ -54,5 +54,5 @@ def migration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     )
 
 
-def _set_hosts(hosts: str, option: str) -> Command:
-    return Command(f"Set-VMHost -ComputerName {hosts} {option}", ("S13",))
+def _set_hosts(hosts: str, option: str) -> RunbookCommand:
+    return RunbookCommand(f"Set-VMHost -ComputerName {hosts} {option}", ("S13",))

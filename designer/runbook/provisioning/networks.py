@@ -11,12 +11,12 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of, repeated
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Role, Step
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 _VM_TYPE = "Get-ClusterResourceType -Name 'Virtual Machine' | Set-ClusterParameter"
 
 
-def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     subnets = [(network, *named) for network in design.networks for named in _cluster_networks(design, network)]
     if not subnets:
         return
@@ -25,23 +25,23 @@ def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         {"Name": quoted(name), "Address": quoted(address or f"<SUBNET of {name}>")} for _, name, address in subnets
     ]
     rename = "(Get-ClusterNetwork | Where-Object { $_.Address -eq $Address }).Name = $Name"
-    yield Step(
+    yield RunbookStep(
         msg("Name the cluster networks"),
-        (Command(repeated(naming, rename), by_hand=is_unknown),),
-        (Command("Get-ClusterNetwork | Format-Table Name, Address"),),
+        (RunbookCommand(repeated(naming, rename), by_hand=is_unknown),),
+        (RunbookCommand("Get-ClusterNetwork | Format-Table Name, Address"),),
         msg("The cluster networks are named {names}.", names=tuple(name for _, name, _ in subnets)),
         notes=(msg("Replace <SUBNET of …> with the network's address, such as 10.0.1.0."),) if is_unknown else (),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=ANY_NODE,
     )
     migration = _migration_networks(design) if dialect.knows_hyper_v_cmdlets else ()
     roles = [{"Name": quoted(name), "Role": str(cluster_role(network))} for network, name, _ in subnets]
-    yield Step(
+    yield RunbookStep(
         msg("Assign the roles of the cluster networks"),
-        (Command(repeated(roles, "(Get-ClusterNetwork -Name $Name).Role = $Role")), *migration),
+        (RunbookCommand(repeated(roles, "(Get-ClusterNetwork -Name $Name).Role = $Role")), *migration),
         points=tuple(_migration_order(design)) if dialect.knows_hyper_v_cmdlets else (),
         notes=(msg("Role 3 is Cluster and Client, 1 is Cluster Only, and 0 is None."),),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
     )
 
 
@@ -51,7 +51,7 @@ def replication_networks(design: Design) -> tuple[str, ...]:
     return tuple(name for network in networks for name, _ in _cluster_networks(design, network))
 
 
-def vm_network_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+def vm_network_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step for VMs with live migration networks of their own; 2008 R2 sets them only on VMs (S14)."""
     orders = (
         (vm.name, ", ".join(network.name for network in migration_order(design, vm)))
@@ -65,7 +65,7 @@ def vm_network_step(design: Design, dialect: Dialect) -> Iterator[Step]:
     ]
     if items:
         every = msg("Every VM") if len(items) == len(design.vms) else None
-        yield Step(
+        yield RunbookStep(
             msg("Select the live migration networks in Failover Cluster Manager"),
             points=tuple(merged(items, every)),
             references=("S14",),
@@ -73,7 +73,7 @@ def vm_network_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
 
 
-def dns_step(design: Design) -> Step:
+def dns_step(design: Design) -> RunbookStep:
     """Set how the cluster's name and the roles' names register in DNS (S50)."""
     point = design.cluster.access_point
     lines = (
@@ -85,11 +85,11 @@ def dns_step(design: Design) -> Step:
         "    Start-ClusterResource -Name $Resource.Name",
         "}",
     )
-    return Step(
+    return RunbookStep(
         msg("Configure DNS registration"),
-        (Command("\n".join(lines), ("S60", "S50")),),
+        (RunbookCommand("\n".join(lines), ("S60", "S50")),),
         notes=(msg("Each network name is restarted so that the settings take effect."),),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
     )
 
 
@@ -107,13 +107,13 @@ def _cluster_networks(design: Design, network: Network) -> list[tuple[str, str |
     ]
 
 
-def _migration_networks(design: Design) -> Iterator[Command]:
+def _migration_networks(design: Design) -> Iterator[RunbookCommand]:
     """Exclude all other networks from live migration."""
     order = migration_order(design, None)
     if not order:
         return
     names = array_of(name for network in order for name, _ in _cluster_networks(design, network))
-    yield Command(
+    yield RunbookCommand(
         f"$Others = Get-ClusterNetwork | Where-Object {{ {names} -notcontains $_.Name }} | ForEach-Object {{ $_.Id }}\n"
         f"{_VM_TYPE} -Name MigrationExcludeNetworks -Value ($Others -join ';')"
     )

@@ -22,15 +22,15 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.addressing import address_points, proposal_step, routing_step
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.switches import fabric_steps, switch_steps
-from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, NETWORK_DEVICES, Role, Step
-from designer.runbook.tools import TOOLS, Tool
+from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, NETWORK_DEVICES, RunbookStep, StaffRole
+from designer.runbook.tools import TOOLS, ReplicationTool
 from designer.storage.lookup import kind_of
 from designer.storage.selection import array_volumes
 from designer.topology.carriers import carriers_of, is_on_routes
 
 
-def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[Step]:
-    yield Step(
+def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[RunbookStep]:
+    yield RunbookStep(
         msg("Install the servers"),
         points=tuple(merged((node.name, _server(design, node)) for node in design.nodes)),
         notes=(_language_note(dialect),),
@@ -38,15 +38,15 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
     )
     yield from proposal_step(design)
     if points := tuple(_network_points(design)):
-        yield Step(msg("Prepare the networks"), points=points, owner=Role.NETWORK, runs_on=NETWORK_DEVICES)
+        yield RunbookStep(msg("Prepare the networks"), points=points, owner=StaffRole.NETWORK, runs_on=NETWORK_DEVICES)
     yield from switch_steps(design, whole)
     yield from routing_step(design)
     yield from fabric_steps(design)
     if points := tuple(_storage_points(design)):
-        yield Step(
+        yield RunbookStep(
             msg("Prepare the arrays and the LUNs") if design.arrays else msg("Prepare the replication link"),
             points=points,
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             runs_on=EVERY_ARRAY if design.arrays else EVERY_NODE,
         )
 
@@ -238,7 +238,7 @@ def _array(design: Design, array: Array) -> Message:
 
 
 def _intent_log(design: Design, array: Array) -> Message | None:
-    if not any(TOOLS.get(product_of(design, lun).id) is Tool.MIRRORVIEW for lun in design.luns_on(array.id)):
+    if not any(TOOLS.get(product_of(design, lun).id) is ReplicationTool.MIRRORVIEW for lun in design.luns_on(array.id)):
         return None
     return msg("The write intent log is on.") if array.write_intent_log else msg("The write intent log is off.")
 

@@ -10,17 +10,17 @@ from designer.resilience.failover.dependencies import CONFIGURATION, DISK, ENABL
 from designer.runbook.loops import Row, array_of, repeated, unless_found
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Step
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep
 
 _SOURCES = ("S60", "S5")
 _ACTIONS = {RestartAction.NONE: 0, RestartAction.RESTART: 1, RestartAction.FAIL_OVER: 2}
 _NO_RETRY = 0xFFFF_FFFF
 
 
-def resource_steps(design: Design) -> Iterator[Step]:
+def resource_steps(design: Design) -> Iterator[RunbookStep]:
     """Built-in resources are found by type, so they are configured before others of their types are added."""
     chains = [(group, group_chain(design, group)) for group in design.groups]
-    yield Step(
+    yield RunbookStep(
         msg("Configure the restart policy and possible owners of the resources"),
         tuple(_built_in(design, chains)),
         points=tuple(
@@ -69,7 +69,7 @@ def _assignments(row: Row, *, is_restricted: bool) -> list[str]:
     return [*lines, "Set-ClusterOwnerNode -Resource $Resource.Name -Owners $Owners"] if is_restricted else lines
 
 
-def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iterator[Command]:
+def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iterator[RunbookCommand]:
     rows = []
     for group, chain in chains:
         types: dict[ResourceSettings, list[str]] = {}
@@ -91,7 +91,7 @@ def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iter
         *(f"    {line}" for line in lines),
         "}",
     )
-    yield Command(text, _SOURCES)
+    yield RunbookCommand(text, _SOURCES)
 
 
 def _enabler(design: Design, group: ResourceGroup) -> Message:
@@ -119,7 +119,7 @@ def _names(design: Design, group: ResourceGroup, chain: Chain, uses: Mapping[str
     return names
 
 
-def _additions(design: Design, group: ResourceGroup, chain: Chain, names: Mapping[str, list[str]]) -> Step:
+def _additions(design: Design, group: ResourceGroup, chain: Chain, names: Mapping[str, list[str]]) -> RunbookStep:
     rows, lines = [], []
     for resource in group.further_resources:
         kind = "<TYPE>" if resource.kind in {FurtherKind.OTHER, FurtherKind.FILE_SHARE} else chain.type_of(resource.id)
@@ -138,9 +138,9 @@ def _additions(design: Design, group: ResourceGroup, chain: Chain, names: Mappin
     ]
     text = "\n".join(lines)
     has_placeholder = "'<" in text or "[<" in text
-    return Step(
+    return RunbookStep(
         msg("Add the resources and dependencies of {group}", group=group.name),
-        (Command(text, _SOURCES, by_hand=has_placeholder, runs_on=ANY_NODE),),
+        (RunbookCommand(text, _SOURCES, by_hand=has_placeholder, runs_on=ANY_NODE),),
         seen=msg("Each added resource has its own parameters, such as its address, path or service.") if rows else None,
         notes=(msg("Replace each <…> with the name that Get-ClusterResource or Get-ClusterResourceType lists."),)
         if has_placeholder

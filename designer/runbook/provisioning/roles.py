@@ -11,30 +11,30 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of, unless_found
 from designer.runbook.provisioning.disks import start_disks
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import ANY_NODE, EVERY_NODE, Command, Step
+from designer.runbook.steps import ANY_NODE, EVERY_NODE, RunbookCommand, RunbookStep
 
 
-def role_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def role_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield one step for each such role, after the prerequisite that file servers have."""
     groups = [group for group in design.groups if not design.vm(group.vm).is_vm]
     if any(design.vm(group.vm).kind is WorkloadKind.FILE_SERVER for group in groups):
         verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
-        command = Command(f"{verb}-WindowsFeature FS-FileServer", by_hand=True)
-        yield Step(msg("Install the File Server role service on every node"), (command,), runs_on=EVERY_NODE)
+        command = RunbookCommand(f"{verb}-WindowsFeature FS-FileServer", by_hand=True)
+        yield RunbookStep(msg("Install the File Server role service on every node"), (command,), runs_on=EVERY_NODE)
     for group in groups:
         role = design.vm(group.vm)
         yield from _disk_step(design, role, dialect)
         yield (_sql_server if role.kind is WorkloadKind.SQL_SERVER else _by_cmdlet)(design, role, group)
 
 
-def _disk_step(design: Design, role: VirtualMachine, dialect: Dialect) -> Iterator[Step]:
+def _disk_step(design: Design, role: VirtualMachine, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that brings the role's disks online on its node, where the role is then created."""
     if disks := [lun.name for lun in map(design.lun, role.luns) if not lun.csv]:
         title = msg("Bring the disks of {name} online on {node}", name=role.name, node=design.name_of(role.node))
-        yield Step(title, (start_disks(design.name_of(role.node), array_of(disks), dialect),))
+        yield RunbookStep(title, (start_disks(design.name_of(role.node), array_of(disks), dialect),))
 
 
-def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> Step:
+def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> RunbookStep:
     """The script only displays the command, because the role needs software and addresses that it cannot check."""
     name = role.network_name or role.name
     notes: list[Message] = []
@@ -58,13 +58,15 @@ def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> St
     if name != group.name:
         renaming = f"({lookup}).Name = {quoted(group.name)}"
         lines = unless_found(f"Get-ClusterGroup -Name {quoted(group.name)}", *lines, renaming)
-    command = Command(
+    command = RunbookCommand(
         "\n".join((*lines, cmdlets.move_group(group, design.node(role.node)).text)), by_hand=True, runs_on=ANY_NODE
     )
-    return Step(title, (command,), (cmdlets.show_groups((group,)),), _online(design, role, group), notes=tuple(notes))
+    return RunbookStep(
+        title, (command,), (cmdlets.show_groups((group,)),), _online(design, role, group), notes=tuple(notes)
+    )
 
 
-def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> Step:
+def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> RunbookStep:
     others = tuple(map(design.name_of, group.hosts_among(node.id for node in design.nodes if node.id != role.node)))
     points = [
         msg(
@@ -84,7 +86,7 @@ def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> S
         points.append(msg("Enter the IP address: {address}.", address=role.address))
     if others:
         points.append(msg("On {nodes}, run SQL Server Setup: Add node to a SQL Server failover cluster.", nodes=others))
-    return Step(
+    return RunbookStep(
         msg("Install the SQL Server instance {name}", name=role.name),
         looks=(cmdlets.show_groups((group,)),),
         seen=_online(design, role, group),

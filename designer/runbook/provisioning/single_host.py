@@ -11,7 +11,7 @@ from designer.runbook.loops import repeated
 from designer.runbook.provisioning.disks import LABEL_LENGTH
 from designer.runbook.provisioning.vms import configuration_steps, creation_lines, vm_row
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, ScriptParameter, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter
 
 FOLDER = ScriptParameter("VMFolder", msg("folder for VMs that have no volume in the design"))
 
@@ -22,22 +22,24 @@ def host_path(design: Design, lun: LunPair) -> str:
     return f"([string] ({volume}).DriveLetter + ':')"
 
 
-def host_vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def host_vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     vms = in_start_order(design, (vm for vm in design.vms if vm.is_vm))
     if not vms:
         return
     create, start = msg("Create the VMs"), msg("Start the VMs")
     running = msg("Every VM is running.")
     if not dialect.knows_hyper_v_cmdlets:
-        yield Step(create, points=(msg("Create or import the VMs in Hyper-V Manager."),))
+        yield RunbookStep(create, points=(msg("Create or import the VMs in Hyper-V Manager."),))
         yield from configuration_steps(design, dialect, vms)
-        yield Step(start, seen=running)
+        yield RunbookStep(start, seen=running)
         return
     rows = [
         vm_row(design, vm, {"Folder": host_path(design, design.lun(vm.luns[0])) if vm.luns else f"${FOLDER.name}"})
         for vm in vms
     ]
-    yield Step(create, (Command(repeated(rows, "$Path = $Folder + '\\'", *creation_lines(design, rows))),))
+    yield RunbookStep(
+        create, (RunbookCommand(repeated(rows, "$Path = $Folder + '\\'", *creation_lines(design, rows))),)
+    )
     yield from configuration_steps(design, dialect, vms)
     starting = repeated(rows, "Start-VM -ComputerName $Node -Name $Name")
-    yield Step(start, (Command(starting),), (Command("Get-VM"),), running)
+    yield RunbookStep(start, (RunbookCommand(starting),), (RunbookCommand("Get-VM"),), running)

@@ -12,7 +12,7 @@ from designer.planning.network.qos import QOS_SOURCE, traffic_classes
 from designer.planning.network.routing import has_ring
 from designer.planning.network.switch_ports import SwitchPorts, switch_ports
 from designer.runbook.provisioning.checklists import merged
-from designer.runbook.steps import NETWORK_DEVICES, Role, Schedule, Step
+from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
 _USES = {
     CableUse.HOST: msg("to the nodes"),
@@ -24,13 +24,13 @@ _USES = {
 }
 
 
-def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Step]:
+def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[RunbookStep]:
     """The ports of one of two clusters are those of the ``whole`` design, which alone knows the WAN."""
     if not cluster.switches:
         return
     design = whole or cluster
     own = (ports for ports in switch_ports(design) if ports.switch in cluster.by_id)
-    yield Step(
+    yield RunbookStep(
         msg("Configure the switch ports"),
         points=(
             *merged((switch.name, _switch(design, switch)) for switch in cluster.switches),
@@ -43,24 +43,24 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Step]
             msg("Do not bundle the ports to the nodes with LACP: their teams are switch-independent."),
         ),
         references=(QOS_SOURCE,),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=NETWORK_DEVICES,
     )
 
 
-def fabric_steps(design: Design) -> Iterator[Step]:
+def fabric_steps(design: Design) -> Iterator[RunbookStep]:
     switches = fabric_switches(design) if design.switches else ()
     if not switches:
         return
     place = msg("the SAN switches")
     ports = tuple(merged((it.name, _fabric_switch(design, it)) for it in switches))
-    yield Step(
+    yield RunbookStep(
         msg("Cable the SAN fabrics"),
         points=(*ports, *_inter_switch_links(design)),
-        schedule=Schedule.CABLES,
+        schedule=DesignSchedule.CABLES,
         scheduled=ports,
         notes=(msg("Give each switch of a fabric its own domain ID, and never join two fabrics."),),
-        owner=Role.STORAGE,
+        owner=StaffRole.STORAGE,
         runs_on=place,
     )
     zones = (
@@ -69,12 +69,12 @@ def fabric_steps(design: Design) -> Iterator[Step]:
     )
     if points := tuple(merged(zones)):
         legend = msg("Create one zone for each port before a colon, with the array ports listed after it.")
-        yield Step(
+        yield RunbookStep(
             msg("Zone the SAN fabrics"),
             points=(legend, *points),
-            schedule=Schedule.ZONES,
+            schedule=DesignSchedule.ZONES,
             scheduled=(legend, *points),
-            owner=Role.STORAGE,
+            owner=StaffRole.STORAGE,
             runs_on=place,
         )
 

@@ -20,7 +20,7 @@ from designer.runbook.provisioning.disks import (
 from designer.runbook.provisioning.encryption import encryption_step
 from designer.runbook.provisioning.generations import generation_notes, has_generations, vm_generation
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _Member = tuple[VirtualMachine, ResourceGroup]
 _SOURCES = ("S60", "S13")
@@ -38,7 +38,7 @@ _NEW_VHD = (
 )
 
 
-def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the steps after which every VM is a clustered role that is still turned off."""
     members = [(vm, group) for group in design.groups if (vm := design.vm(group.vm)).is_vm]
     if not members:
@@ -56,12 +56,12 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from configuration_steps(design, dialect, [vm for vm, _ in members])
 
 
-def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[Step]:
+def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
     """Yield the steps between the creation of the VMs and their start."""
     yield _hardware(design, dialect, vms)
     yield from _vlan_step(design, dialect, vms)
     yield from encryption_step(design, dialect, vms)
-    yield Step(
+    yield RunbookStep(
         msg("Install the guests, or copy in the disks of existing VMs"),
         seen=msg("Every VM has been started once on its assigned node and shut down again."),
         points=(*merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")), *_addresses(vms)),
@@ -70,12 +70,14 @@ def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualM
     )
 
 
-def _creation(design: Design, members: Sequence[_Member]) -> Step:
+def _creation(design: Design, members: Sequence[_Member]) -> RunbookStep:
     kinds: dict[bool, list[_Member]] = {}
     for vm, group in members:
         kinds.setdefault(design.lun(vm.luns[0]).csv, []).append((vm, group))
-    commands = [Command(_create(design, same, is_shared=is_shared), _SOURCES) for is_shared, same in kinds.items()]
-    return Step(
+    commands = [
+        RunbookCommand(_create(design, same, is_shared=is_shared), _SOURCES) for is_shared, same in kinds.items()
+    ]
+    return RunbookStep(
         msg("Create the VMs and add them as clustered roles"),
         (*commands, *_further_disks(design, members)),
         seen=msg("Every VM is listed as a role on its assigned node and is Offline."),
@@ -146,7 +148,7 @@ def _own_disks(design: Design, vm: VirtualMachine) -> list[str]:
     return [lun.name for lun in map(design.lun, vm.luns) if not lun.csv]
 
 
-def _further_disks(design: Design, members: Sequence[_Member]) -> Iterator[Command]:
+def _further_disks(design: Design, members: Sequence[_Member]) -> Iterator[RunbookCommand]:
     """A new role takes only the disk that holds the VM's files; its other disks are moved into it."""
     rows = [
         {
@@ -173,15 +175,15 @@ def _further_disks(design: Design, members: Sequence[_Member]) -> Iterator[Comma
         "Start-ClusterResource -Name $Disk",
     )
     if rows:
-        yield Command(repeated(rows, *lines))
+        yield RunbookCommand(repeated(rows, *lines))
 
 
-def _manual_creation(design: Design, dialect: Dialect, node: str, members: Sequence[_Member]) -> Iterator[Step]:
+def _manual_creation(design: Design, dialect: Dialect, node: str, members: Sequence[_Member]) -> Iterator[RunbookStep]:
     """Yield the steps for one node's VMs where there is no cmdlet, or no LUN to create them on."""
     if not members:
         return
     if disks := [disk for vm, _ in members for disk in _own_disks(design, vm)]:
-        yield Step(
+        yield RunbookStep(
             msg("Bring the disks of the VMs online on {node}", node=node),
             (start_disks(node, array_of(disks), dialect),),
         )
@@ -190,9 +192,9 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
     places = ", ".join(
         f"{vm.name} ({', '.join(map(design.name_of, vm.luns))})" if vm.luns else vm.name for vm, _ in members
     )
-    yield Step(
+    yield RunbookStep(
         msg("Create the VMs on {node} and add them as clustered roles", node=node),
-        (Command(_add_roles(rows)),),
+        (RunbookCommand(_add_roles(rows)),),
         seen=msg("Every VM is listed as a role on its assigned node and is Offline."),
         points=(
             msg("First create or import these VMs in Hyper-V Manager, each on its LUNs: {vms}.", vms=places),
@@ -202,10 +204,10 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
     )
 
 
-def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Step:
+def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> RunbookStep:
     title, off = msg("Configure the processors and memory of the VMs"), msg("Each VM must be turned off for this step.")
     if not dialect.knows_hyper_v_cmdlets:
-        return Step(
+        return RunbookStep(
             title,
             points=tuple(merged(((vm.name, _hardware_text(design, vm)) for vm in vms), msg("Every VM"))),
             notes=(off, msg("Windows Server 2008 R2 has no cmdlet for this; use Hyper-V Manager.")),
@@ -226,10 +228,10 @@ def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -
         repeated([_hardware_row(design, vm) for vm in vms if vm.memory.is_dynamic is is_dynamic], line, *common)
         for is_dynamic, line in memory.items()
     )
-    return Step(title, tuple(Command(text, _SOURCES) for text in texts if text), notes=(off,))
+    return RunbookStep(title, tuple(RunbookCommand(text, _SOURCES) for text in texts if text), notes=(off,))
 
 
-def _vlan_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[Step]:
+def _vlan_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
     vlans = vm_vlans(design)
     if not vlans:
         return
@@ -238,11 +240,11 @@ def _vlan_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) 
     notes = (unknown,) if others else ()
     if not dialect.knows_hyper_v_cmdlets:
         point = msg("In Hyper-V Manager, set the VLAN ID of each VM's network adapter.")
-        yield Step(title, points=(point,), notes=notes, runs_on=_OWN_NODE)
+        yield RunbookStep(title, points=(point,), notes=notes, runs_on=_OWN_NODE)
         return
     rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in vms]
     line = f"Set-VMNetworkAdapterVlan -ComputerName $Node -VMName $Name -Access -VlanId {vlans[0]}"
-    yield Step(title, (Command(repeated(rows, line)),), notes=notes)
+    yield RunbookStep(title, (RunbookCommand(repeated(rows, line)),), notes=notes)
 
 
 def _hardware_row(design: Design, vm: VirtualMachine) -> Row:

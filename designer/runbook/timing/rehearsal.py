@@ -9,7 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.state import Waiting
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import iterate, run
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -36,7 +36,7 @@ class SitePair:
 
 
 @record
-class Move:
+class RehearsedMove:
     """The migration of one VM; ``refused`` gives the reason if it is not possible."""
 
     vm: VirtualMachine
@@ -47,15 +47,15 @@ class Move:
 
 
 @record
-class Moves:
+class RehearsedMoves:
     """Migrations in order of completion, and their total duration."""
 
-    each: tuple[Move, ...] = ()
+    each: tuple[RehearsedMove, ...] = ()
     time_us: int = 0
 
 
 @record
-class Loss:
+class RehearsedFailure:
     """A failure, its verdict, and the manual recovery needed at the surviving site.
 
     ``forced_on`` is the node on which quorum must be forced. ``promoted`` are LUNs whose copy must be made writable
@@ -87,10 +87,10 @@ class StalePair:
 class Return:
     """The failback after a repair: pairs to resync, the resync time, and the migrations back."""
 
-    loss: Loss
+    loss: RehearsedFailure
     pairs: tuple["StalePair", ...]
     resync_us: int
-    moves: Moves
+    moves: RehearsedMoves
 
 
 def ends_of(design: Design) -> SitePair | None:
@@ -107,11 +107,11 @@ def with_serial_migrations(design: Design) -> Design:
     return design.evolve(cluster=cluster.evolve(migration=cluster.migration.evolve(parallel=1)))
 
 
-def simulate_evacuation(design: Design, ends: SitePair) -> Moves:
+def simulate_evacuation(design: Design, ends: SitePair) -> RehearsedMoves:
     """Simulate migrating every clustered VM of the home site to the other site, in start order."""
     targets = _targets(design, ends)
     if not targets:
-        return Moves()
+        return RehearsedMoves()
     groups = tuple(
         group.evolve(preferred_owners=(targets.get(group.vm, design.vm(group.vm).node),), auto_failback=False)
         for group in design.groups
@@ -130,7 +130,7 @@ def cut_of(design: Design) -> str:
     return "+".join(f"link:{link_id}" for link_id in links)
 
 
-def simulate_failure(design: Design, event: str, site: Site) -> Loss:
+def simulate_failure(design: Design, event: str, site: Site) -> RehearsedFailure:
     """Simulate a failure and the manual recovery; if quorum is lost, it is forced at ``site``."""
     verdict = row(design, event).verdict
     living = verdict.quorum.living
@@ -147,10 +147,10 @@ def simulate_failure(design: Design, event: str, site: Site) -> Loss:
         timeline = run(design, _scenario(_failure_actions(design, event, site, forced=forced, promoted=promoted)))
     down = tuple(design.vm(vm_id) for vm_id in timeline.still_down)
     acted_us = _last_action_ms(design, forced, promoted) * US_PER_MS
-    return Loss(event, site, verdict, forced, promoted, max(0, timeline.total_us - acted_us), down)
+    return RehearsedFailure(event, site, verdict, forced, promoted, max(0, timeline.total_us - acted_us), down)
 
 
-def simulate_failback(design: Design, loss: Loss) -> Return:
+def simulate_failback(design: Design, loss: RehearsedFailure) -> Return:
     """Simulate the repair after :data:`AWAY_MS`, the resync, and the failback of every VM."""
     repaired_ms = _last_action_ms(design, loss.forced_on, loss.promoted) + AWAY_MS
     actions = (
@@ -231,20 +231,20 @@ def _targets(design: Design, ends: SitePair) -> dict[str, str]:
     return targets
 
 
-def _moves(design: Design, watch: Stopwatch, targets: Mapping[str, str]) -> Moves:
+def _moves(design: Design, watch: Stopwatch, targets: Mapping[str, str]) -> RehearsedMoves:
     """Return each VM's migration result, in order of completion."""
-    moves: list[Move] = []
+    moves: list[RehearsedMove] = []
     ended_us = 0
     for moved, time_us, text in watch.ended:
         if moved.vm not in targets:  # a Cluster Shared Volume
             continue
         vm, to = design.vm(moved.vm), design.node(targets[moved.vm])
-        if moved.outcome == Outcome.COMPLETED:
-            moves.append(Move(vm, to, time_us - watch.begun_us[vm.id], watch.blackout_us.get(vm.id, 0)))
+        if moved.outcome == RunOutcome.COMPLETED:
+            moves.append(RehearsedMove(vm, to, time_us - watch.begun_us[vm.id], watch.blackout_us.get(vm.id, 0)))
             ended_us = time_us
         else:
-            moves.append(Move(vm, to, refused=text))
-    return Moves(tuple(moves), max(0, ended_us - min(watch.begun_us.values(), default=0)))
+            moves.append(RehearsedMove(vm, to, refused=text))
+    return RehearsedMoves(tuple(moves), max(0, ended_us - min(watch.begun_us.values(), default=0)))
 
 
 def copies_at(design: Design, lun_ids: Iterable[str], site: Site) -> dict[str, str]:

@@ -11,7 +11,7 @@ from designer.replica.clusters import Clusters, broker_name, is_single_host
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.loops import array_lines, when
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, ScriptParameter, name_of
+from designer.runbook.steps import RunbookCommand, ScriptParameter, name_of
 
 _IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { [array]::IndexOf($VMNames, $_.Name) }"
 _SURELY = "-Confirm:$false -ErrorAction Stop"
@@ -85,11 +85,11 @@ def for_vms(condition: str, *body: str, among: str = "VMs") -> tuple[str, ...]:
     return f"foreach ($VM in ${among}{chosen}) {{", *(f"    {line}" for line in body), "}"
 
 
-def command(*lines: str, source: str = "S271", by_hand: bool = False) -> Command:
-    return Command("\n".join(lines), ("S60", source), by_hand=by_hand)
+def command(*lines: str, source: str = "S271", by_hand: bool = False) -> RunbookCommand:
+    return RunbookCommand("\n".join(lines), ("S60", source), by_hand=by_hand)
 
 
-def show(cluster: Design) -> Command:
+def show(cluster: Design) -> RunbookCommand:
     return command(*find_vms(cluster), f"$VMs | Format-Table {_COLUMNS}")
 
 
@@ -98,7 +98,7 @@ def all_replicate(cluster: Design) -> str:
     return "; ".join((*find_vms(cluster), "-not ($VMs | Where-Object { $_.ReplicationState -ne 'Replicating' })"))
 
 
-def start_test(standby: Design) -> Command:
+def start_test(standby: Design) -> RunbookCommand:
     return command(
         *find_vms(standby),
         "$Present = @(Get-VM -ComputerName $Hosts | ForEach-Object { $_.Name })",
@@ -108,7 +108,7 @@ def start_test(standby: Design) -> Command:
     )
 
 
-def stop_test(standby: Design) -> Command:
+def stop_test(standby: Design) -> RunbookCommand:
     """The same cmdlet would cancel a real failover, so only replicas that have a test copy get it."""
     return command(
         *find_vms(standby),
@@ -120,7 +120,7 @@ def stop_test(standby: Design) -> Command:
     )
 
 
-def planned_failover(clusters: Clusters, source: Design, target: Design) -> Command:
+def planned_failover(clusters: Clusters, source: Design, target: Design) -> RunbookCommand:
     """Move one VM at a time, so that each is down only for its own failover. One that does not replicate stays."""
     return command(
         *find_vms(source, "Sources"),
@@ -145,7 +145,7 @@ def planned_failover(clusters: Clusters, source: Design, target: Design) -> Comm
     )
 
 
-def unplanned_failover(standby: Design) -> Command:
+def unplanned_failover(standby: Design) -> RunbookCommand:
     """A VM that cannot start must not hold up the others."""
     return command(
         *find_vms(standby),
@@ -159,7 +159,7 @@ def unplanned_failover(standby: Design) -> Command:
     )
 
 
-def earlier_point() -> Command:
+def earlier_point() -> RunbookCommand:
     which = "-ComputerName '<NODE>' -VMName '<VM>'"
     return command(
         f"Stop-VM {which} -TurnOff",
@@ -171,17 +171,17 @@ def earlier_point() -> Command:
     )
 
 
-def complete_failover(standby: Design) -> Command:
+def complete_failover(standby: Design) -> RunbookCommand:
     waiting = "$_.ReplicationState -eq 'FailedOverWaitingCompletion' -and $_.State -eq 'Running'"
     return command(*find_vms(standby), *for_vms(waiting, "Complete-VMFailover -VM $VM -Confirm:$false"))
 
 
-def turn_off_old(clusters: Clusters) -> Command:
+def turn_off_old(clusters: Clusters) -> RunbookCommand:
     """Only a VM whose replica has been failed over is an old copy."""
     return _with_old(clusters, "FailedOver*", "if ($Old.State -ne 'Off') { Stop-VM -VM $Old -TurnOff -Force }")
 
 
-def reverse_after_loss(clusters: Clusters) -> Command:
+def reverse_after_loss(clusters: Clusters) -> RunbookCommand:
     target = f"-ReplicaServerName {fqdn(clusters.primary)}{certificate(clusters, clusters.standby)}"
     return _with_old(
         clusters,
@@ -191,12 +191,12 @@ def reverse_after_loss(clusters: Clusters) -> Command:
     )
 
 
-def first_copy(cluster: Design) -> Command:
+def first_copy(cluster: Design) -> RunbookCommand:
     ready = for_vms("$_.ReplicationState -eq 'ReadyForInitialReplication'", "Start-VMInitialReplication -VM $VM")
     return command(*find_vms(cluster), *ready, source="S273")
 
 
-def resume(clusters: Clusters) -> Command:
+def resume(clusters: Clusters) -> RunbookCommand:
     stopped = "$_.ReplicationMode -eq 'Primary' -and 'Error', 'Suspended' -contains $_.ReplicationState"
     due = "'WaitingForStartResynchronize', 'ResynchronizeSuspended' -contains $_.ReplicationState"
     return command(
@@ -209,7 +209,7 @@ def resume(clusters: Clusters) -> Command:
     )
 
 
-def failover_addresses(clusters: Clusters, cluster: Design) -> Command:
+def failover_addresses(clusters: Clusters, cluster: Design) -> RunbookCommand:
     return command(
         *find_vms(cluster),
         f"foreach ($Line in Import-Csv -LiteralPath ${_role(clusters, cluster)}Addresses) {{",
@@ -226,7 +226,7 @@ def failover_addresses(clusters: Clusters, cluster: Design) -> Command:
     )
 
 
-def _with_old(clusters: Clusters, state: str, *body: str) -> Command:
+def _with_old(clusters: Clusters, state: str, *body: str) -> RunbookCommand:
     """Run ``body`` with each ``$VM`` of the standby that is in the state, and its ``$Old`` copy at the primary."""
     return command(
         *find_vms(clusters.primary, "Sources"),

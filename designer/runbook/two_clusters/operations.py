@@ -14,7 +14,7 @@ from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.steps import ANY_NODE, Procedure, Role, Step, name_of
+from designer.runbook.steps import ANY_NODE, RunbookProcedure, RunbookStep, StaffRole, name_of
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, show
 from designer.runbook.two_clusters.setup import EVERY_VM_REPLICATES, copy_wait
@@ -27,7 +27,7 @@ _OUTAGE_H = 4
 """The outage of the link for which the time to catch up is given."""
 
 
-def replica_procedures(clusters: Clusters) -> Iterator[Procedure]:
+def replica_procedures(clusters: Clusters) -> Iterator[RunbookProcedure]:
     """Yield the procedures for a design that has replicas."""
     primary, standby = clusters.primary, clusters.standby
     moving = msg("Before planned maintenance at {site}.", site=primary.sites[0].name)
@@ -35,10 +35,10 @@ def replica_procedures(clusters: Clusters) -> Iterator[Procedure]:
     both = console_of(clusters)
     yield run_from(primary, _health(clusters))
     yield run_from(standby, _test(standby))
-    yield run_from(both, _planned(clusters, Procedure("Move", PLANNED, (moving,)), primary, standby))
+    yield run_from(both, _planned(clusters, RunbookProcedure("Move", PLANNED, (moving,)), primary, standby))
     yield run_from(standby, _unplanned(clusters))
     yield run_from(both, _protect(clusters))
-    yield run_from(both, _planned(clusters, Procedure("Return", FAILBACK, (returning,)), standby, primary))
+    yield run_from(both, _planned(clusters, RunbookProcedure("Return", FAILBACK, (returning,)), standby, primary))
     yield run_from(primary, _link_failure(clusters))
     yield run_from(both, _resync(clusters))
 
@@ -48,18 +48,18 @@ def console_of(clusters: Clusters) -> Design:
     return clusters.standby if is_single_host(clusters.primary) else clusters.primary
 
 
-def run_from(cluster: Design, procedure: Procedure) -> Procedure:
+def run_from(cluster: Design, procedure: RunbookProcedure) -> RunbookProcedure:
     name = name_of(cluster)
     place = msg("{node}", node=name) if is_single_host(cluster) else msg("a running node of {name}", name=name)
     steps = (replace(step, runs_on=place) if ANY_NODE in step.places else step for step in procedure.steps)
     return replace(procedure, steps=tuple(steps))
 
 
-def _health(clusters: Clusters) -> Procedure:
+def _health(clusters: Clusters) -> RunbookProcedure:
     statistics = command(
         commands.find_hosts(clusters.primary), "Measure-VMReplication -ComputerName $Hosts", source="S273"
     )
-    step = Step(
+    step = RunbookStep(
         msg("Check the state and the last replication of every VM"),
         looks=(show(clusters.primary), statistics),
         seen=EVERY_VM_REPLICATES,
@@ -71,11 +71,11 @@ def _health(clusters: Clusters) -> Procedure:
             ),
         ),
     )
-    return Procedure("Health", HEALTH, (msg("Daily, and after every failure."),), (step,))
+    return RunbookProcedure("Health", HEALTH, (msg("Daily, and after every failure."),), (step,))
 
 
-def _resync(clusters: Clusters) -> Procedure:
-    step = Step(
+def _resync(clusters: Clusters) -> RunbookProcedure:
+    step = RunbookStep(
         msg("Resume replication"),
         (commands.resume(clusters),),
         (show(clusters.primary),),
@@ -90,10 +90,10 @@ def _resync(clusters: Clusters) -> Procedure:
         wait=copy_wait(clusters.primary, _first_copy_us(clusters)),
     )
     about = msg("After a node has crashed, or after replication has stopped for long.")
-    return Procedure("Resync", RESYNC, (about,), (step,))
+    return RunbookProcedure("Resync", RESYNC, (about,), (step,))
 
 
-def _link_failure(clusters: Clusters) -> Procedure:
+def _link_failure(clusters: Clusters) -> RunbookProcedure:
     load, primary = replica_load(clusters.design), clusters.primary
     limit = msg(
         "The logs grow beside the VMs' disks. After about {time}, the VMs need resynchronization.",
@@ -106,7 +106,7 @@ def _link_failure(clusters: Clusters) -> Procedure:
         time=duration_text(catch_up_us),
     )
     steps = (
-        Step(
+        RunbookStep(
             msg("Keep the VMs running at {site}", site=primary.sites[0].name),
             looks=(show(primary),),
             seen=_RUNNING,
@@ -116,7 +116,7 @@ def _link_failure(clusters: Clusters) -> Procedure:
                 sentences(limit, filling_text(clusters.design)),
             ),
         ),
-        Step(
+        RunbookStep(
             msg("Wait for replication after the repair"),
             looks=(show(primary),),
             seen=EVERY_VM_REPLICATES,
@@ -127,37 +127,39 @@ def _link_failure(clusters: Clusters) -> Procedure:
         ),
     )
     about = msg("When the VMs run, but cannot reach their replicas.")
-    return Procedure("Cut", msg("The link or the standby site fails"), (about,), steps)
+    return RunbookProcedure("Cut", msg("The link or the standby site fails"), (about,), steps)
 
 
-def _test(standby: Design) -> Procedure:
+def _test(standby: Design) -> RunbookProcedure:
     steps = (
-        Step(
+        RunbookStep(
             msg("Start a test copy of each replica"),
             (commands.start_test(standby),),
             seen=msg("Every test copy has booted, and its applications have been checked."),
             notes=(msg("The copies have no network. Connect them only to a switch that is isolated from production."),),
         ),
-        Step(msg("Delete the test copies"), (commands.stop_test(standby),), (show(standby),), EVERY_VM_REPLICATES),
+        RunbookStep(
+            msg("Delete the test copies"), (commands.stop_test(standby),), (show(standby),), EVERY_VM_REPLICATES
+        ),
     )
-    return Procedure("Test", TEST, (msg("Regularly. Production and replication continue meanwhile."),), steps)
+    return RunbookProcedure("Test", TEST, (msg("Regularly. Production and replication continue meanwhile."),), steps)
 
 
-def _planned(clusters: Clusters, heading: Procedure, source: Design, target: Design) -> Procedure:
+def _planned(clusters: Clusters, heading: RunbookProcedure, source: Design, target: Design) -> RunbookProcedure:
     """Each VM boots while the next one is moved."""
     switch, time_us, moved_us = site_switch(clusters.design), 0, 0
     for stages in planned_failovers(clusters).values():
         time_us = max(time_us, moved_us + stages.downtime_us)
         moved_us += stages.shutdown_us + stages.last_changes_us + stages.reversal_us
     steps = (
-        Step(
+        RunbookStep(
             msg("Check the health of replication"),
             looks=(show(source),),
             seen=EVERY_VM_REPLICATES,
             points=(msg("The users have agreed to the downtime, and no test failover is running."),),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Fail over the VMs to {name}, one at a time", name=name_of(target)),
             (commands.planned_failover(clusters, source, target),),
             (show(target),),
@@ -170,11 +172,11 @@ def _planned(clusters: Clusters, heading: Procedure, source: Design, target: Des
     return replace(heading, steps=steps, time_us=time_us or None)
 
 
-def _unplanned(clusters: Clusters) -> Procedure:
+def _unplanned(clusters: Clusters) -> RunbookProcedure:
     design, standby, site = clusters.design, clusters.standby, clusters.primary.sites[0]
     effect = next(it for it in single_effects(design).of(FailureKind.SITE) if it.event == f"site:{site.id}")
     rpo_s = replica_load(design).rpo_s
-    earlier = Step(
+    earlier = RunbookStep(
         msg("Fail over to an earlier recovery point"),
         (commands.earlier_point(),),
         seen=_RUNNING,
@@ -182,7 +184,7 @@ def _unplanned(clusters: Clusters) -> Procedure:
     )
     question = msg("Is the latest recovery point of a VM unusable?")
     steps = (
-        Step(
+        RunbookStep(
             msg("Decide to fail over"),
             seen=msg("The incident lead has declared the disaster and recorded the time."),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
@@ -197,10 +199,10 @@ def _unplanned(clusters: Clusters) -> Procedure:
                     "would run, and the writes to one would be lost."
                 ),
             ),
-            owner=Role.LEAD,
+            owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Check how current the replicas are"),
             looks=(command(commands.find_hosts(standby), "Measure-VMReplication -ComputerName $Hosts", source="S273"),),
             seen=msg("The data owner accepts the loss of everything written since each VM's last replication."),
@@ -209,7 +211,7 @@ def _unplanned(clusters: Clusters) -> Procedure:
             else (msg("If replication was healthy, that is at most {time}.", time=duration_text(microseconds(rpo_s))),),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Fail over and start the replicas"),
             (commands.unplanned_failover(standby),),
             (show(standby),),
@@ -221,7 +223,7 @@ def _unplanned(clusters: Clusters) -> Procedure:
         ),
         *_address_step(clusters),
         *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),
-        Step(
+        RunbookStep(
             msg("Complete the failover"),
             (commands.complete_failover(standby),),
             notes=(
@@ -231,7 +233,7 @@ def _unplanned(clusters: Clusters) -> Procedure:
         ),
     )
     about = msg("When the VMs cannot run at {site}, because the site, its nodes or its storage failed.", site=site.name)
-    return Procedure("Loss", UNPLANNED, (about,), steps, effect.outage_us or None)
+    return RunbookProcedure("Loss", UNPLANNED, (about,), steps, effect.outage_us or None)
 
 
 def _left_off(clusters: Clusters, without_memory: int) -> Iterator[Message]:
@@ -245,21 +247,21 @@ def _left_off(clusters: Clusters, without_memory: int) -> Iterator[Message]:
         )
 
 
-def _address_step(clusters: Clusters) -> Iterator[Step]:
+def _address_step(clusters: Clusters) -> Iterator[RunbookStep]:
     if clusters.settings.changes_addresses:
-        yield Step(
+        yield RunbookStep(
             msg("Direct the clients to the new addresses"),
             seen=msg("Clients reach the VMs by name."),
             time_us=clusters.settings.readdress_ms * US_PER_MS or None,
             points=(msg("Update the DNS records that are not dynamic, the firewalls and the load balancers."),),
-            owner=Role.NETWORK,
+            owner=StaffRole.NETWORK,
         )
 
 
-def _protect(clusters: Clusters) -> Procedure:
+def _protect(clusters: Clusters) -> RunbookProcedure:
     primary, standby, copy_us = clusters.primary, clusters.standby, _first_copy_us(clusters)
     steps = (
-        Step(
+        RunbookStep(
             msg("Turn off the old VMs on {name}", name=name_of(primary)),
             (commands.turn_off_old(clusters),),
             (show(primary),),
@@ -268,14 +270,14 @@ def _protect(clusters: Clusters) -> Procedure:
             notes=(msg("The returning nodes may start their old VMs automatically."),),
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Decide to overwrite the old VMs"),
             seen=msg("The data owner has accepted the data loss in writing."),
             points=(msg("Export any old VM whose last, unreplicated writes are still needed."),),
-            owner=Role.LEAD,
+            owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        Step(
+        RunbookStep(
             msg("Reverse the replication"),
             (commands.complete_failover(standby), commands.reverse_after_loss(clusters), commands.first_copy(standby)),
             (show(standby),),
@@ -293,7 +295,7 @@ def _protect(clusters: Clusters) -> Procedure:
         ),
     )
     about = msg("When {site} returns after an unplanned failover.", site=primary.sites[0].name)
-    return Procedure("Protect", PROTECT, (about,), steps, copy_us)
+    return RunbookProcedure("Protect", PROTECT, (about,), steps, copy_us)
 
 
 def _first_copy_us(clusters: Clusters) -> int | None:

@@ -12,14 +12,14 @@ from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
 from designer.planning.network.routing import management_network
 from designer.replica.clusters import Clusters, broker_name, each_cluster, is_single_host
-from designer.replica.sizing import Schedule, replica_links, replica_load, schedules
+from designer.replica.sizing import ReplicationSchedule, replica_links, replica_load, schedules
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.disks import CSV_PATH
 from designer.runbook.provisioning.single_host import FOLDER, host_path
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, Procedure, Role, Step, Wait, name_of
+from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, Wait, name_of
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
 
@@ -27,7 +27,7 @@ SET_UP = msg("Set up replication")
 EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and its health is Normal.")
 
 
-def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure]:
+def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[RunbookProcedure]:
     """Yield the build of each cluster that has nodes. Both receive, because failback reverses the direction."""
     primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
     for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
@@ -35,20 +35,20 @@ def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure
             own, nodes = build(cluster, dialect, clusters.design), tuple(node.name for node in cluster.nodes)
             where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
             steps = (*own.steps, *(_receiver_steps(clusters, cluster, other) if other.nodes else ()))
-            yield Procedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
+            yield RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
 
 
 def build_title(cluster: Design) -> Message:
     return msg("Build and validate {name}", name=name_of(cluster))
 
 
-def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[Step]:
+def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[RunbookStep]:
     settings, nodes = clusters.settings, tuple(node.name for node in cluster.nodes)
     has_certificates = settings.authentication is ReplicaAuthentication.CERTIFICATE
     if not is_single_host(cluster):
         yield _broker_step(clusters.design, cluster)
     if has_certificates:
-        yield Step(
+        yield RunbookStep(
             msg("Install the certificates"),
             points=(
                 msg("Each node has a certificate for its own DNS name in its computer's Personal store."),
@@ -66,7 +66,7 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
         )
     rule = f"'Hyper-V Replica {'HTTPS' if has_certificates else 'HTTP'} Listener (TCP-In)'"
     kind, hosts = commands.authentication(settings), listed(nodes)
-    yield Step(
+    yield RunbookStep(
         msg("Enable the firewall rule for replication"),
         (command(f"Enable-NetFirewallRule -CimSession {hosts} -DisplayName {rule}", source="S272"),),
         notes=(msg("If Windows is not in English, use the rule's translated name."),),
@@ -81,7 +81,7 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
         "New-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Allowed -ReplicaStorageLocation $Path "
         "-TrustGroup 'Replica'",
     )
-    yield Step(
+    yield RunbookStep(
         msg("Accept replication from {name}", name=broker_name(other)),
         (command(server, _first_path(cluster), f"$Allowed = {commands.fqdn(other)}", *entry, source="S272"),),
         (command(f"Get-VMReplicationServer -ComputerName {hosts}", source="S272"),),
@@ -100,7 +100,7 @@ def _first_path(cluster: Design) -> str:
     return repeated([{"Volume": quoted(volumes[-1].name)}], CSV_PATH)
 
 
-def _broker_step(design: Design, cluster: Design) -> Step:
+def _broker_step(design: Design, cluster: Design) -> RunbookStep:
     name, network = broker_name(cluster), management_network(cluster)
     devices = address_plan(design).devices if design.switches else ()
     planned = next((it.planned.address for it in devices if it.is_broker and cluster.nodes_in(it.site)), None)
@@ -134,7 +134,7 @@ def _broker_step(design: Design, cluster: Design) -> Step:
             "Start-ClusterGroup -Name $Broker",
         ),
     )
-    return Step(
+    return RunbookStep(
         msg("Create the Replica Broker {name}", name=name),
         (command(*lines, source="S272"),),
         seen=msg("The role {name} is Online, and its name resolves at both sites.", name=name),
@@ -142,7 +142,7 @@ def _broker_step(design: Design, cluster: Design) -> Step:
     )
 
 
-def replication_procedure(clusters: Clusters, dialect: Dialect) -> Procedure:
+def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProcedure:
     primary, standby = clusters.primary, clusters.standby
     copy_s = replica_load(clusters.design).first_copy_s
     copy_us = None if copy_s == inf else microseconds(copy_s)
@@ -157,14 +157,14 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> Procedure:
     )
     steps = (
         _link_step(clusters),
-        Step(
+        RunbookStep(
             msg("Test the connection in both directions"),
             looks=tuple(tests),
             seen=msg("Every node reports a successful connection."),
         ),
         _enabling_step(clusters, dialect),
         *_placement_step(clusters),
-        Step(
+        RunbookStep(
             msg("Send the first copy"),
             (commands.first_copy(primary),),
             (commands.show(primary),),
@@ -175,7 +175,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> Procedure:
         ),
         *_network_steps(clusters),
     )
-    return Procedure("BuildReplication", SET_UP, (msg("Once, after both sites are built."),), steps, copy_us)
+    return RunbookProcedure("BuildReplication", SET_UP, (msg("Once, after both sites are built."),), steps, copy_us)
 
 
 def copy_wait(source: Design, expected_us: int | None) -> Wait:
@@ -186,10 +186,10 @@ def copy_wait(source: Design, expected_us: int | None) -> Wait:
     )
 
 
-def _link_step(clusters: Clusters) -> Step:
+def _link_step(clusters: Clusters) -> RunbookStep:
     design = clusters.design
     links = (msg("{name}: {value}", name=it.name, value=rate_text(it.rate_mbit)) for it in replica_links(design))
-    return Step(
+    return RunbookStep(
         msg("Connect the sites"),
         points=(
             *links,
@@ -200,12 +200,12 @@ def _link_step(clusters: Clusters) -> Step:
             ),
             msg("WinRM and RPC are open between the nodes of both sites, because these procedures manage both."),
         ),
-        owner=Role.NETWORK,
+        owner=StaffRole.NETWORK,
         runs_on=NETWORK_DEVICES,
     )
 
 
-def _enabling_step(clusters: Clusters, dialect: Dialect) -> Step:
+def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
     """Windows Server 2012 has no parameter for the interval, which is 300 seconds there."""
     groups, lines, notes = schedules(clusters.design), list(find_vms(clusters.primary)), []
     for schedule, vms in groups.items():
@@ -221,14 +221,14 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> Step:
         notes.append(plan)
     if left_out := len(clusters.primary.vms) - len(clusters.replicated):
         notes[-1] = sentences(notes[-1], msg_n("{n} VM has no replica.", "{n} VMs have no replica.", left_out))
-    return Step(
+    return RunbookStep(
         msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", len(clusters.replicated)),
         (command(*lines, source="S273"),),
         notes=tuple(notes),
     )
 
 
-def _schedule_text(schedule: Schedule) -> Message:
+def _schedule_text(schedule: ReplicationSchedule) -> Message:
     return sentences(
         msg("Changes are sent every {time}.", time=exact_duration_text(schedule.interval_s * US_PER_S)),
         msg_n("{n} hourly recovery point is kept.", "{n} hourly recovery points are kept.", schedule.history_h)
@@ -237,7 +237,7 @@ def _schedule_text(schedule: Schedule) -> Message:
     )
 
 
-def _placement_step(clusters: Clusters) -> Iterator[Step]:
+def _placement_step(clusters: Clusters) -> Iterator[RunbookStep]:
     """The broker knows one folder and ignores the memory that the replicas will need."""
     standby, rows = clusters.failed_over, []
     for vm in standby.vms_by_id(vm.id for vm in clusters.replicated):
@@ -256,17 +256,17 @@ def _placement_step(clusters: Clusters) -> Iterator[Step]:
     if not is_single_host(standby):
         body.append("if ($VM.ComputerName -ne $Node) { Move-ClusterGroup -Cluster $Cluster -Name $Name -Node $Node }")
     if body:
-        yield Step(
+        yield RunbookStep(
             msg("Place the replicas while they are still empty"),
             (command(*find_vms(standby), repeated(rows, *for_vms("$_.Name -eq $Name", *body)), source="S273"),),
             notes=(msg("All replicas arrive in one folder. This spreads them as the design is sized."),),
         )
 
 
-def _network_steps(clusters: Clusters) -> Iterator[Step]:
+def _network_steps(clusters: Clusters) -> Iterator[RunbookStep]:
     standby = clusters.standby
     switch, vlans = standby.nodes[0].virtual_switch, vm_vlans(standby)
-    step = Step(
+    step = RunbookStep(
         msg("Connect the replicas to the network"),
         seen=msg("Every replica's adapter is on the virtual switch, in the right VLAN."),
         notes=(msg("A replica's adapters start disconnected. Later changes to a VM's settings are not replicated."),),
@@ -277,7 +277,7 @@ def _network_steps(clusters: Clusters) -> Iterator[Step]:
     )
     yield replace(step, commands=(command(*find_vms(standby), *for_vms("", *lines)),)) if switch else step
     if clusters.settings.changes_addresses:
-        yield Step(
+        yield RunbookStep(
             msg("Set the failover addresses"),
             tuple(commands.failover_addresses(clusters, cluster) for cluster in (standby, clusters.primary)),
             points=(

@@ -7,7 +7,16 @@ from itertools import groupby
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.base.units import duration_text
 from designer.runbook.acceptance.plan import rules_of
-from designer.runbook.steps import PREAMBLE, WHERE, Procedure, Role, Runbook, Step, source_of, where_text
+from designer.runbook.steps import (
+    PREAMBLE,
+    WHERE,
+    Runbook,
+    RunbookProcedure,
+    RunbookStep,
+    StaffRole,
+    source_of,
+    where_text,
+)
 from designer.runbook.writers.sources import publications_of
 
 _SPECIAL = re.compile(r"([\\`*\[\]<>|~]|(?<![^\W_])_|_(?![^\W_])|&|^[#+-])")
@@ -46,7 +55,7 @@ class _Writer:
         yield from self._table((msg("Procedure"), msg("Steps"), msg("Expected time")), self._procedures())
         yield from self._heading(2, msg("Roles and contacts"))
         columns = (msg("Role"), msg_in("person", "Name"), msg("Telephone"), msg("Alternate contact"))
-        yield from self._table(columns, ((role.label, "", "", "") for role in Role))
+        yield from self._table(columns, ((role.label, "", "", "") for role in StaffRole))
         yield from self._vms()
         built = sum(procedure.word.startswith("Build") for procedure in runbook.procedures)
         for number, procedure in enumerate(runbook.procedures, start=1):
@@ -62,7 +71,7 @@ class _Writer:
             time = "–" if procedure.time_us is None else duration_text(procedure.time_us)
             yield title, str(len(procedure.steps)), time
 
-    def _procedure(self, number: int, procedure: Procedure) -> Iterator[str]:
+    def _procedure(self, number: int, procedure: RunbookProcedure) -> Iterator[str]:
         yield f"## {number} {self._text(procedure.title)}"
         yield ""
         for about in procedure.about:
@@ -76,7 +85,7 @@ class _Writer:
         for place, step in enumerate(procedure.steps, start=1):
             yield from self._step(f"{number}.{place}", step)
 
-    def _step(self, number: str, step: Step) -> Iterator[str]:
+    def _step(self, number: str, step: RunbookStep) -> Iterator[str]:
         yield f"### {number} {self._text(step.title)}"
         yield ""
         here = next(iter(step.places), None)

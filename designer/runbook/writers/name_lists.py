@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from designer.runbook.loops import MOST_LINES
-from designer.runbook.steps import Command, Runbook, Step
+from designer.runbook.steps import Runbook, RunbookCommand, RunbookStep
 
 _STRING = r"'(?:[^']|'')*'"
 _STRINGS = re.compile(rf"{_STRING}(?:,\s*{_STRING})*")
@@ -28,7 +28,7 @@ def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
     repeated = (names for names, count in uses.items() if count > 1)
     variables = {names: f"$List{number}" for number, names in enumerate(repeated, start=1)}
 
-    def shortened(step: Step) -> Step:
+    def shortened(step: RunbookStep) -> RunbookStep:
         commands, looks = (
             tuple(_substituted(it, variables.get) for it in some) for some in (step.commands, step.looks)
         )
@@ -39,7 +39,7 @@ def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
     return replace(runbook, procedures=procedures), definitions
 
 
-def _substituted(command: Command, variable_for: Callable[[str], str | None]) -> Command:
+def _substituted(command: RunbookCommand, variable_for: Callable[[str], str | None]) -> RunbookCommand:
     """Offer each long list to ``variable_for``, unless it is part of a longer list or runs on another computer."""
     text = command.text
     if "Invoke-Command" in text:

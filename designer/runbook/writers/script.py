@@ -13,11 +13,11 @@ from designer.runbook.provisioning.host_commands import computer_name
 from designer.runbook.quoting import comment, listed, quoted
 from designer.runbook.steps import (
     WHERE,
-    Command,
-    Procedure,
     Runbook,
+    RunbookCommand,
+    RunbookProcedure,
+    RunbookStep,
     ScriptParameter,
-    Step,
     is_plain_host,
     own_clusters,
     source_of,
@@ -182,7 +182,7 @@ class _Writer:
         runbook = self._runbook
         return runbook.dialect.knows_hyper_v_cmdlets and any(map(is_plain_host, own_clusters(runbook.design)))
 
-    def _procedure(self, procedure: Procedure) -> Iterator[str]:
+    def _procedure(self, procedure: RunbookProcedure) -> Iterator[str]:
         yield self._comment(procedure.title)
         yield f"function Invoke-{procedure.word} {{"
         for about in procedure.about:
@@ -193,7 +193,7 @@ class _Writer:
         yield "}"
         yield ""
 
-    def _step(self, number: int, step: Step, computers: tuple[str, ...]) -> Iterator[str]:
+    def _step(self, number: int, step: RunbookStep, computers: tuple[str, ...]) -> Iterator[str]:
         if step.every_reference:
             yield self._comment(source_of(tuple(dict.fromkeys(step.every_reference))))
         commands = [(command, "") for command in step.commands if not self._is_by_hand(command)]
@@ -220,32 +220,32 @@ class _Writer:
             question = msg("{question} (y/n)", question=step.question)
             yield f"Select-Branch {number} {step.length} {self._quoted(question)}"
 
-    def _computer_guard(self, computers: tuple[str, ...]) -> Command:
+    def _computer_guard(self, computers: tuple[str, ...]) -> RunbookCommand:
         """Cluster cmdlets act on the local cluster, which may be the wrong one of two."""
         refusal = self._quoted(msg("Run this procedure on one of these: {nodes}.", nodes=computers))
         names = array_of(map(computer_name, computers))
-        return Command(f"if ({names} -notcontains $env:COMPUTERNAME) {{ throw {refusal} }}")
+        return RunbookCommand(f"if ({names} -notcontains $env:COMPUTERNAME) {{ throw {refusal} }}")
 
-    def _is_by_hand(self, command: Command) -> bool:
+    def _is_by_hand(self, command: RunbookCommand) -> bool:
         return command.by_hand or self._has_pattern(command.text)
 
     def _has_pattern(self, text: str) -> bool:
         return any(name in text for name in self._patterns)
 
-    def _by_hand(self, step: Step) -> Iterator[str]:
+    def _by_hand(self, step: RunbookStep) -> Iterator[str]:
         """Yield the lines that the script only displays; a comment says where they run if the step has a choice."""
         for place, commands in groupby(filter(self._is_by_hand, (*step.commands, *step.looks)), key=step.place_of):
             if len(step.places) > 1:
                 yield self._comment(where_text(place))
             yield from (line for command in commands for line in command.text.split("\n"))
 
-    def _block(self, option: str, run: list[tuple[Command, str]]) -> Iterator[str]:
+    def _block(self, option: str, run: list[tuple[RunbookCommand, str]]) -> Iterator[str]:
         if run:
             each = ((line, shown) for command, shown in run for line in command.text.split("\n"))
             lines = [f"    {line}{'' if _ASSIGNMENT.match(line) else shown}" for line, shown in each]
             yield "\n".join((f"{option} {{", *self._parameter_guards(run), *lines, "}"))
 
-    def _parameter_guards(self, run: Iterable[tuple[Command, str]]) -> Iterator[str]:
+    def _parameter_guards(self, run: Iterable[tuple[RunbookCommand, str]]) -> Iterator[str]:
         """Yield guards that throw if a required script parameter is missing."""
         for blank in self._runbook.blanks:
             if any(blank.is_used(command) for command, _ in run):
@@ -275,7 +275,7 @@ class _Writer:
         return quoted(self._translator.render(text))
 
 
-def _briefing(step: Step) -> Iterator[Message]:
+def _briefing(step: RunbookStep) -> Iterator[Message]:
     """Yield the text shown before the prompt: role, place, expected time, notes, checklist and time limit."""
     time = None if step.time_us is None else msg("Expected: {time}.", time=duration_text(step.time_us))
     yield sentences(msg("{role}.", role=step.owner.label), where_text(step.places[0]) if step.places else None, time)

@@ -13,9 +13,9 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.storage.arbitration import arbitrate, arbitration_of
-from designer.storage.failover_table import MetroSide, Request, RoleDecision, Situation, decide
+from designer.storage.failover_table import FailoverRequest, MetroSide, RoleDecision, Situation, decide
 from designer.storage.kinds.replicated import Replicated
-from designer.storage.pair import COPYING, R2_WRITABLE, PairCondition, healthy_pair
+from designer.storage.pair import COPYING, R2_WRITABLE, PairStatus, healthy_pair
 from designer.topology.down import Down
 
 
@@ -24,7 +24,7 @@ class ActiveActive(Replicated):
     has_mediator = True
 
     def writable_stores(
-        self, design: Design, down: Down, lun: LunPair, pair: PairCondition, *, replicating: bool
+        self, design: Design, down: Down, lun: LunPair, pair: PairStatus, *, replicating: bool
     ) -> tuple[str, ...]:
         """Both while synchronized, and after that the winner of the arbitration, if there is one."""
         if pair.halted and not lun.domino:
@@ -51,9 +51,11 @@ class ActiveActive(Replicated):
         """The side is writable, resynchronizing, or needs a manual resume."""
         if situation.writable_here and situation.state is PairState.SYNCHRONIZED:
             side = MetroSide.BOTH if situation.replicating else MetroSide.WINNER
-            return decide(replace(situation, metro=side), Request.UNPLANNED, FailoverPolicy.AUTO)
+            return decide(replace(situation, metro=side), FailoverRequest.UNPLANNED, FailoverPolicy.AUTO)
         copied = situation.state is PairState.SYNC_IN_PROGRESS
-        decision = decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO if copied else FailoverPolicy.RESTRICT)
+        decision = decide(
+            situation, FailoverRequest.UNPLANNED, FailoverPolicy.AUTO if copied else FailoverPolicy.RESTRICT
+        )
         if decision.row != "D6":
             return decision
         why = msg(
@@ -63,14 +65,14 @@ class ActiveActive(Replicated):
         return replace(decision, row="D16", why=why)
 
     def after_failover(
-        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairStatus:
         """The VM has waited for the resync, after which both sides are writable."""
         return healthy_pair(lun, pair.writable)
 
     def settle(
-        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairStatus:
         """The winner of an arbitration becomes the writable side; without one the pair halts."""
         if pair.state is PairState.SYNCHRONIZED and not (replicating or lun.domino):
             if not stores:

@@ -3,7 +3,7 @@
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.storage.kind import StorageKind
-from designer.storage.pair import PairCondition
+from designer.storage.pair import PairStatus
 from designer.storage.pool_repair import is_pool_unprotected
 from designer.topology.down import Down
 
@@ -23,5 +23,5 @@ class CampusPool(StorageKind):
     def is_csv(self, lun: LunPair) -> bool:
         return True
 
-    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+    def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:
         return is_pool_unprotected(design, down)

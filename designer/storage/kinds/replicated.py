@@ -10,7 +10,7 @@ from designer.storage.pair import (
     COPY_AGES,
     R2_WRITABLE,
     REPLICATING_STATES,
-    PairCondition,
+    PairStatus,
     halts,
     healthy_pair,
     resumes_automatically,
@@ -24,7 +24,7 @@ class Replicated(StorageKind):
     is_protected = True
     has_replica = True
 
-    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairCondition:
+    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairStatus:
         """Without a link, no pair stays synchronized.
 
         With one, Partitioned ends: the pair is Suspended until it is resumed (S34), or resumes by itself. If R2 is
@@ -44,21 +44,21 @@ class Replicated(StorageKind):
             state = PairState.SUSPENDED
         elif state in R2_WRITABLE:
             state = PairState.FAILED_OVER
-        return PairCondition(lun.id, state, writable, copy)
+        return PairStatus(lun.id, state, writable, copy)
 
     def after_failover(
-        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairStatus:
         other = lun.other_store(pair.writable)
         if split_brain:
-            return PairCondition(lun.id, PairState.SPLIT, other, CopyAge.OLD)
+            return PairStatus(lun.id, PairState.SPLIT, other, CopyAge.OLD)
         if replicating and (swaps or pair.state in R2_WRITABLE):  # a failback needs no swap
             return healthy_pair(lun, other)
-        return PairCondition(lun.id, PairState.FAILED_OVER, other, CopyAge.OLD)
+        return PairStatus(lun.id, PairState.FAILED_OVER, other, CopyAge.OLD)
 
     def settle(
-        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
-    ) -> PairCondition:
+        self, lun: LunPair, pair: PairStatus, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairStatus:
         """With replication down, the first write makes the pair Suspended; without writes it is only Partitioned.
 
         A running resync completes if the link works, and otherwise leaves an unusable copy.
@@ -71,7 +71,7 @@ class Replicated(StorageKind):
             return replace(pair, state=PairState.PARTITIONED, halted=True)
         return _interrupted(pair, written=written)
 
-    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+    def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:
         """A pair that is connected and has missed no write is protected, also while its pools wait for quorum."""
         is_current = pair.state is PairState.PARTITIONED and pair.copy in {CopyAge.EQUAL, CopyAge.RECENT}
         return not (replicating and (pair.state in REPLICATING_STATES or is_current))
@@ -86,7 +86,7 @@ class Replicated(StorageKind):
         return PairState.SYNC_IN_PROGRESS if state is PairState.PARTITIONED and resumes_automatically(lun) else None
 
 
-def _interrupted(pair: PairCondition, *, written: bool) -> PairCondition:
+def _interrupted(pair: PairStatus, *, written: bool) -> PairStatus:
     match pair.state:
         case PairState.SYNCHRONIZED | PairState.CONSISTENT | PairState.PARTITIONED if written:
             return replace(pair, state=PairState.SUSPENDED, copy=CopyAge.OLD)

@@ -8,7 +8,7 @@ from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import FailoverPolicy
-from designer.storage.failover_table import Request, RoleDecision, Situation, decide
+from designer.storage.failover_table import FailoverRequest, RoleDecision, Situation, decide
 from designer.storage.kinds.replicated import Replicated
 from designer.storage.pair import R2_WRITABLE
 
@@ -20,7 +20,7 @@ class StorageReplica(Replicated):
         self, design: Design, lun: LunPair, situation: Situation, policy: FailoverPolicy
     ) -> RoleDecision:
         own = FailoverPolicy.AUTO if self.reverses_automatically(design, lun) else FailoverPolicy.RESTRICT
-        return decide(situation, Request.UNPLANNED, own)
+        return decide(situation, FailoverRequest.UNPLANNED, own)
 
     def reverses_automatically(self, design: Design, lun: LunPair) -> bool:
         """Every node needs Storage Replica. In 2016 an asynchronous disk must be reversed manually (S56)."""

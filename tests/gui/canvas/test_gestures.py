@@ -17,7 +17,7 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.note_editor import NoteEditor
 from designer.app.canvas.overlays.adornments import dimmed, end_points
 from designer.app.canvas.placer import PLACEABLES
-from designer.app.canvas.screenshots import Subject
+from designer.app.canvas.screenshots import ImageSubject
 from designer.app.window.main_window import MainWindow
 from designer.drawing.diagram.layers import Layer
 from designer.drawing.graphics.geometry import Point
@@ -515,10 +515,10 @@ def test_the_view_goes_to_the_clipboard_whatever_is_selected(window: MainWindow)
 def test_the_view_goes_to_a_file(window: MainWindow, tmp_path: Path, suffix: str) -> None:
     target = tmp_path / f"view.{suffix}"
 
-    window.picture.pictures.export(Subject.VIEW, str(target))
+    window.picture.pictures.export(ImageSubject.VIEW, str(target))
 
     assert target.stat().st_size > 1000
-    window.picture.pictures.export(Subject.VIEW, str(tmp_path / "view.bmp"))
+    window.picture.pictures.export(ImageSubject.VIEW, str(tmp_path / "view.bmp"))
     assert not (tmp_path / "view.bmp").exists()
 
 
@@ -526,7 +526,7 @@ def test_a_hidden_layer_is_not_in_the_picture_of_the_view(window: MainWindow, tm
     window._controller.layers.show(Layer.STORAGE, shown=False)
     target = tmp_path / "view.svg"
 
-    window.picture.pictures.export(Subject.VIEW, str(target))
+    window.picture.pictures.export(ImageSubject.VIEW, str(target))
 
     assert "Array" not in target.read_text(encoding="utf-8").replace("aria", "")
 

@@ -16,7 +16,7 @@ from designer.app.canvas.placer import PLACEABLES, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.preferences import Band
+from designer.app.services.preferences import RubberBandMode
 from designer.app.services.presets import PresetLibrary
 from designer.drawing.graphics.geometry import Point, corners_of, point_along
 from designer.drawing.graphics.ink import Role
@@ -348,11 +348,11 @@ def test_a_rubber_band_selects_as_preferred_whichever_way_it_is_drawn(
     beside, inside = Point(box.centre.x - 9, box.bottom + 10), box.centre
     beyond = Point(hand.canvas.picture.bounds.right + 60, box.centre.y)
 
-    context.preferences.band = Band.TOUCHED
+    context.preferences.band = RubberBandMode.TOUCHED
     hand.drag(beside, inside)
     assert "s1" in controller.selection
 
-    context.preferences.band = Band.ENCLOSED
+    context.preferences.band = RubberBandMode.ENCLOSED
     hand.drag(beyond, Point(box.right - 10, box.y - 5))
     assert controller.selection == ()
 

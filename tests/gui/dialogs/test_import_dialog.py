@@ -9,7 +9,7 @@ from PySide6.QtGui import QDropEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QFileDialog
 
-from designer.app.dialogs.import_wizard.host_rows import Place
+from designer.app.dialogs.import_wizard.host_rows import HostAssignment
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.window.main_window import MainWindow
 from designer.inventory.inventory import Subject
@@ -92,12 +92,12 @@ def test_an_inventory_is_kept_apart_from_an_open_sample(workspace, export, qtbot
 def test_a_host_is_sent_elsewhere_and_the_picture_follows(window, export):
     drop(window, export)
     dialog = at_hosts(window)
-    assert not dialog.existing.movers[Place.SECONDARY].isEnabled()
+    assert not dialog.existing.movers[HostAssignment.SECONDARY].isEnabled()
 
     choose_host(dialog, 0)
-    QTest.mouseClick(dialog.existing.movers[Place.SECONDARY], LEFT)
+    QTest.mouseClick(dialog.existing.movers[HostAssignment.SECONDARY], LEFT)
     choose_host(dialog, 1)
-    QTest.mouseClick(dialog.existing.movers[Place.NOWHERE], LEFT)
+    QTest.mouseClick(dialog.existing.movers[HostAssignment.NOWHERE], LEFT)
 
     assert fates(dialog) == ["Brno", "not at either site", "Brno", "Brno"]
     design = dialog.command().design
@@ -167,9 +167,9 @@ def test_a_drawing_that_went_out_comes_back_and_its_hosts_can_be_sent_elsewhere(
     dialog = shown(window)
     assert fates(dialog) == ["Primary site", "Primary site", "Secondary site"]
     choose_host(dialog, 0)
-    QTest.mouseClick(dialog.existing.movers[Place.SECONDARY], LEFT)
+    QTest.mouseClick(dialog.existing.movers[HostAssignment.SECONDARY], LEFT)
     choose_host(dialog, 1)
-    QTest.mouseClick(dialog.existing.movers[Place.NOWHERE], LEFT)
+    QTest.mouseClick(dialog.existing.movers[HostAssignment.NOWHERE], LEFT)
 
     assert fates(dialog) == ["Secondary site", "not at either site", "Secondary site"]
     nodes = dialog.command().design.nodes

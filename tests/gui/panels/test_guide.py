@@ -21,7 +21,7 @@ from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.era import Era
@@ -184,7 +184,10 @@ def test_the_cards_say_what_compare_says(open_window: Show, project: Project) ->
 
     shown = [(card.outcome.text(), card.fault) for card in window.each.guide.failures.cards[:3]]
 
-    assert shown == [(str(rows[topic].text), rows[topic].event) for topic in (Topic.NODE, Topic.SITE, Topic.LINK)]
+    assert shown == [
+        (str(rows[topic].text), rows[topic].event)
+        for topic in (OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK)
+    ]
 
 
 def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(

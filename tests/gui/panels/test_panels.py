@@ -16,7 +16,7 @@ from designer.app.dialogs.waiver import WaiverDialog
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.panels.findings.problems import ProblemsPanel
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.base.texts import msg
@@ -291,14 +291,14 @@ def test_a_click_on_the_chosen_problem_shows_it_again(window: MainWindow, worksp
 
 
 def test_what_holds_as_long_as_the_file_is_open_covers_nothing(window: MainWindow, workspace: Workspace, qapp) -> None:
-    workspace.controller.notify(Notice(msg("Another program has changed it."), Severity.WARNING, stands=True))
+    workspace.controller.notify(Notice(msg("Another program has changed it."), NoticeSeverity.WARNING, stands=True))
     qapp.processEvents()
 
     strip, page = window.strip, window.pages
     assert strip.isVisible()
     assert not strip.geometry().intersects(page.geometry())
 
-    workspace.controller.notify(Notice(msg("Done."), Severity.DONE))
+    workspace.controller.notify(Notice(msg("Done."), NoticeSeverity.DONE))
     qapp.processEvents()
     assert window.status.geometry().contains(strip.geometry().center())
 
@@ -306,7 +306,7 @@ def test_what_holds_as_long_as_the_file_is_open_covers_nothing(window: MainWindo
 def test_a_notice_moves_nothing_on_the_page(window: MainWindow, workspace: Workspace, qapp: QApplication) -> None:
     before = window.canvas.geometry(), window.canvas.view.current_scale
 
-    workspace.controller.notify(Notice(msg("The file could not be read."), Severity.ERROR))
+    workspace.controller.notify(Notice(msg("The file could not be read."), NoticeSeverity.ERROR))
     qapp.processEvents()
 
     assert window.strip.isVisible()

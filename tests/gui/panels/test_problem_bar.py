@@ -12,7 +12,7 @@ from designer.app.dialogs.quick_fix import FixDialog
 from designer.app.dialogs.waiver import WaiverDialog
 from designer.app.document.document_controller import CheckResult
 from designer.app.panels.findings.problem_bar import ProblemBar
-from designer.app.panels.findings.problem_groups import Grouping
+from designer.app.panels.findings.problem_groups import ProblemGrouping
 from designer.editing.fixes import fix_for
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
@@ -98,7 +98,7 @@ def test_a_finding_is_accepted_with_reason_owner_and_last_day(window, workspace)
     )
 
 
-def _order_by(window, grouping: Grouping) -> None:
+def _order_by(window, grouping: ProblemGrouping) -> None:
     order = window.each.problems.bar.order
     order.setCurrentIndex(order.findData(grouping.value))
 
@@ -110,17 +110,17 @@ def _headings(window) -> list[str]:
 
 def test_problems_stand_under_their_sites_and_the_choice_is_kept(window, workspace) -> None:
     found = window.each.problems.findings
-    _order_by(window, Grouping.SITE)
+    _order_by(window, ProblemGrouping.SITE)
 
     names = [site.name for site in workspace.controller.design.sites]
     headings = _headings(window)
     assert [name for name in names if any(name in heading for heading in headings)]
     assert sorted(finding.rule for finding in window.each.problems.findings) == sorted(one.rule for one in found)
-    assert ProblemBar(workspace.context).grouping is Grouping.SITE
+    assert ProblemBar(workspace.context).grouping is ProblemGrouping.SITE
 
 
 def test_the_keys_pass_over_headings(window) -> None:
-    _order_by(window, Grouping.RULE)
+    _order_by(window, ProblemGrouping.RULE)
     seen = []
     for _ in window.each.problems.findings:
         window.actions_set.trigger("tools.next_problem")
@@ -137,7 +137,7 @@ def test_a_problem_of_another_variant_leads_there(window, workspace, qtbot) -> N
     first = controller.design_id
     window.actions_set.trigger("variant.duplicate")
     other = controller.design_id
-    _order_by(window, Grouping.VARIANT)
+    _order_by(window, ProblemGrouping.VARIANT)
     panel = window.each.problems
     qtbot.waitUntil(lambda: len(_headings(window)) == 2)
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
-from designer.drawing.dependencies.figure import Part
+from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.graphics.marks import texts_of
 from designer.editing.commands.resources import AddResource
 from designer.model.workload import FurtherKind
@@ -37,15 +37,15 @@ def group_of(controller):
     return controller.design.find(GROUP)
 
 
-def box(resource: str) -> Part:
-    return Part("box", resource)
+def box(resource: str) -> DependencyItem:
+    return DependencyItem("box", resource)
 
 
-def click(dialog, part: Part) -> None:
+def click(dialog, part: DependencyItem) -> None:
     QTest.mouseClick(dialog.canvas, LEFT, pos=dialog.canvas.point_of(part))
 
 
-def drag(dialog, source: Part, target: Part, *, cancel: bool = False) -> None:
+def drag(dialog, source: DependencyItem, target: DependencyItem, *, cancel: bool = False) -> None:
     canvas = dialog.canvas
     end = canvas.point_of(target)
     QTest.mousePress(canvas, LEFT, pos=canvas.point_of(source))
@@ -82,11 +82,11 @@ def test_built_in_dependencies_are_shown(dialog):
 
 def test_dragging_to_a_box_adds_and_and_dropping_on_a_line_adds_or(dialog, controller):
     drag(dialog, box(NAME), box(A))
-    drag(dialog, box(B), Part("line", NAME, 0, A))
+    drag(dialog, box(B), DependencyItem("line", NAME, 0, A))
     assert dialog.expression.text() == "[IP 1] or [IP 2]"
 
     drag(dialog, box(NAME), box("disk"))
-    drag(dialog, box("enabler"), Part("or", NAME, 0))
+    drag(dialog, box("enabler"), DependencyItem("or", NAME, 0))
 
     assert group_of(controller).settings[NAME].depends_on == ((A, B, "enabler"), ("disk",))
     assert dialog.expression.text() == "([IP 1] or [IP 2] or [Cluster Enabler]) and [Physical Disk]"
@@ -114,7 +114,12 @@ def test_a_cycle_is_refused_with_its_path(dialog, controller):
 
 def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialog, controller):
     drag(dialog, box(NAME), box(A))
-    for part in (Part("line", NAME, 0, A), box(B), box("disk"), Part("line", "vm", 0, "configuration")):
+    for part in (
+        DependencyItem("line", NAME, 0, A),
+        box(B),
+        box("disk"),
+        DependencyItem("line", "vm", 0, "configuration"),
+    ):
         click(dialog, part)
         press(dialog, Key.Key_Delete)
 
@@ -123,7 +128,7 @@ def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialo
 
 
 def test_the_line_from_the_disk_to_the_enabler_is_the_group_s_setting(dialog, controller):
-    click(dialog, Part("line", "disk", 0, "enabler"))
+    click(dialog, DependencyItem("line", "disk", 0, "enabler"))
     press(dialog, Key.Key_Delete)
     assert not group_of(controller).disk_depends_on_enabler
     assert dialog.expression.text() == "No dependencies"

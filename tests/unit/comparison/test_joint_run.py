@@ -2,7 +2,7 @@
 
 from designer.base.texts import ENGLISH
 from designer.comparison.joint_run import run_jointly
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix
@@ -17,10 +17,10 @@ def failure(target: str) -> Scenario:
 def test_the_loss_of_a_node_stops_1_plus_1_and_is_survived_by_2_plus_1():
     stopped, survived = run_jointly((ONE_ONE, TWO_ONE), failure("node:p1"))
 
-    assert stopped.timeline.outcome is Outcome.STOPPED
+    assert stopped.timeline.outcome is RunOutcome.STOPPED
     assert stopped.runs_again_us is None
     assert "until manual intervention" in ENGLISH.render(stopped.ending)
-    assert survived.timeline.outcome is Outcome.RECOVERED
+    assert survived.timeline.outcome is RunOutcome.RECOVERED
 
 
 def test_vms_run_again_when_the_failure_matrix_says_so():
@@ -47,7 +47,7 @@ def test_a_variant_without_the_element_says_so_by_the_name_others_know():
 def test_a_movement_tells_its_length_and_its_interruption():
     movement = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
     for one in run_jointly((ONE_ONE, TWO_ONE), Scenario(id="run", name="run", movement=movement)):
-        assert one.timeline.outcome is Outcome.COMPLETED
+        assert one.timeline.outcome is RunOutcome.COMPLETED
         (start, end), *others = one.outages_us(one.timeline.total_us)
         assert not others
         assert end - start == one.timeline.blackout_us

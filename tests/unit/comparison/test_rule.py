@@ -7,7 +7,7 @@ from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import architects_choice, recommendation_of
-from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, RecoveryTargets
@@ -86,7 +86,7 @@ def test_an_error_that_the_rival_does_not_have_outweighs_the_price():
 
     assert found.recommendation.design == large.id
     assert "3+3 does not have the error" in plain(found.recommendation.deciding)
-    assert Topic.WARNINGS in [row.topic for row in key_rows(found)]
+    assert OverviewTopic.WARNINGS in [row.topic for row in key_rows(found)]
 
 
 def test_parts_in_equal_number_need_no_price():
@@ -164,7 +164,7 @@ def test_a_witness_without_a_price_is_not_free():
 def test_a_total_without_the_servers_is_not_shown_beside_totals_with_them():
     known, unknown = servers(2, 48, 768), servers(3, 32, 512)
     project = Project(designs=(known, unknown), prices=priced((known, 30_000), licence=800))
-    (cost,) = (row for row in key_rows(compare(project)) if row.topic is Topic.COST)
+    (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
     assert [plain(cell.text) for cell in cost.answers] == [
         "at least 196,800",

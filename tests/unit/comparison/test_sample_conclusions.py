@@ -4,7 +4,7 @@ import pytest
 
 from designer.assessment.effects import FailureKind
 from designer.base.texts import ENGLISH, sentences
-from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.report.sections.comparison import criterion_cell
 from tests.support.shipped import compared, sample_project
 
@@ -45,7 +45,7 @@ def test_a_sample_recommends_what_the_rule_gives(name):
 
 
 def test_a_site_and_then_a_node_leave_all_six_vms_off_where_no_node_is_left():
-    (row,) = (row for row in key_rows(compared("article")) if row.topic is Topic.SITE_THEN_NODE)
+    (row,) = (row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE_THEN_NODE)
 
     assert [str(answer.text) for answer in row.answers] == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
 

@@ -5,7 +5,7 @@ from functools import cache
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
 from designer.comparison.ranking.order import missing_prices, standing
-from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
 from designer.model.policy import RecoveryTargets
@@ -54,7 +54,7 @@ def test_a_standby_ranks_above_one_site_although_neither_recovers_automatically(
 
 
 def test_the_loss_of_a_site_reads_differently_in_each():
-    one_site, replica, both = cells(compared(RELAXED), Topic.SITE)
+    one_site, replica, both = cells(compared(RELAXED), OverviewTopic.SITE)
 
     assert [str(cell.text) for cell in (one_site, replica, both)] == ["Outage", "Manual failover", "Automatic failover"]
     assert "restore from backup" in str(one_site.note)
@@ -62,7 +62,7 @@ def test_the_loss_of_a_site_reads_differently_in_each():
 
 
 def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
-    switch, link = (cells(compared(RELAXED), topic) for topic in (Topic.SITE_SWITCH, Topic.LINK_NEED))
+    switch, link = (cells(compared(RELAXED), topic) for topic in (OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED))
 
     assert [str(cell.text) for cell in switch] == ["–", "Shutdown and boot", "Live migration"]
     assert [cell.is_best for cell in switch] == [False, False, True]
@@ -74,11 +74,17 @@ def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
 def test_stretched_variants_alone_have_neither_row():
     rows = key_rows(compare(Project(designs=(stretched(2, 2), stretched(2, 1)))))
 
-    assert {Topic.SITE_SWITCH, Topic.LINK_NEED}.isdisjoint(row.topic for row in rows)
+    assert {OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}.isdisjoint(row.topic for row in rows)
 
 
 def test_one_site_wins_no_row_for_lacking_a_second():
-    topics = (Topic.SITE, Topic.LINK, Topic.SITE_THEN_NODE, Topic.HEADROOM, Topic.DOWNTIME)
+    topics = (
+        OverviewTopic.SITE,
+        OverviewTopic.LINK,
+        OverviewTopic.SITE_THEN_NODE,
+        OverviewTopic.HEADROOM,
+        OverviewTopic.DOWNTIME,
+    )
 
     assert not any(cells(compared(RELAXED), topic)[0].is_best for topic in topics)
 
@@ -106,7 +112,7 @@ def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
     vms = (design.vms[0].evolve(node="s1", luns=()), design.vms[1].evolve(replicated=False), *design.vms[2:])
     design = design.evolve(vms=vms, cluster=design.cluster.with_recovery_targets(COMPONENT, RELAXED))
     comparison = compare(Project(designs=(design,)))
-    (site,), (node,) = cells(comparison, Topic.SITE), cells(comparison, Topic.NODE)
+    (site,), (node,) = cells(comparison, OverviewTopic.SITE), cells(comparison, OverviewTopic.NODE)
 
     assert comparison.assessments[0].meets_targets
     assert (str(site.text), str(node.text)) == ("Manual failover", "4 VMs restart on site")

@@ -4,8 +4,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.base.texts import msg
-from designer.comparison.criterion import Cell, Criterion
-from designer.comparison.sweep import Point, evaluate_shape, sweep_of
+from designer.comparison.criterion import Criterion, CriterionValue
+from designer.comparison.sweep import SweepPoint, evaluate_shape, sweep_of
 from designer.comparison.trade_off import COST, DOWNTIME, SERVERS
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
@@ -13,11 +13,13 @@ from designer.planning.reshape import Shape
 
 def _point(servers, minutes, cost=None):
     values = {SERVERS: servers, DOWNTIME: minutes, COST: cost}
-    return Point(
+    return SweepPoint(
         Shape(1, 1),
         "one-plus-one",
         (),
-        tuple(Criterion(name, msg("x"), "", "lower", (Cell(value, msg("x")),)) for name, value in values.items()),
+        tuple(
+            Criterion(name, msg("x"), "", "lower", (CriterionValue(value, msg("x")),)) for name, value in values.items()
+        ),
         0,
     )
 

@@ -3,17 +3,17 @@
 import pytest
 
 from designer.base.texts import msg
-from designer.comparison.compare import Column, Comparison
-from designer.comparison.criterion import Cell, Criterion
+from designer.comparison.compare import ComparedDesign, Comparison
+from designer.comparison.criterion import Criterion, CriterionValue
 from designer.comparison.trade_off import trade_of
 from designer.model.design import Design
 
 
 def comparison(minutes, servers, costs):
-    columns = tuple(Column(Design(id=f"d{at}", label=f"D{at}"), ()) for at in range(len(minutes)))
+    columns = tuple(ComparedDesign(Design(id=f"d{at}", label=f"D{at}"), ()) for at in range(len(minutes)))
     known = {"minutes-per-year": minutes, "nodes": servers, "cost": costs}
     criteria = tuple(
-        Criterion(name, msg("x"), "", "lower", tuple(Cell(value, msg("x")) for value in values))
+        Criterion(name, msg("x"), "", "lower", tuple(CriterionValue(value, msg("x")) for value in values))
         for name, values in known.items()
     )
     return Comparison(columns, criteria, (), None)

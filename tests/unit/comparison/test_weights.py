@@ -3,20 +3,20 @@
 import pytest
 
 from designer.base.texts import msg
-from designer.comparison.compare import Column, Comparison
-from designer.comparison.criterion import Cell, Criterion
+from designer.comparison.compare import ComparedDesign, Comparison
+from designer.comparison.criterion import Criterion, CriterionValue
 from designer.comparison.weights import merits_of, weigh
 from designer.model.design import Design
 from designer.model.project_data.priorities import MAX_WEIGHT
 
 
 def criterion(name, values, better="lower"):
-    return Criterion(name, msg("x"), "", better, tuple(Cell(value, msg("x")) for value in values))
+    return Criterion(name, msg("x"), "", better, tuple(CriterionValue(value, msg("x")) for value in values))
 
 
 def comparison(*criteria):
     count = len(criteria[0].cells)
-    columns = tuple(Column(Design(id=f"d{at}", label=f"D{at}"), ()) for at in range(count))
+    columns = tuple(ComparedDesign(Design(id=f"d{at}", label=f"D{at}"), ()) for at in range(count))
     return Comparison(columns, criteria, (), None)
 
 

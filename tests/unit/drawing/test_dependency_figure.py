@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.drawing.dependencies.figure import Part, tree_figure
+from designer.drawing.dependencies.figure import DependencyItem, tree_figure
 from designer.drawing.dependencies.tree import Dependency, DependencyTree, ResourceBox
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import text_bounds, texts_of
@@ -42,8 +42,8 @@ def test_nothing_overlaps_and_providers_lie_below(seed):
         assert not any(map(inside.holds, points))
         assert all(item.outline.bounds().contains(text_bounds(text)) for text, _ in texts_of(item.marks))
     for resource in tree.resources:
-        own = scene.by_key[Part("box", resource.id).key].bounds
-        assert all(scene.by_key[Part("box", other).key].bounds.y > own.bottom for other in resource.providers)
+        own = scene.by_key[DependencyItem("box", resource.id).key].bounds
+        assert all(scene.by_key[DependencyItem("box", other).key].bounds.y > own.bottom for other in resource.providers)
 
 
 def test_junctions_carry_their_words():
@@ -51,6 +51,9 @@ def test_junctions_carry_their_words():
     top = ResourceBox("d", "d", "d", "", 4, dependencies=(Dependency(("a", "b")), Dependency(("c",))))
     scene = tree_figure(LETTERING, DependencyTree((*providers, top))).scene
 
-    words = [next(texts_of(scene.by_key[part.key].marks))[0].text for part in (Part("and", "d"), Part("or", "d", 0))]
+    words = [
+        next(texts_of(scene.by_key[part.key].marks))[0].text
+        for part in (DependencyItem("and", "d"), DependencyItem("or", "d", 0))
+    ]
 
     assert words == ["AND", "OR"]

@@ -11,7 +11,7 @@ from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, compose_view
 from designer.model.design import Design
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
@@ -140,7 +140,7 @@ def test_the_overview_joins_the_second_route_to_the_lan_of_both_sites():
 
 def test_the_overview_marks_a_failed_switch_at_its_site():
     assert "switch-s-a" not in drawn(USUAL).by_key
-    scene = drawn(USUAL, condition=Condition(health={"switch-s-a": Health.DOWN}))
+    scene = drawn(USUAL, condition=DisplayState(health={"switch-s-a": Health.DOWN}))
     assert words(scene, "switch-s-a") == ["Switch S-A · down"]
     assert scene.by_key["switch-s-a"].bounds.overlaps(scene.by_key[USUAL.switch("switch-s-a").site].bounds)
 

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.enabler.configure import configured
-from designer.engine.kernel.timeline import Outcome as RunOutcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.unconfigured import unconfigured

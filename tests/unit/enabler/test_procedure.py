@@ -8,7 +8,7 @@ from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.enabler.configure import ConfigureEnabler, configured
 from designer.enabler.discovery import discover
-from designer.enabler.obstacles import Stage
+from designer.enabler.obstacles import EnablerStage
 from designer.enabler.services import default_choices, detect_services
 from designer.model.array import ArrayFamily, ReplicationLicence, ReplicationTechnology
 from designer.model.design import Design
@@ -91,18 +91,18 @@ def test_without_a_product_the_one_for_the_arrays_and_windows_is_selected():
 
 
 OBSTACLES = {
-    "no-path": (BARE.evolve(san_links=BARE.san_links[:2]), Stage.DISCOVER, 1),
-    "no-link": (BARE.evolve(replication_links=()), Stage.DISCOVER, 1),
-    "ST05": (changed_all(BARE, "luns", r2=None), Stage.DISCOVER, 1),
-    "ST01": (ARTICLE, Stage.DISCOVER, 2),
-    "ST20": (changed_all(BARE, "arrays", licences=()), Stage.DISCOVER, 1),
-    "foreign-arrays": (changed_all(BARE, "arrays", family=ArrayFamily.OTHER), Stage.DISCOVER, 2),
+    "no-path": (BARE.evolve(san_links=BARE.san_links[:2]), EnablerStage.DISCOVER, 1),
+    "no-link": (BARE.evolve(replication_links=()), EnablerStage.DISCOVER, 1),
+    "ST05": (changed_all(BARE, "luns", r2=None), EnablerStage.DISCOVER, 1),
+    "ST01": (ARTICLE, EnablerStage.DISCOVER, 2),
+    "ST20": (changed_all(BARE, "arrays", licences=()), EnablerStage.DISCOVER, 1),
+    "foreign-arrays": (changed_all(BARE, "arrays", family=ArrayFamily.OTHER), EnablerStage.DISCOVER, 2),
     "ST07": (
         with_settings(changed(ON_ONE_LUN, "luns", "lun-01", csv=True), "enabler", version="3.1"),
-        Stage.DETECT_SERVICES,
+        EnablerStage.DETECT_SERVICES,
         2,
     ),
-    "ST06": (ON_ONE_LUN, Stage.CONFIGURE_GROUPS, 1),
+    "ST06": (ON_ONE_LUN, EnablerStage.CONFIGURE_GROUPS, 1),
 }
 
 
@@ -142,7 +142,7 @@ def test_an_unselected_service_is_no_obstacle():
 def test_storage_that_fails_over_by_itself_needs_no_enabler(technology):
     (obstacle,) = discover(changed_all(BARE, "luns", technology=technology)).obstacles
 
-    assert (obstacle.code, obstacle.stage) == ("not-needed", Stage.CHOOSE_CLUSTER)
+    assert (obstacle.code, obstacle.stage) == ("not-needed", EnablerStage.CHOOSE_CLUSTER)
 
 
 def test_an_empty_design_has_an_obstacle():

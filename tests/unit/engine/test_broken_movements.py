@@ -3,7 +3,7 @@
 import pytest
 
 from designer.engine.kernel.state import Waiting
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.scenario import MovementKind
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, script, with_share
@@ -28,7 +28,7 @@ def test_the_times_of_this_file_lie_in_their_phases():
 def test_before_the_handover_the_vm_runs_on_at_the_source(phase, target):
     timeline = broken(target, phase)
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert running_on(timeline)["vm-01"] == "p1"
     assert not timeline.end.vm("vm-01").restarted
     assert timeline.blackout_us == 0
@@ -38,7 +38,7 @@ def test_before_the_handover_the_vm_runs_on_at_the_source(phase, target):
 def test_the_loss_of_the_source_before_the_handover_costs_the_memory(phase):
     timeline = broken("node:p1", phase)
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert timeline.end.vm("vm-01").restarted
     assert running_on(timeline)["vm-01"] == "p2"
 
@@ -47,7 +47,7 @@ def test_the_loss_of_the_source_before_the_handover_costs_the_memory(phase):
 def test_after_the_handover_the_source_is_not_needed(phase):
     timeline = broken("node:p1", phase)
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert running_on(timeline)["vm-01"] == "s1"
     assert not timeline.end.vm("vm-01").restarted
 
@@ -56,7 +56,7 @@ def test_after_the_handover_the_source_is_not_needed(phase):
 def test_the_loss_of_the_target_after_the_handover_costs_the_memory(phase):
     timeline = broken("node:s1", phase)
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert timeline.end.vm("vm-01").restarted
     assert running_on(timeline)["vm-01"] in {"p1", "p2"}
 
@@ -65,7 +65,7 @@ def test_the_loss_of_the_target_after_the_handover_costs_the_memory(phase):
 def test_a_vm_that_was_paused_resumes_at_the_source_but_noticed_it(fault):
     timeline = broken(fault, "stop-and-copy")
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert 0 < timeline.blackout_us < 1_000_000
     assert running_on(timeline)["vm-01"] == "p1"
     assert not timeline.end.vm("vm-01").restarted
@@ -74,7 +74,7 @@ def test_a_vm_that_was_paused_resumes_at_the_source_but_noticed_it(fault):
 def test_a_target_lost_while_resources_go_offline_gives_the_group_back():
     timeline = broken("node:s1", "offline")
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline)["vm-01"] == "p1"
     assert not timeline.end.vm("vm-01").restarted
     assert timeline.end.pair("lun-01").writable == "array-p"
@@ -84,7 +84,7 @@ def test_a_line_cut_in_the_swap_leaves_the_vm_running_unprotected_at_the_target(
     timeline = broken("link:link-replication", "role-change")
 
     pair = timeline.end.pair("lun-01")
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert running_on(timeline)["vm-01"] == "s1"
     assert (pair.state.value, pair.writable) == ("Failed Over", "array-s")
     assert pair.stale_since_us is not None
@@ -100,7 +100,7 @@ def test_a_swap_that_fails_leaves_the_vm_running_unprotected_until_a_person_resu
 
     pair = failed.end.pair("lun-01")
     assert in_vain.end.pair("lun-01").state.value == "R1 Updated"
-    assert (failed.outcome, failed.blackout_us) == (Outcome.COMPLETED, whole.blackout_us)
+    assert (failed.outcome, failed.blackout_us) == (RunOutcome.COMPLETED, whole.blackout_us)
     assert (pair.state.value, pair.writable, pair.copy.value) == ("Failed Over", "array-s", "old")
     assert any("without a mirror" in str(step.text) for step in failed.steps)
     assert mended.end.pair("lun-01").state.value == "Synchronized"
@@ -115,7 +115,7 @@ def test_a_target_array_lost_while_the_roles_change_brings_the_group_back_cold(a
     """
     timeline = ran(design(), moves(), fails("array:array-s", at_s))
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline)["vm-01"] == "p1"
     assert timeline.total_us == round(at_s * 1e6) + 86_000_000
     assert timeline.end.pair("lun-01").writable == "array-p"
@@ -133,7 +133,7 @@ def test_what_was_written_to_the_target_is_not_given_up_by_itself():
 def test_a_target_array_lost_after_the_handover_takes_the_vm_down_and_back_to_the_source():
     timeline = broken("array:array-s", "online")
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline)["vm-01"] == "p1"
     assert timeline.end.vm("vm-01").restarted
     assert timeline.end.pair("lun-01").writable == "array-p"
@@ -152,7 +152,7 @@ def test_a_lan_cut_while_the_group_goes_offline_is_waited_out_at_the_source():
     timeline = broken("link:link-lan", "offline")
 
     paused = next(step.time_us for step in timeline.steps if step.after == "paused")
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline)["vm-01"] == "p1"
     assert not timeline.end.vm("vm-01").restarted
     assert timeline.blackout_us == 52_000_000 - paused
@@ -163,7 +163,7 @@ def test_a_lan_cut_that_the_target_survives_alone_costs_the_memory():
     """1+2: S1 and S2 go on. The VM waits on P1 until that node stops, and boots at the other site."""
     timeline = broken("link:link-lan", "offline", design(1, 2))
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert timeline.end.quorum.living == ("s1", "s2")
     assert running_on(timeline)["vm-01"] in {"s1", "s2"}
     assert timeline.end.vm("vm-01").restarted
@@ -183,7 +183,7 @@ def test_a_lan_that_is_back_before_anybody_believed_it_lost_only_delays_the_move
     finished = next(step.time_us for step in timeline.steps if "is complete" in str(step.text))
     assert finished / 1e6 == pytest.approx(51.71 + late_s, abs=0.01)
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert running_on(timeline)["vm-01"] == "s1"
     assert not timeline.end.vm("vm-01").restarted
 
@@ -201,7 +201,7 @@ def test_a_saved_vm_is_restored_where_it_can_be():
 
     timeline = ran(of, moves(MovementKind.QUICK), fails("node:s1", 45))
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline)["vm-01"] == "p1"
     assert not timeline.end.vm("vm-01").restarted
 
@@ -210,7 +210,7 @@ def test_a_move_is_possible_again_after_the_repair():
     repaired, resumed = repairs("link:link-replication", 50), repairs("pair:lun-01", 60)
     timeline = ran(design(), moves(), fails("link:link-replication", 5), repaired, resumed)
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert timeline.end.pair("lun-01").state.value == "Synchronized"
     assert changes(timeline, "lun-01") == ["Partitioned", "Suspended", "SyncInProg", "Synchronized"]
     assert "resync" in phases(timeline)
@@ -221,7 +221,7 @@ def test_a_move_is_possible_again_after_the_repair():
 def test_a_disk_lost_during_the_checks_is_answered_like_any_lost_disk(kind, target, back_s):
     timeline = ran(with_share(1, 1, vms=1), moves(kind), fails(target, 0.2))
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline) == {"vm-01": "s1"}
     assert timeline.end.vm("vm-01").restarted
     assert timeline.blackout_us == round(back_s * 1e6)  # 60 + 30 + 30 s, the roles (20 or 10 s), disk, 5 + 1, boot, 60
@@ -231,7 +231,7 @@ def test_a_disk_lost_during_the_checks_is_answered_like_any_lost_disk(kind, targ
 def test_a_group_never_goes_back_to_an_array_that_is_lost(at_s):
     timeline = ran(with_share(1, 1, vms=1), moves(), fails("array:array-p", at_s))
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline) == {"vm-01": "s1"}
     after = [step for step in timeline.steps if step.time_us > at_s * 1e6]
     assert not any(step.after == "running" and step.time_us < 100e6 for step in after)
@@ -248,7 +248,7 @@ def test_memory_cannot_be_saved_to_a_disk_that_is_lost(target, back_s):
     timeline = ran(with_share(1, 1, vms=1), moves(MovementKind.QUICK), fails(target, 20))
 
     vm = timeline.end.vm("vm-01")
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert vm.restarted  # a cold start: nothing was saved that could be read back
     assert timeline.total_us == round((20 + back_s) * 1e6)
 

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.errors import UnknownElement
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind, Movement, MovementKind
 from tests.support.scripts import design, fails, moves, ran, running_on, script
@@ -18,7 +18,7 @@ def cancels(target: str, at_s: float) -> Action:
 def test_a_cancelled_copy_leaves_nothing_behind():
     timeline = ran(design(), moves(), cancels("vm-01", 20))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert timeline.total_us == 20_000_000
     assert timeline.blackout_us == 0
     assert timeline.rounds[0].sent_mib == pytest.approx(4096 * 18 / 36.626, rel=0.001)
@@ -27,7 +27,7 @@ def test_a_cancelled_copy_leaves_nothing_behind():
 def test_another_vm_is_not_meant():
     timeline = ran(design(), moves(), cancels("vm-02", 20))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert any("refused" in str(step.text) for step in timeline.steps)
 
 
@@ -35,7 +35,7 @@ def test_a_drain_is_cancelled_with_everything_that_waits():
     timeline = ran(design(2, 1, vms=6), DRAIN, cancels(EVERY_MOVEMENT, 60))
 
     # One at a time in 2008 R2, 43 s each: vm-01 has left, vm-03 is being copied, vm-05 waits.
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert {vm: node for vm, node in running_on(timeline).items() if node == "p1"} == {"vm-03": "p1", "vm-05": "p1"}
     assert {(one.vm, one.outcome) for one in timeline.end.moved} == {
         ("vm-01", "completed"),
@@ -61,14 +61,14 @@ def test_one_vm_of_a_drain_is_left_out():
 def test_quick_migration_and_planned_move_cannot_be_cancelled(kind, at):
     timeline = ran(design(), moves(kind), cancels("vm-01", at))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert any("already being handed over" in str(step.text) for step in timeline.steps)
 
 
 def test_without_a_movement_there_is_nothing_to_cancel():
     timeline = ran(design(), None, cancels(EVERY_MOVEMENT, 1), cancels("vm-01", 2))
 
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
     assert len([step for step in timeline.steps if "no migration is in progress" in str(step.text)]) == 2
 
 
@@ -84,7 +84,7 @@ def test_a_drain_that_hurt_a_vm_is_not_called_cancelled():
     results = {one.vm: one.outcome for one in timeline.end.moved}
     assert results == {"vm-01": "completed", "vm-03": "cancelled"}
     assert timeline.end.vm("vm-01").restarted
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
 
 
 def test_a_waiting_vm_that_went_down_counts_as_hurt():
@@ -92,4 +92,4 @@ def test_a_waiting_vm_that_went_down_counts_as_hurt():
     timeline = ran(design(2, 1, vms=6), DRAIN, fails("vm:vm-03", 43), cancels("vm-05", 43.5))
 
     assert timeline.end.vm("vm-03").restarted
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED

@@ -7,7 +7,7 @@ from designer.analysis.run import analyse
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.memory_copy import boot_node
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.node import CpuVendor
 from designer.model.scenario import Movement, MovementKind
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
@@ -39,7 +39,7 @@ def test_a_vm_started_on_the_older_cpu_moves_to_the_newer_and_back(kind):
 
     timeline = ran(of, moves(kind))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert can_return(of, timeline)
 
 
@@ -47,7 +47,7 @@ def test_a_vm_started_on_the_older_cpu_moves_to_the_newer_and_back(kind):
 def test_a_vm_started_on_the_newer_cpu_is_refused_by_the_older(kind):
     timeline = ran(with_cpus(design(), p1=NEW), moves(kind))
 
-    assert (timeline.outcome, timeline.blackout_us) == (Outcome.CANCELLED, 0)
+    assert (timeline.outcome, timeline.blackout_us) == (RunOutcome.CANCELLED, 0)
     assert "started on P1, whose CPU is newer than that of S1" in told(timeline)
 
 
@@ -57,7 +57,7 @@ def test_a_cold_move_gives_the_vm_the_cpu_of_its_target(newer):
 
     timeline = ran(of, moves(MovementKind.MOVE))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert can_return(of, timeline) is (newer == "p1")
 
 
@@ -91,15 +91,15 @@ def test_an_unknown_order_is_refused_until_the_year_is_entered():
     of = with_cpus(design(), s1="Xeon Gold")
 
     assert "enter the CPU launch year" in told(ran(of, moves()))
-    assert ran(changed(of, "nodes", "s1", cpu_year=2019), moves()).outcome is Outcome.COMPLETED
+    assert ran(changed(of, "nodes", "s1", cpu_year=2019), moves()).outcome is RunOutcome.COMPLETED
 
 
 def test_compatibility_mode_bridges_generations_but_not_vendors():
     of = changed_all(with_cpus(design(), p1=NEW), "nodes", processor_compatibility=True)
     other_vendor = changed(of, "nodes", "s1", cpu_vendor=CpuVendor.AMD)
 
-    assert ran(of, moves()).outcome is Outcome.COMPLETED
-    assert ran(other_vendor, moves(MovementKind.QUICK)).outcome is Outcome.CANCELLED
+    assert ran(of, moves()).outcome is RunOutcome.COMPLETED
+    assert ran(other_vendor, moves(MovementKind.QUICK)).outcome is RunOutcome.CANCELLED
 
 
 @pytest.mark.parametrize(("family", "is_found"), [(NEW, True), ("Xeon Gold", True), ("Xeon E5-2620 v4", False)])

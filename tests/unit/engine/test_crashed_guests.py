@@ -5,7 +5,7 @@ See docs/model/failover.md, docs/model/migration.md.
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.scenario import MovementKind
 from tests.support.scripts import design, fails, moves, ran, running_on
 
@@ -22,7 +22,7 @@ def test_before_the_pause_the_guest_is_restarted_in_place(at_s):
     timeline = crashed(at_s)
 
     touched = {step.after.split(":")[0] for step in timeline.steps if step.time_us > at_s * 1e6 and ": " in step.after}
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert timeline.blackout_us == 60_500_000
     assert running_on(timeline) == {"vm-01": "p1"}
     assert touched == set()
@@ -43,7 +43,7 @@ def test_once_the_roles_change_the_storage_follows_and_the_guest_boots_at_the_ta
 
     configured = next(step.time_us for step in whole.steps if step.after == "Virtual Machine Configuration: Online")
     pair = timeline.end.pairs[0]
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert running_on(timeline) == {"vm-01": "s1"}
     assert (pair.state.value, pair.writable) == ("Synchronized", "array-s")
     assert timeline.total_us == configured + 60_000_000

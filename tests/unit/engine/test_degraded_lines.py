@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.errors import UnknownElement
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, format_target, parse_target
@@ -79,7 +79,7 @@ def test_loss_and_latency_slow_a_migration_by_the_law_of_mathis():
     before = 18 / 36.626_019
     slow = 41.124e6 / 0.94e9
     expected = 18 + 40 + (1 - before - 40 / 36.626_019 * slow) * 36.626_019
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.rounds[0].time_s == pytest.approx(expected, abs=0.01)
     assert len(told(timeline, "continues at 44\u00a0Mbit/s")) == 1
     assert len(told(timeline, "continues at 1\u00a0Gbit/s")) == 1
@@ -175,7 +175,7 @@ def test_a_mirror_fractures_beyond_the_round_trip_of_its_product():
     )
 
     assert changes(timeline, "lun-01") == ["Partitioned", "Suspended", "SyncInProg", "Synchronized"]
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
 
 
 def test_below_it_writes_only_take_longer():
@@ -197,7 +197,7 @@ def test_loss_beyond_the_specification_of_ip_replication_fractures_the_mirror():
 def test_a_migration_is_refused_while_the_mirror_is_fractured():
     timeline = ran(design(), moves(), fails("link:link-replication~latency=20", 20))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert running_on(timeline)["vm-01"] == "p1"
 
 
@@ -253,7 +253,7 @@ def test_host_paths_repeat_what_is_lost():
 
     timeline = ran(of, None, fails("link:san-p1~loss=1,latency=3", 1))
 
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
     assert len(told(timeline, "increases by 3\u00a0ms")) == 1
 
 

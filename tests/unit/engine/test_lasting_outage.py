@@ -6,7 +6,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.engine.serialize import run_json
 from designer.model.project import Project
@@ -26,7 +26,7 @@ def ran(*targets: str, movement: Movement | None = None, at_ms: int = 0):
 def test_vms_that_never_come_back_have_no_length_of_interruption() -> None:
     timeline = ran("array:array-p+array:array-s")
 
-    assert timeline.outcome is Outcome.STOPPED
+    assert timeline.outcome is RunOutcome.STOPPED
     assert timeline.still_down == ("vm-01", "vm-02")
     assert run_json(timeline, ENGLISH)["blackout_s"] is None
     assert [vm["outage_s"] for vm in run_json(timeline, ENGLISH)["vms"].values()] == [None, None]
@@ -44,7 +44,7 @@ def test_an_interruption_that_ended_keeps_its_length() -> None:
 def test_what_fails_after_a_completed_movement_is_lasting_too() -> None:
     timeline = ran("array:array-p+array:array-s", movement=MOVE, at_ms=600_000)
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.is_lasting
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.node import CpuVendor
 from designer.model.scenario import MovementKind
 from designer.planning.blueprint import ARRAY_P, ARRAY_S
@@ -33,7 +33,7 @@ ARTICLE = [
 def test_across_the_sites_every_phase_is_one_block_in_order():
     timeline = ran(design(), moves())
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert phases(timeline) == [
         "pre-check",
         "setup",
@@ -120,18 +120,18 @@ def test_the_rounds_are_those_of_the_law():
 def test_a_move_to_where_it_is_never_starts(movement, reason):
     timeline = ran(design(), movement)
 
-    assert timeline.outcome is Outcome.REFUSED
+    assert timeline.outcome is RunOutcome.REFUSED
     assert reason in str(timeline.steps[-1].text)
 
 
 def test_a_node_that_may_not_own_the_group_is_refused():
     bound = changed_all(design(), "groups", preferred_owners=("p1",), possible_owners=("p1", "p2"))
 
-    assert ran(bound, moves()).outcome is Outcome.REFUSED
+    assert ran(bound, moves()).outcome is RunOutcome.REFUSED
 
 
 def cancelled_because(timeline, words: str) -> None:
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert any(words in str(step.text) for step in timeline.steps)
     assert timeline.blackout_us == 0
     assert running_on(timeline)["vm-01"] == "p1"
@@ -152,7 +152,7 @@ def test_a_disk_of_two_vms_stays_with_the_other_one(target):
     shared = changed(changed_all(design(), "vms", luns=("lun-01",)), "vms", "vm-02", node="p1")
 
     cancelled_because(ran(shared, moves(to=target)), "also runs on LUN-01")
-    assert ran(changed(shared, "vms", "vm-02", node="p2"), moves(to="p2")).outcome is Outcome.COMPLETED
+    assert ran(changed(shared, "vms", "vm-02", node="p2"), moves(to="p2")).outcome is RunOutcome.COMPLETED
 
 
 def test_a_dead_target_cancels_the_move():
@@ -179,7 +179,7 @@ def test_a_quick_migration_carries_the_memory_on_the_disk():
     timeline = ran(design(), moves(MovementKind.QUICK))
 
     save_us = 4096 * 1_000_000 // 100
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.blackout_us == 2 * save_us + 1_000_000 + 5_000_000 + 2_000_000 + 500_000
     assert changes(timeline, "vm-01")[:2] == ["saving", "saved"]
     assert not timeline.end.vm("vm-01").restarted
@@ -188,7 +188,7 @@ def test_a_quick_migration_carries_the_memory_on_the_disk():
 def test_a_planned_move_boots_the_guest_again():
     timeline = ran(design(), moves(MovementKind.MOVE))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.blackout_us == 30_000_000 + 1_000_000 + 5_000_000 + 2_000_000 + 60_000_000
     assert timeline.end.vm("vm-01").restarted
     assert running_on(timeline)["vm-01"] == "s1"

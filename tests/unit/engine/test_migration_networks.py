@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.node import Nic
@@ -66,7 +66,7 @@ def test_networks_that_are_not_on_the_list_are_not_used():
 
     timeline = ran(of, moves(), fails("nic:p1/net-csv"))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert running_on(timeline)["vm-01"] == "p1"
 
 
@@ -74,7 +74,7 @@ def test_networks_that_are_not_on_the_list_are_not_used():
 def test_an_open_connection_does_not_change_networks(at):
     timeline = ran(with_networks(), moves(), fails("nic:s1/net-lm", at))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert timeline.blackout_us == 0
     assert any("its connection over Migration" in str(step.text) for step in timeline.steps)
 
@@ -82,7 +82,7 @@ def test_an_open_connection_does_not_change_networks(at):
 def test_a_network_lost_before_the_connection_is_passed_over():
     timeline = ran(with_networks(), moves(), fails("nic:s1/net-lm", 0.2))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert str(opened(timeline).text).endswith("Client")
 
 
@@ -94,7 +94,7 @@ def test_another_line_of_the_same_network_carries_the_connection_on():
     timeline = ran(of, moves(), fails("link:link-lan", 20))
 
     # 18 s at 1 Gbit/s, the rest of the 36.626 s at half of it.
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.rounds[0].time_s == pytest.approx(18 + 2 * 18.626, abs=0.001)
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.array import PairState
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
@@ -70,7 +70,7 @@ def test_a_shared_volume_skips_the_storage_phases_inside_a_site():
 
     timeline = ran(of, moves(to="p2"))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert "role-change" not in phases(timeline)
     resources = {step.before.partition(":")[0] for step in timeline.steps if step.phase.value in {"offline", "online"}}
     assert "Physical Disk" not in resources
@@ -84,7 +84,7 @@ def test_a_shared_volume_is_not_moved_across_the_sites():
 
     timeline = ran(of, moves(to="s1"))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert timeline.blackout_us == 0
     assert any("Cluster Shared Volume" in str(step.text) for step in timeline.steps)
 
@@ -100,7 +100,7 @@ def test_failback_turns_the_replication_round_again():
         repairs("node:p1", 300),
     )
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert running_on(timeline) == {"vm-01": "p1"}
     pair = timeline.end.pair("lun-01")
     assert (pair.state, pair.source, pair.writable) == (PairState.SYNCHRONIZED, "array-p", "array-p")
@@ -116,7 +116,7 @@ def test_sessions_are_dropped_by_a_blackout_longer_than_they_survive(tolerance_m
     # The blackout is 8.8 s.
     timeline = ran(with_settings(design(), "migration", tcp_tolerance_ms=tolerance_ms), moves())
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.dropped_sessions == (("vm-01",) if dropped else ())
     assert any("sessions are dropped" in str(step.text) for step in timeline.steps) is dropped
 
@@ -137,7 +137,7 @@ def test_a_vm_on_a_shared_volume_that_is_lost_goes_down_in_order():
     timeline = ran(changed_all(with_share(2, 2), "luns", csv=True), None, fails("array:array-p"))
 
     # The guests go with their files, without a disk resource that could fail; the other copy is taken over (D6).
-    assert timeline.outcome is Outcome.RECOVERED
+    assert timeline.outcome is RunOutcome.RECOVERED
     assert all(vm.restarted and vm.node in {"s1", "s2"} for vm in timeline.end.vms)
 
 

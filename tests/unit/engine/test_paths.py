@@ -1,8 +1,8 @@
 """Host paths: one of two fabrics or storage processors lost is a warning, both are an outage, and repairs go back."""
 
 from designer.engine.kernel.state import FabricCondition
-from designer.engine.kernel.timeline import Outcome
-from designer.resilience.cluster.outcome import Outcome as Letter
+from designer.engine.kernel.timeline import RunOutcome
+from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.topology.down import Down
 from tests.support.agreement import differences
@@ -18,7 +18,7 @@ def condition(timeline):
 def test_one_path_lost_is_borne():
     timeline = ran(with_share(), None, fails(PATH, 10))
 
-    assert (timeline.outcome, condition(timeline)) == (Outcome.UNAFFECTED, FabricCondition.DEGRADED)
+    assert (timeline.outcome, condition(timeline)) == (RunOutcome.UNAFFECTED, FabricCondition.DEGRADED)
 
 
 def test_the_second_path_takes_the_disks_away():
@@ -30,7 +30,7 @@ def test_the_second_path_takes_the_disks_away():
 
     assert condition(ran(of, None, fails(PATH, 10), fails(PATH, 20))) is FabricCondition.LOST
     for event in (f"{PATH}>{PATH}", f"{PATH}+{PATH}"):
-        assert row(of, event).verdict.outcome is Letter.X
+        assert row(of, event).verdict.outcome is Outcome.X
         assert differences(of, event) == []
 
 
@@ -41,7 +41,11 @@ def test_one_path_repaired_is_enough_and_the_other_makes_it_whole():
     one = ran(of, None, *lost, repairs(PATH, 40))
     both = ran(of, None, *lost, repairs(PATH, 40), repairs(PATH, 50))
 
-    assert (one.outcome, one.blackout_us, condition(one)) == (Outcome.RECOVERED, 20_000_000, FabricCondition.DEGRADED)
+    assert (one.outcome, one.blackout_us, condition(one)) == (
+        RunOutcome.RECOVERED,
+        20_000_000,
+        FabricCondition.DEGRADED,
+    )
     assert condition(both) is FabricCondition.FULL
 
 

@@ -9,7 +9,7 @@ target.
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
 from tests.support.scripts import design, fails, moves, ran
 
@@ -156,4 +156,4 @@ def test_a_cancel_is_allowed_from_set_up_until_the_pause_and_else_says_why_not(p
     told = [str(step.text) for step in timeline.steps if "ancel" in str(step.text)]
     assert len(told) == 1
     assert ("refused" in told[0]) is not allowed
-    assert (timeline.outcome is Outcome.CANCELLED) is allowed
+    assert (timeline.outcome is RunOutcome.CANCELLED) is allowed

@@ -2,12 +2,12 @@
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.resilience.cluster.outcome import Outcome as Letter
+from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
@@ -33,7 +33,7 @@ def carried_by(timeline) -> str:
 def test_a_vm_runs_on_through_a_neighbour():
     timeline = ran(shared(), None, fails(PATH))
 
-    assert (timeline.outcome, timeline.blackout_us, carried_by(timeline)) == (Outcome.UNAFFECTED, 0, "p2")
+    assert (timeline.outcome, timeline.blackout_us, carried_by(timeline)) == (RunOutcome.UNAFFECTED, 0, "p2")
     assert "redirected access: its disk I/O goes through P2" in told(timeline)[0]
 
 
@@ -51,7 +51,7 @@ def test_a_vm_boots_through_another_node_when_its_volume_has_just_changed_sides(
 def test_a_plain_cluster_disk_fails_over():
     timeline = ran(shared(csv=False), None, fails(PATH))
 
-    assert timeline.outcome is Outcome.RECOVERED
+    assert timeline.outcome is RunOutcome.RECOVERED
     assert running_on(timeline)["vm-01"] != "p1"
 
 
@@ -65,13 +65,13 @@ def test_when_its_path_is_back_the_vm_has_direct_access_again():
 def test_when_the_node_that_carries_it_dies_another_one_does():
     timeline = ran(shared(), None, fails(PATH), fails("node:p2", 60))
 
-    assert (timeline.outcome, carried_by(timeline)) == (Outcome.UNAFFECTED, "p3")
+    assert (timeline.outcome, carried_by(timeline)) == (RunOutcome.UNAFFECTED, "p3")
 
 
 def test_when_nobody_is_left_who_reaches_the_volume_it_fails_over_under_the_paused_vm():
     timeline = ran(shared(2, 1), None, fails(PATH), fails("node:p2", 60))
 
-    assert timeline.outcome is Outcome.RECOVERED
+    assert timeline.outcome is RunOutcome.RECOVERED
     assert (running_on(timeline), carried_by(timeline)) == ({"vm-01": "p1"}, "s1")
     assert not timeline.end.vm("vm-01").restarted
 
@@ -85,9 +85,9 @@ def test_a_node_that_is_cut_off_from_the_cluster_is_carried_by_nobody():
 
 
 @pytest.mark.parametrize(("era", "stretched", "letter"), [
-    (Era.W2008R2SP1, True, Letter.N),
-    (Era.W2008R2SP1, False, Letter.X),
-    (Era.W2019, False, Letter.N),
+    (Era.W2008R2SP1, True, Outcome.N),
+    (Era.W2008R2SP1, False, Outcome.X),
+    (Era.W2019, False, Outcome.N),
 ])  # fmt: skip
 def test_between_the_sites_2008_r2_needs_a_stretched_subnet(era, stretched, letter):
     """S69: the traffic of shared volumes is not routed there. S1 has a path to the array of the other site."""
@@ -95,7 +95,7 @@ def test_between_the_sites_2008_r2_needs_a_stretched_subnet(era, stretched, lett
     across = design.san_links[0].evolve(id="san-across", node="s1")
     design = design.evolve(san_links=(*design.san_links, across))
 
-    assert row(design, PATH).verdict.outcome is (Letter.L if letter is Letter.X else letter)
+    assert row(design, PATH).verdict.outcome is (Outcome.L if letter is Outcome.X else letter)
     assert differences(design, PATH) == []
 
 
@@ -103,13 +103,17 @@ def test_between_the_sites_2008_r2_needs_a_stretched_subnet(era, stretched, lett
 def test_a_carried_vm_can_be_moved_to_a_node_with_paths(kind):
     timeline = ran(shared(), Movement(kind=kind, vm="vm-01", to="p3"), fails(PATH))
 
-    assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (Outcome.COMPLETED, {"vm-01": "p3"}, "")
+    assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (RunOutcome.COMPLETED, {"vm-01": "p3"}, "")
 
 
 def test_a_vm_can_be_moved_to_a_node_without_paths():
     timeline = ran(shared(), Movement(kind=MovementKind.LIVE, vm="vm-01", to="p2"), fails("link:san-p2"))
 
-    assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (Outcome.COMPLETED, {"vm-01": "p2"}, "p1")
+    assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (
+        RunOutcome.COMPLETED,
+        {"vm-01": "p2"},
+        "p1",
+    )
 
 
 def test_a_node_that_never_had_a_path_runs_vms_on_shared_volumes():
@@ -117,13 +121,13 @@ def test_a_node_that_never_had_a_path_runs_vms_on_shared_volumes():
     design = design.evolve(san_links=design.san_links[1:])
 
     assert ran(design).end.vm("vm-01").condition.value == "running"
-    assert row(design, "node:p2").verdict.outcome is Letter.N
+    assert row(design, "node:p2").verdict.outcome is Outcome.N
 
 
 def test_the_failure_table_says_that_it_is_slower():
     verdict = row(shared(), PATH).verdict
 
-    assert verdict.outcome is Letter.N
+    assert verdict.outcome is Outcome.N
     assert str(verdict.reason).startswith("1 VM keeps running with redirected access")
 
 

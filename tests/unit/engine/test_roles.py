@@ -7,7 +7,7 @@ import pytest
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.base.errors import IntegrityBroken
 from designer.base.texts import ENGLISH
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.serialize import run_json
 from designer.engine.verify.explore import single_faults
 from designer.film.captions import caption_of, closing_caption, opening_caption
@@ -101,7 +101,7 @@ def test_a_move_follows_the_tree_down_and_up(kind):
 
     timeline = ran(design, moves(MovementKind.MOVE))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert reached(timeline, "Offline") == order[::-1]
     assert reached(timeline, "Online") == order
     assert timeline.sent_kib == 0
@@ -120,7 +120,7 @@ def test_a_migration_is_refused_with_the_reason_and_the_alternative(kind):
     timeline = ran(with_role(), moves(kind))
 
     (step,) = timeline.steps
-    assert timeline.outcome is Outcome.REFUSED
+    assert timeline.outcome is RunOutcome.REFUSED
     assert "it is not a VM" in str(step.text)
     assert "planned move" in str(step.text)
 

@@ -11,7 +11,7 @@ from designer.engine.kernel.event_context import PRIORITY_OF
 from designer.engine.kernel.event_queue import EventQueue
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.state import Act
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.run import run
 from designer.engine.step import react
 from designer.model.array import PairState
@@ -200,7 +200,7 @@ def test_a_migration_and_a_resync_share_the_line_that_carries_both():
     assert timeline.rounds[0].volume_kib == 4096 * 1024
     assert len(told(timeline, "continues at 458")) == 1
     assert len(told(timeline, "continues at 916")) == 1
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
 
 
 def test_a_pair_drawn_in_the_middle_of_a_copy_goes_on_from_the_first_instant():
@@ -323,7 +323,7 @@ def test_a_line_of_one_millisecond_with_half_its_rate_dirtied_ends():
     timeline = ran(of, moves())
 
     first = 4096 * 1.002 / GOODPUT
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert len(timeline.rounds) <= 10
     assert timeline.rounds[1].volume_kib == ceil(2048 * (1 - exp(-GOODPUT / 2 * first / 2048)) * 1024)
     assert timeline.rounds[-1].volume_kib < timeline.rounds[0].volume_kib / 100

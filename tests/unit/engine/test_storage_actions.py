@@ -6,7 +6,7 @@ See docs/model/storage.md#decision-table.
 import pytest
 
 from designer.base.errors import SimulationRefused
-from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.array import ConsistencyGroup, PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -39,14 +39,14 @@ def test_a_pair_that_starts_suspended_stays_so_though_the_line_works():
 def test_a_person_suspends_and_resumes():
     timeline = ran(with_share(), None, fails("pair:lun-01", 10), repairs("pair:lun-01", 20))
 
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
     assert changes(timeline, "lun-01") == ["Suspended", "SyncInProg", "Synchronized"]
 
 
 def test_a_pair_suspended_by_hand_never_fails_over_by_itself():
     timeline = ran(with_share(1, 1, vms=1), None, fails("pair:lun-01", 10), fails("site:site-p", 70))
 
-    assert timeline.outcome is Outcome.STOPPED
+    assert timeline.outcome is RunOutcome.STOPPED
     assert state(timeline) == ("Suspended", "array-p")
     assert timeline.end.vm("vm-01").waits_for == "person"
 
@@ -59,7 +59,7 @@ def test_a_vm_that_a_person_brought_back_has_not_recovered_by_itself(policy):
     timeline = ran(of, None, *cut, fails("nodes:site-p", 70), repairs("promote:lun-01/array-s", 2000))
 
     assert running_on(timeline) == {"vm-01": "s1"}
-    assert timeline.outcome is Outcome.STOPPED
+    assert timeline.outcome is RunOutcome.STOPPED
 
 
 @pytest.mark.parametrize(("lost", "role_s"), [("nodes:site-p", 10), ("site:site-p", 20)])
@@ -87,7 +87,7 @@ def test_what_a_person_has_asked_for_is_judged_again_when_the_arrays_come_to_it(
 def test_a_choice_between_copies_that_no_vm_waits_for_changes_no_outcome():
     timeline = ran(with_share(1, 1, vms=1), None, fails("split:lun-01", 10), repairs("promote:lun-01/array-p", 30))
 
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
 
 
 def test_a_pair_cannot_be_resumed_while_the_arrays_do_not_see_each_other():
@@ -151,9 +151,9 @@ def test_domino_stops_hosts_until_the_pair_is_resumed():
     cut = ran(of, None, fails(LINK, 10), repairs(LINK, 30))
     resumed = ran(of, None, fails(LINK, 10), repairs(LINK, 30), repairs("pair:lun-01", 40))
 
-    assert cut.outcome is Outcome.STOPPED
+    assert cut.outcome is RunOutcome.STOPPED
     assert cut.end.pair("lun-01").arrays_writable == ()
-    assert resumed.outcome is Outcome.RECOVERED
+    assert resumed.outcome is RunOutcome.RECOVERED
     assert resumed.blackout_us == 30_000_000
     assert state(resumed) == ("Synchronized", "array-p")
 
@@ -161,7 +161,7 @@ def test_domino_stops_hosts_until_the_pair_is_resumed():
 def test_domino_answers_to_the_loss_of_the_mirror_as_to_that_of_the_line():
     of = with_luns(with_share(1, 1, vms=1), domino=True)
 
-    assert ran(of, None, fails("array:array-s", 10)).outcome is Outcome.STOPPED
+    assert ran(of, None, fails("array:array-s", 10)).outcome is RunOutcome.STOPPED
 
 
 def test_a_cut_shorter_than_the_link_limbo_changes_no_pair():
@@ -227,7 +227,7 @@ def test_roles_of_a_consistency_group_change_together_even_where_a_vm_has_one_of
 
     timeline = ran(of, moves(to="s1"))
 
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert [state(timeline, lun)[1] for lun in ("lun-01", "lun-02", "lun-03")] == ["array-s", "array-s", "array-p"]
 
 
@@ -238,7 +238,7 @@ def test_a_move_is_refused_that_would_turn_the_lun_of_another_vm():
 
     timeline = ran(of, moves(to="s1"))
 
-    assert timeline.outcome is Outcome.CANCELLED
+    assert timeline.outcome is RunOutcome.CANCELLED
     assert {pair.writable for pair in timeline.end.pairs} == {"array-p"}
 
 

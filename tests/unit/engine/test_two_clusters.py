@@ -6,7 +6,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import ReplicaStatus, VmCondition
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import iterate, run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.serialize import run_json
@@ -78,7 +78,7 @@ def test_a_planned_failover_takes_each_vm_through_its_stages_and_loses_nothing()
         ("vm-running", 110 + last_s),
         ("vm-reconnected", 410 + last_s),
     ]
-    assert timeline.outcome is Outcome.COMPLETED
+    assert timeline.outcome is RunOutcome.COMPLETED
     assert set(places(timeline).values()) == {"s1", "s2"}
     assert run_json(timeline, ENGLISH)["replica"] == {
         "state": "reversed",
@@ -101,7 +101,7 @@ def test_a_planned_failover_takes_each_vm_through_its_stages_and_loses_nothing()
 def test_a_planned_failover_is_refused_unless_every_replica_is_current(fault, reason):
     timeline = played(replicated(vms=3), PLANNED, fault)
 
-    assert timeline.outcome is Outcome.REFUSED
+    assert timeline.outcome is RunOutcome.REFUSED
     assert reason in texts(timeline, StepKind.MOVE_REFUSED)[0]
     assert set(places(timeline).values()) <= {"p1", "p2", "p3"}
 
@@ -109,7 +109,7 @@ def test_a_planned_failover_is_refused_unless_every_replica_is_current(fault, re
 def test_a_link_that_fails_during_a_planned_failover_leaves_the_other_vms_running_at_the_primary():
     timeline = played(with_link(replicated(vms=6), 10_000), PLANNED, "link:link-lan@35")
 
-    assert timeline.outcome is Outcome.FAILED
+    assert timeline.outcome is RunOutcome.FAILED
     assert [node[0] for node in places(timeline).values()] == list("sppppp")
     assert timeline.end.replica.resync_due == ()
 
@@ -131,7 +131,7 @@ def test_the_failover_takes_decision_one_turn_for_each_vm_boot_and_new_addresses
     timeline = played(ten_terabytes(), "site:site-p", "+failover@1800")
 
     assert timeline.blackout_us == (1800 + 4 * 10 + 60 + 300) * S
-    assert timeline.outcome is Outcome.STOPPED
+    assert timeline.outcome is RunOutcome.STOPPED
     assert not timeline.still_down
     # The interval, and its log at three times 46.3 Mbit/s over 240 Mbit/s.
     assert timeline.end.replica.most_lost_us / S == pytest.approx(300 + 300 * 138.9 / 240, abs=1)
@@ -149,7 +149,7 @@ def test_a_link_that_never_keeps_up_has_no_bound_on_the_loss():
     design = ten_terabytes(rate_mbit=50)
 
     assert run_json(played(design, "site:site-p", "+failover"), ENGLISH)["replica"]["lost_s"] is None
-    assert played(design, PLANNED).outcome is Outcome.REFUSED
+    assert played(design, PLANNED).outcome is RunOutcome.REFUSED
     assert played(design, "link:link-lan", "+link:link-lan@60").end.replica.behind
 
 
@@ -182,7 +182,7 @@ def test_a_backlog_of_four_hours_is_sent_in_57_minutes():
 
     assert sent.state.replica.backlog_mb[0] == pytest.approx(500_000 / 6, rel=0.001)
     assert round(sent.duration_us / S / 60) == 57
-    assert timeline.outcome is Outcome.UNAFFECTED
+    assert timeline.outcome is RunOutcome.UNAFFECTED
     assert timeline.end.replica == timeline.start.replica
 
 
@@ -217,14 +217,14 @@ def test_moves_within_a_cluster_are_those_of_that_cluster_alone(movement):
     joined, alone = played(design, movement), played(clusters_of(design).primary, movement)
 
     assert [(step.time_us, step.text) for step in joined.steps] == [(step.time_us, step.text) for step in alone.steps]
-    assert joined.outcome is Outcome.COMPLETED
+    assert joined.outcome is RunOutcome.COMPLETED
     assert joined.end.replica.status is ReplicaStatus.REPLICATING
 
 
 def test_a_migration_to_the_other_site_is_refused_and_names_the_planned_failover():
     timeline = played(replicated(vms=2), Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 
-    assert timeline.outcome is Outcome.REFUSED
+    assert timeline.outcome is RunOutcome.REFUSED
     assert "planned failover" in texts(timeline, StepKind.MOVE_REFUSED)[0]
 
 

@@ -7,7 +7,7 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
 from designer.engine.run import run
-from designer.film.chapters import Chapter, told_phases
+from designer.film.chapters import FilmChapter, told_phases
 from designer.film.pacing import beats_of
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED
@@ -27,7 +27,7 @@ def phases(timeline):
 def test_a_site_loss_has_four_phases():
     timeline = failed(design_on(ACTIVECLUSTER), "site:site-p")
 
-    assert phases(timeline) == [Chapter.DETECTION, Chapter.QUORUM, Chapter.WAITING, Chapter.START]
+    assert phases(timeline) == [FilmChapter.DETECTION, FilmChapter.QUORUM, FilmChapter.WAITING, FilmChapter.START]
 
 
 @PRODUCTS

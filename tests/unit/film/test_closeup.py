@@ -15,7 +15,7 @@ from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.closeup import has_closeup
 from designer.film.closeup_layout import single_migration
-from designer.film.closeup_memory import Page, memory_maps, round_volumes
+from designer.film.closeup_memory import PageState, memory_maps, round_volumes
 from designer.film.closeup_storage import ACTIVE_PATH
 from designer.film.film import Film
 from designer.model.array import ReplicationTechnology
@@ -160,7 +160,7 @@ def test_dirty_pages_follow_the_rounds():
     counts = []
     for step in timeline.steps[first : first + 3]:
         maps = memory_maps(migration, step.state, step.end_us, round_volumes(timeline, migration))
-        counts.append((maps["p1"].pages.count(Page.DIRTY), maps["s1"].pages.count(Page.CURRENT)))
+        counts.append((maps["p1"].pages.count(PageState.DIRTY), maps["s1"].pages.count(PageState.CURRENT)))
     assert counts == [(15, 81), (3, 93), (1, 95)]
 
 

@@ -16,7 +16,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.film import Film
-from designer.film.overview import Overview
+from designer.film.overview import FilmOverview
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint, build
 from tests.support.pictures import RULER, texts_in
@@ -29,7 +29,7 @@ SCENARIOS = {scenario.id: scenario for scenario in PROJECT.scenarios}
 
 def filmed(design, scenario):
     timeline = run(design, scenario)
-    return timeline, Overview(design, timeline, RULER, ENGLISH, options=DEFAULT_OPTIONS)
+    return timeline, FilmOverview(design, timeline, RULER, ENGLISH, options=DEFAULT_OPTIONS)
 
 
 @pytest.fixture(scope="module")

@@ -7,9 +7,9 @@ from designer.drawing.diagram.compose import DEFAULT_OPTIONS
 from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.captions import caption_of, closing_caption
-from designer.film.chapters import Chapter, told_phases
+from designer.film.chapters import FilmChapter, told_phases
 from designer.film.film import Film
-from designer.film.overview import Overview
+from designer.film.overview import FilmOverview
 from designer.film.topics import passages_of
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
@@ -35,7 +35,7 @@ def test_the_closing_caption_still_tells_where_the_traffic_has_gone():
 
 
 def test_the_frame_marks_the_switch_and_cuts_only_its_route():
-    overview = Overview(DESIGN, run(DESIGN, FAILURE), RULER, ENGLISH, options=DEFAULT_OPTIONS)
+    overview = FilmOverview(DESIGN, run(DESIGN, FAILURE), RULER, ENGLISH, options=DEFAULT_OPTIONS)
     frame = overview.frame(Cue(1, 0, 0))
     assert {"Switch P-A · down", "LAN A · cut"} <= set(words_of(frame))
     assert not frame.by_key["link-lan-b"].is_alarming
@@ -60,7 +60,7 @@ def test_the_traffic_moves_to_the_other_route_without_an_interruption(target):
     assert dots(before, "link-lan") > 0 == dots(after, "link-lan")
     assert dots(after, "link-lan-b") == pytest.approx(2 * dots(before, "link-lan-b"), abs=1)
     assert "LAN B." in ENGLISH.render(film.beats[1].detail)
-    assert set(told_phases(film.timeline)) == {Chapter.HARMLESS}
+    assert set(told_phases(film.timeline)) == {FilmChapter.HARMLESS}
     assert film.bounds.contains(after.bounds)
 
 

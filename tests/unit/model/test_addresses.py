@@ -12,7 +12,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.help.field_labels import field_error_of
 from designer.model.addresses import addresses_in, extract_addresses, subnets_in
 from designer.model.node import Nic
-from designer.topology.address_plan import Claim, claims_of
+from designer.topology.address_plan import AddressClaim, claims_of
 from tests.support.builders import project_of, two_plus_one
 
 
@@ -72,9 +72,9 @@ def test_claims_tell_the_owner_and_the_network():
     design = _addressed()
 
     assert list(claims_of(design)) == [
-        Claim(ip_address("10.0.0.10")),
-        Claim(ip_address("10.0.0.11"), "p1", design.node("p1").nics[0].network),
-        Claim(ip_address("10.0.0.101"), "vm-01"),
+        AddressClaim(ip_address("10.0.0.10")),
+        AddressClaim(ip_address("10.0.0.11"), "p1", design.node("p1").nics[0].network),
+        AddressClaim(ip_address("10.0.0.101"), "vm-01"),
     ]
 
 

@@ -1,7 +1,7 @@
 """What the failures of one site and of two clusters are put down to, and the targets that such designs start with."""
 
 from designer.assessment.assess import Assessment
-from designer.assessment.failure_names import Part
+from designer.assessment.failure_names import PartClass
 from designer.assessment.risk_texts import remedy, what_happens
 from designer.editing.commands.drawing import SetPlatform
 from designer.model.design import Design
@@ -22,7 +22,7 @@ def on(project, storage):
 
 def test_forced_quorum_is_no_remedy_where_the_switches_carry_the_storage():
     design = single_site(2, san=SanProtocol.ISCSI)
-    failure = class_of(design, (Part.SWITCHES,))
+    failure = class_of(design, (PartClass.SWITCHES,))
 
     assert str(what_happens(design, failure)) == "No server can use the storage."
     assert "spare switch" in str(remedy(design, failure))
@@ -31,7 +31,9 @@ def test_forced_quorum_is_no_remedy_where_the_switches_carry_the_storage():
 def test_memory_is_not_blamed_where_no_server_is_left():
     design = replicated(2, 1)
 
-    assert str(what_happens(design, class_of(design, (Part.SITE,), (Part.SERVER,)))).startswith("No server is left")
+    assert str(what_happens(design, class_of(design, (PartClass.SITE,), (PartClass.SERVER,)))).startswith(
+        "No server is left"
+    )
 
 
 def test_the_usual_targets_of_a_drawn_design_follow_its_platform():

@@ -29,7 +29,7 @@ from designer.report.content import (
     Document,
     Facts,
     Figure,
-    Origin,
+    FigureOrigin,
     Section,
     Storyboard,
     Table,
@@ -198,8 +198,8 @@ def test_assumed_durations_are_marked_and_the_computed_one_is_not(evidence: Evid
         shown(row[1]): row[2].origin for row in table.rows if isinstance(row, tuple) and isinstance(row[2], Cell)
     }
 
-    assert origins.pop("Memory copy") is Origin.COMPUTED
-    assert set(origins.values()) == {Origin.ASSUMED}
+    assert origins.pop("Memory copy") is FigureOrigin.COMPUTED
+    assert set(origins.values()) == {FigureOrigin.ASSUMED}
 
 
 def test_the_lun_map_names_both_copies_and_the_owner_in_front(evidence: Evidence) -> None:

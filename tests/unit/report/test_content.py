@@ -3,9 +3,9 @@
 from designer.report.content import (
     Cell,
     Column,
+    FigureOrigin,
     GroupRow,
     Landscape,
-    Origin,
     Paragraph,
     Section,
     Table,
@@ -46,5 +46,5 @@ def test_tables_without_rows_of_figures_are_left_out() -> None:
 
 
 def test_a_table_knows_whether_it_shows_an_assumed_figure() -> None:
-    assert Table("t", _COLUMNS, ((Cell("1", origin=Origin.ASSUMED),),)).has_assumed()
-    assert not Table("t", _COLUMNS, ((Cell("1", origin=Origin.TYPED),), GroupRow("g"))).has_assumed()
+    assert Table("t", _COLUMNS, ((Cell("1", origin=FigureOrigin.ASSUMED),),)).has_assumed()
+    assert not Table("t", _COLUMNS, ((Cell("1", origin=FigureOrigin.TYPED),), GroupRow("g"))).has_assumed()

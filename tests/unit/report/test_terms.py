@@ -5,7 +5,7 @@ import pytest
 from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import Phase
-from designer.engine.kernel.timeline import Outcome as RunOutcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.policy import QuorumMode
 from designer.model.workload import StartPriority
 from designer.report import terms

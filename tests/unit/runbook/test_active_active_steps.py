@@ -11,7 +11,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_change import MediatorPlace, StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
-from designer.runbook.steps import Role, Step
+from designer.runbook.steps import RunbookStep, StaffRole
 from tests.support.designs import changed_all
 
 NETAPP, HPE = "snapmirror-active-sync", "peer-persistence"
@@ -23,18 +23,18 @@ def on(product: str, mediator: MediatorPlace = MediatorPlace.THIRD) -> Design:
 
 
 @cache
-def array_steps(product: str, mediator: MediatorPlace = MediatorPlace.THIRD) -> dict[str, list[Step]]:
+def array_steps(product: str, mediator: MediatorPlace = MediatorPlace.THIRD) -> dict[str, list[RunbookStep]]:
     procedures = assemble(on(product, mediator)).procedures
-    return {one.word: [step for step in one.steps if step.owner is Role.STORAGE] for one in procedures}
+    return {one.word: [step for step in one.steps if step.owner is StaffRole.STORAGE] for one in procedures}
 
 
-def typed(steps: list[Step]) -> list[tuple[str, str]]:
+def typed(steps: list[RunbookStep]) -> list[tuple[str, str]]:
     """Each command line that changes something, with its array."""
     commands = (command for step in steps for command in step.commands if command.runs_on)
     return [(str(it.runs_on), line) for it in commands for line in it.text.split("\n") if not line.endswith("show")]
 
 
-def points(steps: list[Step]) -> str:
+def points(steps: list[RunbookStep]) -> str:
     return " ".join(str(point) for step in steps for point in step.points)
 
 

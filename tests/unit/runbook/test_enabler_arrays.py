@@ -5,10 +5,10 @@ from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
-from designer.runbook.steps import Step
+from designer.runbook.steps import RunbookStep
 
 
-def steps_of(product: str) -> list[Step]:
+def steps_of(product: str) -> list[RunbookStep]:
     design = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product))))
     return [step for procedure in assemble(design).procedures for step in procedure.steps]
 

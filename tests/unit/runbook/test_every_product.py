@@ -19,7 +19,7 @@ from designer.planning.storage_change import StorageChoice
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.matrix import matrix, row
 from designer.runbook.assemble import assemble
-from designer.runbook.steps import Role, Runbook, Step
+from designer.runbook.steps import Runbook, RunbookStep, StaffRole
 from designer.runbook.writers.markdown import markdown
 from designer.runbook.writers.script import script
 from designer.storage.lookup import kind_of
@@ -57,28 +57,31 @@ def runbook(request: pytest.FixtureRequest) -> Runbook:
 
 
 @pytest.fixture
-def steps(runbook: Runbook) -> list[Step]:
+def steps(runbook: Runbook) -> list[RunbookStep]:
     return [step for procedure in runbook.procedures for step in procedure.steps]
 
 
-def titles(steps: list[Step], is_wrong: Callable[[Step], object]) -> list[str]:
+def titles(steps: list[RunbookStep], is_wrong: Callable[[RunbookStep], object]) -> list[str]:
     return [str(step.title) for step in steps if is_wrong(step)]
 
 
-def test_every_step_of_an_administrator_says_where_it_runs(steps: list[Step]) -> None:
+def test_every_step_of_an_administrator_says_where_it_runs(steps: list[RunbookStep]) -> None:
     """Decisions and announcements involve no machine."""
-    assert titles(steps, lambda it: it.is_done and it.owner not in {Role.LEAD, Role.USERS} and not it.places) == []
+    assert (
+        titles(steps, lambda it: it.is_done and it.owner not in {StaffRole.LEAD, StaffRole.USERS} and not it.places)
+        == []
+    )
 
 
-def test_a_command_for_another_console_names_that_console(steps: list[Step]) -> None:
-    def is_unplaced(step: Step) -> bool:
+def test_a_command_for_another_console_names_that_console(steps: list[RunbookStep]) -> None:
+    def is_unplaced(step: RunbookStep) -> bool:
         return any(it.by_hand and not (it.runs_on or step.runs_on) for it in (*step.commands, *step.looks))
 
     assert titles(steps, is_unplaced) == []
 
 
-def test_every_wait_has_a_state_a_limit_and_a_consequence(steps: list[Step]) -> None:
-    def is_complete(step: Step) -> bool:
+def test_every_wait_has_a_state_a_limit_and_a_consequence(steps: list[RunbookStep]) -> None:
+    def is_complete(step: RunbookStep) -> bool:
         return bool(step.seen and step.wait and step.wait.limit_us > (step.time_us or 0) and str(step.wait.otherwise))
 
     waits = [step for step in steps if step.wait or "wait " in f"{step.title} ".lower()]
@@ -87,7 +90,7 @@ def test_every_wait_has_a_state_a_limit_and_a_consequence(steps: list[Step]) -> 
     assert titles(waits, lambda it: not is_complete(it)) == []
 
 
-def test_every_command_is_published_and_cites_its_source(steps: list[Step]) -> None:
+def test_every_command_is_published_and_cites_its_source(steps: list[RunbookStep]) -> None:
     commands = [command for step in steps for command in (*step.commands, *step.looks)]
 
     assert [command.text for command in commands if not (command.is_confirmed and command.references)] == []
@@ -145,7 +148,7 @@ def test_the_manual_procedures_allow_the_times_of_the_failure_table() -> None:
     assert procedures["Loss"].time_us > 7 * 60_000_000
 
 
-def test_only_a_step_with_items_ends_when_they_are_complete(steps: list[Step]) -> None:
+def test_only_a_step_with_items_ends_when_they_are_complete(steps: list[RunbookStep]) -> None:
     assert titles(steps, lambda it: "All items" in str(it.exit_criteria) and not it.points) == []
 
 

@@ -13,18 +13,18 @@ from designer.model.era import Era
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
-from designer.runbook.steps import Step
+from designer.runbook.steps import RunbookStep
 from tests.support.designs import changed
 from tests.support.networked import with_two_vms
 
 TEAMING = "Create the team, the virtual switch and the adapters"
 
 
-def steps_of(design: Design) -> dict[str, Step]:
+def steps_of(design: Design) -> dict[str, RunbookStep]:
     return {ENGLISH.render(step.title): step for step in build(design, dialect_of(design)).steps}
 
 
-def commands_of(step: Step) -> str:
+def commands_of(step: RunbookStep) -> str:
     return "\n".join(command.text for command in step.commands)
 
 

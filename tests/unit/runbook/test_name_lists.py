@@ -5,7 +5,7 @@ import re
 from designer.base.texts import msg
 from designer.planning.blueprint import Blueprint, build
 from designer.runbook.dialect import dialect_of
-from designer.runbook.steps import Command, Procedure, Runbook, Step
+from designer.runbook.steps import Runbook, RunbookCommand, RunbookProcedure, RunbookStep
 from designer.runbook.writers.name_lists import with_named_lists
 
 NAMES = ", ".join(f"'Tom''s VM, {number}'" for number in range(13))
@@ -13,7 +13,9 @@ NAMES = ", ".join(f"'Tom''s VM, {number}'" for number in range(13))
 
 def shortened(*texts: str) -> tuple[list[str], str]:
     design = build(Blueprint(1, 1))
-    procedure = Procedure("Move", msg("Runbook"), (), (Step(msg("Runbook"), tuple(map(Command, texts))),))
+    procedure = RunbookProcedure(
+        "Move", msg("Runbook"), (), (RunbookStep(msg("Runbook"), tuple(map(RunbookCommand, texts))),)
+    )
     runbook, definitions = with_named_lists(Runbook(design, dialect_of(design), (), (), (), (procedure,), ()))
     return [command.text for command in runbook.procedures[0].steps[0].commands], definitions
 

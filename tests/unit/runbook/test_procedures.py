@@ -15,7 +15,7 @@ from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
-from designer.runbook.steps import Procedure, Runbook
+from designer.runbook.steps import Runbook, RunbookProcedure
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import design, with_share
 
@@ -25,7 +25,7 @@ def two_plus_one() -> Runbook:
     return assemble(design(2, 1))
 
 
-def procedure(runbook: Runbook, word: str) -> Procedure:
+def procedure(runbook: Runbook, word: str) -> RunbookProcedure:
     return next(procedure for procedure in runbook.procedures if procedure.word == word)
 
 

@@ -10,17 +10,17 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import filled
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 
 @cache
-def procedures(product: str, vms: int = 4) -> dict[str, tuple[Step, ...]]:
+def procedures(product: str, vms: int = 4) -> dict[str, tuple[RunbookStep, ...]]:
     choice = StorageChoice(product_named(product), volumes=2, copies=4)
     design = build(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=vms, storage=choice))
     return {procedure.word: procedure.steps for procedure in assemble(design).procedures}
 
 
-def commands(product: str, word: str) -> list[Command]:
+def commands(product: str, word: str) -> list[RunbookCommand]:
     return [command for step in procedures(product)[word] for command in (*step.commands, *step.looks)]
 
 

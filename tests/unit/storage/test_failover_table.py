@@ -7,8 +7,8 @@ from designer.model.policy import FailoverPolicy
 from designer.storage.failover_table import (
     CopyAge,
     DataLoss,
+    FailoverRequest,
     MetroSide,
-    Request,
     RoleAction,
     Situation,
     decide,
@@ -58,9 +58,9 @@ def test_the_table_decides_as_printed(row, here, r1, state, up, equal, planned, 
         copy=AGES[state] if not equal else CopyAge.EQUAL,
     )
 
-    asked = decide(situation, Request.PLANNED, FailoverPolicy.AUTO)
-    lost = decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO)
-    restricted = decide(situation, Request.UNPLANNED, FailoverPolicy.RESTRICT)
+    asked = decide(situation, FailoverRequest.PLANNED, FailoverPolicy.AUTO)
+    lost = decide(situation, FailoverRequest.UNPLANNED, FailoverPolicy.AUTO)
+    restricted = decide(situation, FailoverRequest.UNPLANNED, FailoverPolicy.RESTRICT)
 
     assert (lost.row, asked.action, lost.action, restricted.action) == (row, planned, auto, restrict)
 
@@ -73,9 +73,9 @@ def test_a_swap_that_fails_brings_the_group_online_without_a_mirror():
     asked = [
         decide(here, request, policy)
         for request, policy in (
-            (Request.PLANNED, FailoverPolicy.AUTO),
-            (Request.UNPLANNED, FailoverPolicy.AUTO),
-            (Request.UNPLANNED, FailoverPolicy.RESTRICT),
+            (FailoverRequest.PLANNED, FailoverPolicy.AUTO),
+            (FailoverRequest.UNPLANNED, FailoverPolicy.AUTO),
+            (FailoverRequest.UNPLANNED, FailoverPolicy.RESTRICT),
         )
     ]
 
@@ -89,14 +89,14 @@ def test_a_swap_that_fails_brings_the_group_online_without_a_mirror():
 def test_an_old_copy_costs_everything_since_it_was_suspended():
     situation = Situation(writable_here=False, target_is_r1=False, state=SUSPENDED, replicating=False, copy=CopyAge.OLD)
 
-    assert decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO).data_loss is DataLoss.SINCE_SUSPEND
+    assert decide(situation, FailoverRequest.UNPLANNED, FailoverPolicy.AUTO).data_loss is DataLoss.SINCE_SUSPEND
 
 
 @pytest.mark.parametrize(
     ("row", "side", "action"),
     [("D14", MetroSide.BOTH, N), ("D15", MetroSide.WINNER, N), ("D16", MetroSide.LOSER, REFUSE)],
 )
-@pytest.mark.parametrize("request_", list(Request))
+@pytest.mark.parametrize("request_", list(FailoverRequest))
 @pytest.mark.parametrize("policy", list(FailoverPolicy))
 def test_a_pair_that_both_sides_write_to_never_changes_roles(row, side, action, request_, policy):
     situation = Situation(

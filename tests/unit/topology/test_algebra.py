@@ -8,7 +8,7 @@ import pytest
 
 from designer.analysis.availability.logic.bdd import Bdd
 from designer.model.products import product_named
-from designer.storage.access import Access, access_in
+from designer.storage.access import StorageAccess, access_in
 from designer.storage.arbitration import Mediation
 from designer.topology.algebra import BOOLEANS, first_match, reachable_from
 from designer.topology.down import Down
@@ -93,7 +93,7 @@ def test_a_bdd_holds_the_answer_for_every_set_of_failures(storage):
         return diagram.negation(diagram.down(failures.index((kind, element)))) if can_fail else diagram.true
 
     reach = Reach(design, diagram, up)
-    functions = answers(Access(reach, Mediation(reach, {})))
+    functions = answers(StorageAccess(reach, Mediation(reach, {})))
 
     for _ in range(100):
         state = [random.random() < 0.15 for _ in failures]

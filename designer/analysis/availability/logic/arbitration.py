@@ -21,7 +21,7 @@ class _Winners:
     by_node: dict[str, int] | None = None
 
 
-class Arbitration:
+class QuorumArbitration:
     """BDDs for which nodes keep quorum under fixed votes (docs/model/quorum.md).
 
     A partition wins with a majority of its own, or else with the witness. The count goes by node class, which keeps the

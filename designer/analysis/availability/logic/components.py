@@ -107,7 +107,7 @@ class Variable:
 
 
 @record
-class Effect:
+class GateEffect:
     """The losses that apply while a gate over variables is true."""
 
     gate: Gate
@@ -120,7 +120,7 @@ class Wiring:
 
     parts: tuple[Part, ...]
     variables: tuple[Variable, ...]
-    effects: tuple[Effect, ...]
+    effects: tuple[GateEffect, ...]
 
     def losses(self, down: frozenset[str]) -> tuple[Loss, ...]:
         """Return the losses caused by these failed components, in effect order."""
@@ -177,7 +177,7 @@ class _Builder:
     tries: bool
     parts: list[Part] = field(default_factory=list)
     variables: list[Variable] = field(default_factory=list)
-    effects: list[Effect] = field(default_factory=list)
+    effects: list[GateEffect] = field(default_factory=list)
     lines: dict[str, Gate] = field(default_factory=dict)
     used: set[str] = field(default_factory=set)
 
@@ -261,7 +261,7 @@ class _Builder:
         return (own, common) if own else (common, [])
 
     def effect(self, gate: Gate, *losses: Loss) -> None:
-        self.effects.append(Effect(gate, losses))
+        self.effects.append(GateEffect(gate, losses))
 
 
 # --- Links ------------------------------------------------------------------------------------------------------------

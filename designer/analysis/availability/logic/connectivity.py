@@ -4,7 +4,7 @@ from designer.analysis.availability.logic.bdd import TRUE, Bdd
 from designer.analysis.availability.logic.losses import ElementStates
 from designer.model.design import Design
 from designer.resilience.cluster.votes import Votes
-from designer.storage.access import Access
+from designer.storage.access import StorageAccess
 from designer.storage.arbitration import Mediation, witness_arrays, witness_mirror
 from designer.topology.down import Down
 from designer.topology.reach import Reach
@@ -27,7 +27,7 @@ class Connectivity:
         self.design = design
         self.diagram = diagram
         self.reach = Reach(design, diagram, lost.up)
-        self.access = Access(self.reach, Mediation(self.reach, _witness_side(lost)))
+        self.access = StorageAccess(self.reach, Mediation(self.reach, _witness_side(lost)))
 
     def has_votes(self, node_class: int, at_least: int, votes: Votes) -> int:
         """Return the BDD for "this class's partition holds at least ``at_least`` node votes".

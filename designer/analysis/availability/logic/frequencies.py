@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 
-class Change(Enum):
+class DowntimeKind(Enum):
     """Transitions that cause downtime: local restart, storage failover, manual recovery, outage until repair.
 
     Restarts and failovers count on failure only; nothing moves on repair.
@@ -168,12 +168,12 @@ class Crossing:
 
     node: int
     variable: int
-    change: Change
+    change: DowntimeKind
     when: int
 
 
 def crossings(
-    diagram: Bdd, root: int, changes: tuple[Change, ...], left_out: Container[int] = ()
+    diagram: Bdd, root: int, changes: tuple[DowntimeKind, ...], left_out: Container[int] = ()
 ) -> tuple[Crossing, ...]:
     """Find every node at which a single variable triggers one of the transitions, except those ``left_out``."""
     nodes, edges = diagram.reached([root]), []
@@ -189,7 +189,7 @@ def crossings(
     return tuple(edges)
 
 
-def _merged_levels(change: Change, occurring: Collection[int]) -> list[int]:
+def _merged_levels(change: DowntimeKind, occurring: Collection[int]) -> list[int]:
     """Map each level to the first that the transition does not tell from it, which makes most BDDs much smaller."""
     first: dict[object, int] = {}
     pairs = change.value
@@ -201,14 +201,14 @@ def _merged_levels(change: Change, occurring: Collection[int]) -> list[int]:
 
 def likeliest_states(
     diagram: Bdd, root: int, found: tuple[Crossing, ...], down: list[float], *, paths: "ShortestPaths | None" = None
-) -> dict[tuple[int, Change], frozenset[int]]:
+) -> dict[tuple[int, DowntimeKind], frozenset[int]]:
     """Find, per variable and transition, the other failed variables of the likeliest state (shortest path).
 
     Functions of one diagram can share their ``paths``.
     """
     paths = paths or ShortestPaths(diagram, down)
     to_node = paths.from_root(root)
-    best: dict[tuple[int, Change], tuple[float, Crossing]] = {}
+    best: dict[tuple[int, DowntimeKind], tuple[float, Crossing]] = {}
     for crossing in found:
         cost, key = to_node[crossing.node][0] + paths.cost_to_true(crossing.when), (crossing.variable, crossing.change)
         if key not in best or cost < best[key][0]:

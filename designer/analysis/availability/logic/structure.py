@@ -28,7 +28,7 @@ BEYOND = (Level.RUNS, Level.RUNS, Level.AWAY, Level.MANUAL, Level.OUT, Level.OUT
 
 
 @record
-class Row:
+class EquivalentVms:
     """VMs that are equivalent except for their node; ``level`` is the function of those on ``home``.
 
     The other functions follow by swapping node variables. Without symmetric nodes ``block`` is None and all VMs share
@@ -53,7 +53,9 @@ class Structure:
     wiring: Wiring
     diagram: Bdd
     derivation: SharedBdds
-    _rows: dict[frozenset[str], tuple[Row, ...]] = field(default_factory=dict, init=False, compare=False, repr=False)
+    _rows: dict[frozenset[str], tuple[EquivalentVms, ...]] = field(
+        default_factory=dict, init=False, compare=False, repr=False
+    )
 
     @cached_property
     def stopped(self) -> int:
@@ -80,14 +82,14 @@ class Structure:
         return blocks_of(self.judge.design, self.wiring)
 
     @property
-    def rows(self) -> tuple[Row, ...]:
+    def rows(self) -> tuple[EquivalentVms, ...]:
         """All VMs, grouped by equivalence up to node symmetry."""
         return self.rows_beside(frozenset())
 
-    def rows_beside(self, odd: frozenset[str]) -> tuple[Row, ...]:
+    def rows_beside(self, odd: frozenset[str]) -> tuple[EquivalentVms, ...]:
         """Return the rows with the ``odd`` nodes excluded from symmetry."""
         if not self.blocks:
-            return tuple(Row(level, vms) for level, vms in self.levels)
+            return tuple(EquivalentVms(level, vms) for level, vms in self.levels)
         if odd not in self._rows:
             block_of = {node_id: block for block in self.blocks for node_id in block.nodes}
             alike: dict[object, list[VirtualMachine]] = {}
@@ -122,7 +124,7 @@ class Structure:
         """Return the losses caused by the failed variables, given by index."""
         return self.wiring.losses_when({variable.id for at, variable in enumerate(self.wiring.variables) if down(at)})
 
-    def _rows_of(self, vms: list[VirtualMachine], block: Block | None, odd: frozenset[str]) -> Iterator[Row]:
+    def _rows_of(self, vms: list[VirtualMachine], block: Block | None, odd: frozenset[str]) -> Iterator[EquivalentVms]:
         """Yield one row if VMs on two home nodes are equivalent beyond local restarts, else one row per home."""
         at_home: dict[str, list[VirtualMachine]] = {}
         for vm in vms:
@@ -133,7 +135,7 @@ class Structure:
         even = tuple(home for home in at_home if home not in odd)
         for homes in (*((home,) for home in at_home if home in odd), *((even,) if even else ())):
             level = levels.get(homes[0]) or self._level_without_limits(at_home[homes[0]][0])
-            yield Row(level, tuple(vm.id for home in homes for vm in at_home[home]), homes[0], block)
+            yield EquivalentVms(level, tuple(vm.id for home in homes for vm in at_home[home]), homes[0], block)
 
     def _level_without_limits(self, vm: VirtualMachine) -> int:
         """Combine one VM's level functions from all cases."""

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import combinations, islice
 
-from designer.analysis.availability.logic.arbitration import Arbitration
+from designer.analysis.availability.logic.arbitration import QuorumArbitration
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
 from designer.analysis.availability.logic.cells import scattered_indices, split_cells, with_few_failures
 from designer.analysis.availability.logic.components import Gate, Wiring
@@ -51,13 +51,13 @@ class SharedBdds:
         gates = [(self._gate(effect.gate, number), effect.losses) for effect in wiring.effects]
         self.lost = ElementStates(self.design, self.diagram, gates)
         self.net = Connectivity(self.design, self.diagram, self.lost, abridged=abridged)
-        self._arbitrations: dict[Votes, Arbitration] = {}
+        self._arbitrations: dict[Votes, QuorumArbitration] = {}
         self.is_unconstrained = is_unconstrained(self.design)
         self.uplinks = {node.id: self.net.reach.has_uplink(node) for node in self.design.nodes}
 
-    def arbitration(self, votes: Votes) -> Arbitration:
+    def arbitration(self, votes: Votes) -> QuorumArbitration:
         if votes not in self._arbitrations:
-            self._arbitrations[votes] = Arbitration(self.net, votes)
+            self._arbitrations[votes] = QuorumArbitration(self.net, votes)
         return self._arbitrations[votes]
 
     def _gate(self, gate: Gate, number: dict[str, int]) -> int:

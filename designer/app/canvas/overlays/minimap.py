@@ -6,7 +6,7 @@ from PySide6.QtCore import QObject, QPoint, QPointF, QRect, QRectF, QSize, Qt, Q
 from PySide6.QtGui import QPainter, QPen, QPixmap
 
 from designer.app.canvas.rendering.canvas_scene import MANY, CanvasScene
-from designer.app.canvas.rendering.overview import Overview
+from designer.app.canvas.rendering.overview import SimplifiedScene
 from designer.app.canvas.rendering.qt_marks import colour, paint_marks, rect_f
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
@@ -53,7 +53,9 @@ class Minimap(QObject):
         x, y = min(max(position.x(), frame.left()), frame.right()), min(max(position.y(), frame.top()), frame.bottom())
         return (QPointF(x, y) - offset) / scale
 
-    def paint(self, painter: QPainter, view: QRect, seen: QRectF, overview: Callable[[], Overview] | None) -> None:
+    def paint(
+        self, painter: QPainter, view: QRect, seen: QRectF, overview: Callable[[], SimplifiedScene] | None
+    ) -> None:
         """Paint over the view; ``overview`` supplies the simplified renderer for very large diagrams."""
         ratio, frame = painter.device().devicePixelRatioF(), self.frame(view)
         pixels = self._thumbnail(ratio, overview)
@@ -96,7 +98,7 @@ class Minimap(QObject):
         for place in self._canvas.value.alarms:
             painter.drawEllipse(offset + QPointF(*place) * scale, _DOT, _DOT)
 
-    def _thumbnail(self, ratio: float, overview: Callable[[], Overview] | None) -> QPixmap:
+    def _thumbnail(self, ratio: float, overview: Callable[[], SimplifiedScene] | None) -> QPixmap:
         """Return the thumbnail of the whole diagram; a stale one while a large diagram keeps changing."""
         scene = self._canvas.value
         if scene is not self._latest and len(scene.items) > MANY:

@@ -27,7 +27,7 @@ _MAX_PIXELS = 12_000_000
 _RULER = BundledRuler()
 
 
-class Overview:
+class SimplifiedScene:
     """The simplified shapes of a scene, grouped into tiles."""
 
     def __init__(self, scene: Scene, palette: Palette) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from functools import partial
 
 from designer.analysis.rules.products import PRODUCT_LABELS
-from designer.app.dialogs.enabler_wizard.page import Page
+from designer.app.dialogs.enabler_wizard.page import EnablerPage
 from designer.app.layouts import extend, grid, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
@@ -14,7 +14,7 @@ from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 from designer.enabler.services import detect_services
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
@@ -22,12 +22,12 @@ from designer.model.policy import FailoverPolicy
 from designer.model.reference import limits
 
 
-class ClusterPage(Page):
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+class ClusterPage(EnablerPage):
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg("Choose the Windows cluster and the product to install. Nothing changes until you finish.")
         super().__init__(context, draft, intro)
         self._drawn: Design | None = None
-        self._set_aside: dict[str, Draft] = {}
+        self._set_aside: dict[str, EnablerDraft] = {}
         self.variant, self.product, self.version, self.policy = ChoiceBox(), ChoiceBox(), ChoiceBox(), ChoiceBox()
         boxes = (self.variant, self.product, self.version, self.policy)
         titles = (msg("Variant"), msg("Product"), msg("Version"), msg("Default group policy"))
@@ -80,9 +80,9 @@ class ClusterPage(Page):
         draft, chosen = self._draft, self.variant.currentData()
         if chosen == draft.design_id:
             return
-        if draft != Draft.of(draft.original, draft.design_id):
+        if draft != EnablerDraft.of(draft.original, draft.design_id):
             self._set_aside[draft.design_id] = draft
-        self.changed.emit(self._set_aside.pop(chosen, None) or Draft.of(draft.original, chosen))
+        self.changed.emit(self._set_aside.pop(chosen, None) or EnablerDraft.of(draft.original, chosen))
 
     def _set(self, box: ChoiceBox, path: str, index: int) -> None:
         self.changed.emit(self._draft.edited(SetClusterSetting(self._draft.design_id, path, box.itemData(index))))

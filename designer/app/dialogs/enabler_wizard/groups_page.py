@@ -8,17 +8,17 @@ from functools import partial
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
 
-from designer.app.dialogs.enabler_wizard.page import Page, names
+from designer.app.dialogs.enabler_wizard.page import EnablerPage, names
 from designer.app.layouts import column, container, gap, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.fact_table import Row
+from designer.app.widgets.fact_table import FactRow
 from designer.app.widgets.parts import PADDING, filter_field, separator
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 from designer.enabler.services import GroupChoice
 from designer.help.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
@@ -28,7 +28,7 @@ _POLICIES = (None, *FailoverPolicy)
 _EDITOR_WIDTH = 280
 
 
-class CheckList(QListWidget):
+class ElementCheckList(QListWidget):
     """Elements with check boxes. Refilling keeps the current element and the scroll position."""
 
     toggled = Signal(str, bool)
@@ -63,10 +63,10 @@ class CheckList(QListWidget):
         self.toggled.emit(item.data(_ID), item.checkState() is Qt.CheckState.Checked)
 
 
-class GroupsPage(Page):
+class GroupsPage(EnablerPage):
     """A table of groups beside an editor whose changes apply to all selected rows."""
 
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg("Set each group's policy, preferred owners and LUNs. A change applies to all selected groups.")
         super().__init__(context, draft, intro)
         table, self.editor = self._build_table(), self._build_editor()
@@ -98,7 +98,7 @@ class GroupsPage(Page):
             self.policy.addItem(
                 self._context.text(msg("Cluster default") if policy is None else name_of_choice(policy))
             )
-        self.owners, self.luns = CheckList(), CheckList()
+        self.owners, self.luns = ElementCheckList(), ElementCheckList()
         self.up, self.down = self._button(msg("Move up"), "arrow-up"), self._button(msg("Move down"), "arrow-down")
         self._luns_label = self._label_for(self.luns, msg("LUNs"))
         policy_parts = (self._label_for(self.policy, msg("Policy")), self.policy)
@@ -124,7 +124,7 @@ class GroupsPage(Page):
             self.groups.selectRow(0)
         self._show_selected()
 
-    def _row(self, choice: GroupChoice) -> Row:
+    def _row(self, choice: GroupChoice) -> FactRow:
         design = self._draft.design
         policy = name_of_choice(choice.policy or self._draft.after.cluster.enabler.policy)
         cells = (
@@ -133,7 +133,7 @@ class GroupsPage(Page):
             self._cell(policy, Role.DIM if choice.policy is None else Role.TEXT),
             self._cell(names(design, choice.preferred_owners)),
         )
-        return Row(cells, choice.vm)
+        return FactRow(cells, choice.vm)
 
     def _selected_ids(self) -> set[str]:
         return {self.groups.key_at(index) for index in self.groups.selectionModel().selectedRows()}

@@ -3,26 +3,26 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from designer.app.dialogs.enabler_wizard.page import Page, names
+from designer.app.dialogs.enabler_wizard.page import EnablerPage, names
 from designer.app.layouts import extend, gap, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import section_head
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.drawing.graphics.ink import Role
 from designer.enabler.discovery import SeenArray, SeenLun
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 from designer.help.choice_labels import name_of_choice
 from designer.model.era import ERA_FACTS
 from designer.model.node import Node
 
 
-class DiscoveryPage(Page):
+class DiscoveryPage(EnablerPage):
     """A row for each node and array that it reaches, above the LUNs of the selected row."""
 
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg("Each node reports the arrays and LUNs that it sees. It needs a path to the array at its site.")
         super().__init__(context, draft, intro)
         self._seen: list[tuple[Node, SeenArray | None]] = []
@@ -39,16 +39,16 @@ class DiscoveryPage(Page):
         design, current = self._draft.design, self.nodes.currentIndex().row()
         views = self._draft.discovery.nodes
         self._seen = [(design.node(view.node), seen) for view in views for seen in view.arrays or (None,)]
-        self.nodes.facts.change([Row(tuple(self._node_cells(node, seen)), node.id) for node, seen in self._seen])
+        self.nodes.facts.change([FactRow(tuple(self._node_cells(node, seen)), node.id) for node, seen in self._seen])
         self.nodes.selectRow(current if 0 <= current < len(self._seen) else 0)
         self._show_luns()
 
-    def _node_cells(self, node: Node, seen: SeenArray | None) -> Iterator[Cell]:
+    def _node_cells(self, node: Node, seen: SeenArray | None) -> Iterator[FactCell]:
         design = self._draft.design
         yield self._cell(node.name, bold=True)
         yield self._cell(design.name_of(node.site))
         if seen is None:
-            yield from (Cell("–"), self._cell(msg("No path"), Role.FAILED, bold=True), Cell("–"))
+            yield from (FactCell("–"), self._cell(msg("No path"), Role.FAILED, bold=True), FactCell("–"))
             return
         array, writable = design.array(seen.array), sum(lun.writable for lun in seen.luns)
         yield self._cell(f"{array.name} ({array.model})" if array.model else array.name)
@@ -63,11 +63,11 @@ class DiscoveryPage(Page):
         if node is not None and seen is not None:
             array = self._draft.design.name_of(seen.array)
             caption = msg("LUNs that {node} sees on {array}", node=node.name, array=array)
-            rows = [Row(tuple(self._lun_cells(lun, seen.array)), lun.lun) for lun in seen.luns]
+            rows = [FactRow(tuple(self._lun_cells(lun, seen.array)), lun.lun) for lun in seen.luns]
         self.caption.setText(self._context.text(caption))
         self.luns.facts.change(rows)
 
-    def _lun_cells(self, seen: SeenLun, array_id: str) -> Iterator[Cell]:
+    def _lun_cells(self, seen: SeenLun, array_id: str) -> Iterator[FactCell]:
         design = self._draft.design
         lun = design.lun(seen.lun)
         size_gib = next(copy.size_gib for copy in lun.copies if copy.array == array_id)
@@ -76,15 +76,15 @@ class DiscoveryPage(Page):
         yield self._cell(seen.side or "–", Role.REPLICATION, bold=True)
         yield self._cell(msg("Read/write")) if seen.writable else self._cell(msg("No write access"), Role.DIM)
         if seen.partner is None:
-            yield from (self._cell(msg("Not replicated"), Role.PENDING, bold=True), Cell("–"))
+            yield from (self._cell(msg("Not replicated"), Role.PENDING, bold=True), FactCell("–"))
         else:
             yield from (self._cell(name_of_choice(lun.state)), self._cell(names(design, (seen.partner,))))
 
 
-class InstallPage(Page):
+class InstallPage(EnablerPage):
     """What is installed already, and what finishing installs."""
 
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg("The Cluster Enabler service is installed on every node and then enabled as a cluster resource.")
         super().__init__(context, draft, intro)
         headings: tuple[Message, ...] = (
@@ -111,14 +111,14 @@ class InstallPage(Page):
         for node in design.nodes:
             texts = (design.name_of(node.site), ERA_FACTS[node.os].label, product)
             state = done if node.cluster_enabler_installed else self._planned(msg("Will be installed"))
-            rows.append(Row((self._cell(node.name, bold=True), *map(self._cell, texts), state), node.id))
+            rows.append(FactRow((self._cell(node.name, bold=True), *map(self._cell, texts), state), node.id))
         self.nodes.facts.change(rows)
         self.nodes.setMaximumHeight(self.nodes.horizontalHeader().height() + self.nodes.verticalHeader().length() + 2)
         self.column.setStretchFactor(self.nodes, len(rows))
         is_enabled = all(node.cluster_enabler_installed for node in design.nodes)
         state = self._cell(msg("Already enabled"), Role.ONLINE) if is_enabled else self._planned(msg("Will be enabled"))
         owners = self._cell(msg_n("{n} node", "{n} nodes", len(design.nodes)))
-        self.resource.facts.change([Row((self._cell("Cluster Enabler Service", bold=True), owners, state))])
+        self.resource.facts.change([FactRow((self._cell("Cluster Enabler Service", bold=True), owners, state))])
 
-    def _planned(self, text: Message) -> Cell:
+    def _planned(self, text: Message) -> FactCell:
         return self._cell(text, Role.PRIMARY, bold=True)

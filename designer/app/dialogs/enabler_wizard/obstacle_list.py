@@ -15,8 +15,8 @@ from designer.app.widgets.severities import severity_name, severity_pixmap
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.undo.command import Command
-from designer.enabler.draft import Draft, Edit
-from designer.enabler.obstacles import Obstacle, Stage
+from designer.enabler.draft import Edit, EnablerDraft
+from designer.enabler.obstacles import EnablerStage, Obstacle
 from designer.model.reference.limits import Standing
 
 _MAX_HEIGHT = 300
@@ -39,7 +39,7 @@ class ObstacleList(QScrollArea):
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.setAccessibleName(context.text(msg("Obstacles")))
 
-    def show_stage(self, draft: Draft, stage: Stage | None) -> None:
+    def show_stage(self, draft: EnablerDraft, stage: EnablerStage | None) -> None:
         obstacles = () if stage is None else draft.obstacles_at(stage)
         fixed = [edit for edit in draft.edits if stage is not None and edit.stage is stage]
         self.buttons = []
@@ -62,7 +62,7 @@ class ObstacleList(QScrollArea):
         super().resizeEvent(event)
         self.updateGeometry()
 
-    def _add_obstacle(self, obstacle: Obstacle, draft: Draft) -> None:
+    def _add_obstacle(self, obstacle: Obstacle, draft: EnablerDraft) -> None:
         severity = Severity.ERROR if obstacle.blocking else Severity.WARNING
         if obstacle.code == "not-needed":
             severity = Severity.INFO

@@ -7,11 +7,11 @@ from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLabel, QPushButto
 
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable
+from designer.app.widgets.fact_table import FactCell, FactTable
 from designer.app.widgets.parts import label_for, secondary_button
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 from designer.model.design import Design
 
 
@@ -33,13 +33,13 @@ class ColumnShares(QObject):
         return super().eventFilter(watched, event)
 
 
-class Page(QWidget):
+class EnablerPage(QWidget):
     """Shows a draft and proposes changed ones; the wizard holds the current draft. ``intro`` explains the step."""
 
     changed = Signal(object)
-    """Carries the changed :class:`Draft`."""
+    """Carries the changed :class:`EnablerDraft`."""
 
-    def __init__(self, context: AppContext, draft: Draft, intro: Message) -> None:
+    def __init__(self, context: AppContext, draft: EnablerDraft, intro: Message) -> None:
         super().__init__()
         self._context = context
         self._draft = draft
@@ -48,7 +48,7 @@ class Page(QWidget):
         self.column = column(spacing=8)
         self.setLayout(self.column)
 
-    def show_draft(self, draft: Draft) -> None:
+    def show_draft(self, draft: EnablerDraft) -> None:
         self._draft = draft
         self._refresh()
 
@@ -61,14 +61,16 @@ class Page(QWidget):
         """Create an empty table; the heading of the ``numeric`` column is aligned to the right."""
         table = FactTable(self._context, "wizard-table")
         table.setAccessibleName(self._context.text(name))
-        table.facts.show([Cell(self._context.text(text), right=at == numeric) for at, text in enumerate(headings)], ())
+        table.facts.show(
+            [FactCell(self._context.text(text), right=at == numeric) for at, text in enumerate(headings)], ()
+        )
         ColumnShares(table, table.horizontalHeader(), shares)
         table.setMinimumHeight(80)
         return table
 
-    def _cell(self, text: Message | str, role: Role = Role.TEXT, *, bold: bool = False) -> Cell:
+    def _cell(self, text: Message | str, role: Role = Role.TEXT, *, bold: bool = False) -> FactCell:
         shown = self._context.text(text)
-        return Cell(shown, role, bold=bold, hint=shown)
+        return FactCell(shown, role, bold=bold, hint=shown)
 
     def _button(self, text: Message, icon: str = "") -> QPushButton:
         """Create a button that leaves Enter to Next."""

@@ -2,22 +2,22 @@
 
 from PySide6.QtWidgets import QSizePolicy
 
-from designer.app.dialogs.enabler_wizard.page import Page
+from designer.app.dialogs.enabler_wizard.page import EnablerPage
 from designer.app.layouts import Part, column, extend, grows, row, scroll_area
 from designer.app.panels.dependencies.tree_view import DependencyTreeView
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Row
+from designer.app.widgets.fact_table import FactRow
 from designer.app.widgets.parts import plain_label, section_head, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.tree import dependency_tree
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 
 _LIST_WIDTH = 208
 
 
-class ReviewPage(Page):
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+class ReviewPage(EnablerPage):
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg(
             "Each group's disks depend on its Cluster Enabler resource, which makes the storage writable at the "
             "owner's site before they come online."
@@ -50,7 +50,7 @@ class ReviewPage(Page):
         changes = {group.vm: draft.changes_group(group.vm) for group in draft.after.groups}
         self.groups.facts.change(
             [
-                Row((self._cell(draft.after.name_of(vm_id), bold=True), states[changes[vm_id]]), vm_id)
+                FactRow((self._cell(draft.after.name_of(vm_id), bold=True), states[changes[vm_id]]), vm_id)
                 for vm_id in sorted(changes, key=lambda vm_id: not changes[vm_id])
             ]
         )

@@ -6,21 +6,21 @@ from dataclasses import replace
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem
 
-from designer.app.dialogs.enabler_wizard.page import ColumnShares, Page, names
+from designer.app.dialogs.enabler_wizard.page import ColumnShares, EnablerPage, names
 from designer.app.layouts import STRETCH, extend, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import Draft
+from designer.enabler.draft import EnablerDraft
 from designer.enabler.services import Service, detect_services
 from designer.help.choice_labels import name_of_choice
 
 _ID = Qt.ItemDataRole.UserRole
 
 
-class ServicesPage(Page):
-    def __init__(self, context: AppContext, draft: Draft) -> None:
+class ServicesPage(EnablerPage):
+    def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg("Select the services that must be able to run at both sites. The others are left as they are.")
         super().__init__(context, draft, intro)
         self.services = QTreeWidget()

@@ -9,23 +9,23 @@ from designer.app.dialogs.enabler_wizard.cluster_page import ClusterPage
 from designer.app.dialogs.enabler_wizard.groups_page import GroupsPage
 from designer.app.dialogs.enabler_wizard.node_pages import DiscoveryPage, InstallPage
 from designer.app.dialogs.enabler_wizard.obstacle_list import ObstacleList
-from designer.app.dialogs.enabler_wizard.page import Page
+from designer.app.dialogs.enabler_wizard.page import EnablerPage
 from designer.app.dialogs.enabler_wizard.review_page import ReviewPage
 from designer.app.dialogs.enabler_wizard.services_page import ServicesPage
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.dialog import assign_mnemonics
 from designer.app.widgets.wizard import Wizard
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.editing.undo.command import Command
-from designer.enabler.draft import Draft
-from designer.enabler.obstacles import STAGE_LABELS, Stage
+from designer.enabler.draft import EnablerDraft
+from designer.enabler.obstacles import STAGE_LABELS, EnablerStage
 
-_STAGES: tuple[Stage | None, ...] = (*Stage, None)
+_STAGES: tuple[EnablerStage | None, ...] = (*EnablerStage, None)
 """The stage of each page; the review has none."""
-_TITLES = (*(STAGE_LABELS[stage] for stage in Stage), msg("Review dependencies"))
+_TITLES = (*(STAGE_LABELS[stage] for stage in EnablerStage), msg("Review dependencies"))
 _LAST = len(_STAGES) - 1
 
 
@@ -35,7 +35,7 @@ class EnablerWizard(Wizard):
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(context, _TITLES, parent)
         self._controller = controller
-        self.draft = Draft.of(controller.project, controller.design_id)
+        self.draft = EnablerDraft.of(controller.project, controller.design_id)
         self.setObjectName("enablerWizard")
         self.setWindowTitle(context.text(msg("Configure Cluster Enabler")))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -44,7 +44,7 @@ class EnablerWizard(Wizard):
         self._go_to(0)
 
     @property
-    def page(self) -> Page:
+    def page(self) -> EnablerPage:
         return self._pages[self.steps.currentRow()]
 
     def _build_pages(self) -> None:
@@ -53,13 +53,13 @@ class EnablerWizard(Wizard):
         self.obstacles.fix_asked.connect(self._fix)
         self.obstacles.undo_asked.connect(self._undo_fix)
         kinds = (ClusterPage, DiscoveryPage, InstallPage, ServicesPage, GroupsPage, ReviewPage)
-        self._pages: tuple[Page, ...] = tuple(kind(context, self.draft) for kind in kinds)
+        self._pages: tuple[EnablerPage, ...] = tuple(kind(context, self.draft) for kind in kinds)
         for page in self._pages:
             page.changed.connect(self._adopt)
             self.stack.addWidget(page)
         self.column.addWidget(self.obstacles)  # below, so that a new obstacle does not move the controls
 
-    def _adopt(self, draft: Draft) -> None:
+    def _adopt(self, draft: EnablerDraft) -> None:
         self.draft = draft
         self._refresh()
 
@@ -108,5 +108,5 @@ class EnablerWizard(Wizard):
         self._controller.show_design(self.draft.design_id)
         if self._controller.project is not before:
             text = msg("The Cluster Enabler is configured in {variant}.", variant=self.draft.after.label)
-            self._controller.notify(Notice(text, Severity.DONE, msg("One Undo reverts the whole wizard.")))
+            self._controller.notify(Notice(text, NoticeSeverity.DONE, msg("One Undo reverts the whole wizard.")))
         self.accept()

@@ -10,14 +10,14 @@ from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidget
 
 from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.dialogs.import_wizard.jobs import Source
+from designer.app.dialogs.import_wizard.jobs import ImportSource
 from designer.app.dialogs.import_wizard.question_list import QuestionList
 from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.layouts import grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
@@ -86,11 +86,11 @@ class ColumnsPage(QWidget):
     def choices(self) -> ColumnChoices:
         return self._choices
 
-    def show_source(self, source: Source) -> None:
+    def show_source(self, source: ImportSource) -> None:
         mapping = self._mapping = source.mapping
         self._show_questions(source.estate)
         rows = [
-            Row((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)
+            FactRow((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)
             for sheet in mapping.sheets
         ]
         self.sheets.show_rows(rows, mapping.unused_sheets, is_fixed=not mapping.is_adjustable or len(rows) == 1)
@@ -101,7 +101,7 @@ class ColumnsPage(QWidget):
             self._show_sheet()
         self.grid.setVisible(bool(rows))
         headings = [self._cell(text) for text in (msg("Type"), msg("Name"), msg("Reason skipped"))]
-        self.unused.facts.show(headings, [Row(tuple(map(self._cell, texts))) for texts in _unused(source)])
+        self.unused.facts.show(headings, [FactRow(tuple(map(self._cell, texts))) for texts in _unused(source)])
         self.unused.set_widths((90, 220, 0), stretch=2)
 
     def _show_questions(self, estate: Inventory | None) -> None:
@@ -143,9 +143,9 @@ class ColumnsPage(QWidget):
                 item.setForeground(context.colour(Role.PENDING))
                 item.setToolTip(context.text(question.problem))
 
-    def _cell(self, text: Message | str) -> Cell:
+    def _cell(self, text: Message | str) -> FactCell:
         shown = self._context.text(text)
-        return Cell(shown, hint=shown)
+        return FactCell(shown, hint=shown)
 
     def _show_sheet(self) -> None:
         if not self._mapping.sheets:
@@ -237,7 +237,7 @@ def _name(sheet: SheetMapping) -> Message | str:
     return sheet.name or msg("The whole file")
 
 
-def _unused(source: Source) -> Iterable[tuple[Message | str, ...]]:
+def _unused(source: ImportSource) -> Iterable[tuple[Message | str, ...]]:
     """List the rows, sheets and columns that are not used, each with its reason."""
     for entry in () if source.estate is None else source.estate.skipped:
         yield msg("Row"), entry.name, entry.reason

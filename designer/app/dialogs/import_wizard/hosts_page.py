@@ -11,7 +11,7 @@ from designer.app.dialogs.import_wizard.host_rows import (
     HOST_HEADINGS,
     SKIPPED_HEADINGS,
     VM_HEADINGS,
-    Place,
+    HostAssignment,
     headings,
     host_rows,
     site_name,
@@ -48,7 +48,7 @@ class HostsPage(QWidget):
         self._designs = designs
         self._draft: Draft | None = None
         self._hosts: tuple[Line, ...] = ()
-        self._places: dict[str, Place] = {}
+        self._places: dict[str, HostAssignment] = {}
         self.setLayout(column(self._build()))
 
     def applied_to(self, wishes: ImportOptions) -> ImportOptions:
@@ -56,8 +56,8 @@ class HostsPage(QWidget):
         assignments = self._places.items()
         assigned = replace(
             wishes,
-            places=tuple((name, place.value) for name, place in assignments if place is not Place.VM),
-            guests=tuple(escape(name) for name, place in assignments if place is Place.VM),
+            places=tuple((name, place.value) for name, place in assignments if place is not HostAssignment.VM),
+            guests=tuple(escape(name) for name, place in assignments if place is HostAssignment.VM),
         )
         return self.shapes.applied_to(assigned)
 
@@ -84,9 +84,9 @@ class HostsPage(QWidget):
         return across
 
     def _build_hosts(self) -> QWidget:
-        self.movers: dict[Place, QPushButton] = {}
-        for place in Place:
-            text = msg("Treat as VM") if place is Place.VM else msg("Skip")
+        self.movers: dict[HostAssignment, QPushButton] = {}
+        for place in HostAssignment:
+            text = msg("Treat as VM") if place is HostAssignment.VM else msg("Skip")
             self.movers[place] = secondary_button(self._context, text, partial(self.move_chosen, place))
         self._guide = plain_label(self._context, msg("Select hosts to reassign them"), points=9.0, role=Role.FAINT)
         buttons = row(*self.movers.values(), self._guide, STRETCH, spacing=8)
@@ -104,7 +104,7 @@ class HostsPage(QWidget):
             part.show()
         draft, context = proposal.draft, self._context
         self._draft = draft
-        moved = {host.name for host in self._hosts if self._places.get(host.name) is Place.VM}
+        moved = {host.name for host in self._hosts if self._places.get(host.name) is HostAssignment.VM}
         hosts = tuple(line for line in draft.lines if line.subject is Subject.HOST)
         if {host.name for host in self._hosts} != {host.name for host in hosts} | moved:
             self._hosts = hosts
@@ -150,9 +150,9 @@ class HostsPage(QWidget):
             self.hosts.selectionModel().setCurrentIndex(
                 self.hosts.facts.index(0, 0), QItemSelectionModel.SelectionFlag.NoUpdate
             )
-        for place in (Place.PRIMARY, Place.SECONDARY):
+        for place in (HostAssignment.PRIMARY, HostAssignment.SECONDARY):
             self.movers[place].setText(self._context.text(msg("To {site}", site=site_name(draft, place.value))))
-        self.movers[Place.VM].setVisible(any(host.may_be_vm for host in self._hosts))
+        self.movers[HostAssignment.VM].setVisible(any(host.may_be_vm for host in self._hosts))
         self._update_move_buttons()
 
     def _selected_hosts(self) -> list[Line]:
@@ -174,12 +174,14 @@ class HostsPage(QWidget):
         self.question.setText("\n".join(map(self._context.text, asked)))
         self.question.setVisible(bool(asked))
         for place, button in self.movers.items():
-            button.setEnabled(bool(chosen) and (place is not Place.VM or any(host.may_be_vm for host in chosen)))
+            button.setEnabled(
+                bool(chosen) and (place is not HostAssignment.VM or any(host.may_be_vm for host in chosen))
+            )
 
-    def move_chosen(self, place: Place) -> None:
+    def move_chosen(self, place: HostAssignment) -> None:
         """Assign the selected hosts to a site, skip them, or treat them as VMs."""
         for host in self._selected_hosts():
-            if place is not Place.VM or host.may_be_vm:
+            if place is not HostAssignment.VM or host.may_be_vm:
                 self._places[host.name] = place
         self.changed.emit()
 
@@ -188,5 +190,7 @@ class HostsPage(QWidget):
         assert self._draft is not None
         now = {line.name: line.site for line in self._draft.lines if line.subject is Subject.HOST}
         for host in self._selected_hosts():
-            self._places[host.name] = Place.SECONDARY if now.get(host.name) is SiteRole.PRIMARY else Place.PRIMARY
+            self._places[host.name] = (
+                HostAssignment.SECONDARY if now.get(host.name) is SiteRole.PRIMARY else HostAssignment.PRIMARY
+            )
         self.changed.emit()

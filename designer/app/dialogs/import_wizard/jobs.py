@@ -22,7 +22,7 @@ _contents = lru_cache(maxsize=1)(Contents)
 
 
 @record
-class Source:
+class ImportSource:
     """A parsed file and the product that wrote it. A table that needs correcting has a ``refusal`` and no reading."""
 
     mapping: TableMapping
@@ -45,7 +45,7 @@ class Proposal:
     scene: Scene | None = None
 
 
-def read_source(path: Path, choices: ColumnChoices) -> Source:
+def read_source(path: Path, choices: ColumnChoices) -> ImportSource:
     """Parse the file. Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table."""
     name = shortened_name(path.name)
     contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large))
@@ -55,9 +55,9 @@ def read_source(path: Path, choices: ColumnChoices) -> Source:
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise
-        return Source(mapping, refusal=refusal)
+        return ImportSource(mapping, refusal=refusal)
     shapes = reading.doubtful_shapes() if isinstance(reading, DrawnReading) else ()
-    return Source(mapping_of(reading), found.product, reading, shapes=shapes)
+    return ImportSource(mapping_of(reading), found.product, reading, shapes=shapes)
 
 
 def propose_variants(reading: Reading, wishes: ImportOptions) -> Proposal:

@@ -12,7 +12,7 @@ from designer.app.layouts import grid, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, filter_field, plain_label, push_button
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text
@@ -90,7 +90,7 @@ class SelectionPage(QWidget):
         self._left_vms &= {vm.name for vm in estate.machines}
         text, number = self._context.text, self._context.translator.number
         rows = [
-            Row((Cell(name or text(msg("no cluster")), hint=name), Cell(number(count))), name)
+            FactRow((FactCell(name or text(msg("no cluster")), hint=name), FactCell(number(count))), name)
             for name, count in self._names.items()
         ]
         self.clusters.show_rows(rows, self._left_clusters)
@@ -133,12 +133,12 @@ class SelectionPage(QWidget):
             self._listed.sort(key=_SORT_KEYS[column], reverse=head.sortIndicatorOrder() is Qt.SortOrder.DescendingOrder)
         self.vms.show_rows([self._row(vm) for vm in self._listed], self._left_vms)
 
-    def _row(self, vm: Machine) -> Row:
+    def _row(self, vm: Machine) -> FactRow:
         text = self._context.text
         name = text(msg("{name} (powered off)", name=vm.name)) if vm.is_powered_off else vm.name
-        sizes = (Cell(text(size_text(mib)) if mib else "–") for mib in (vm.memory_mib, vm.disk_mib))
-        system = Cell(vm.system, Role.DIM, hint=vm.system)
-        return Row((Cell(name, hint=name), system, Cell(str(vm.processors or "–")), *sizes), vm.name)
+        sizes = (FactCell(text(size_text(mib)) if mib else "–") for mib in (vm.memory_mib, vm.disk_mib))
+        system = FactCell(vm.system, Role.DIM, hint=vm.system)
+        return FactRow((FactCell(name, hint=name), system, FactCell(str(vm.processors or "–")), *sizes), vm.name)
 
     def _count(self) -> None:
         self.totals.setText(self._context.text(totals_text(self.taken, len(self._estate.machines))))

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QAbstractItemView, QWidget
 from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
@@ -57,11 +57,12 @@ class ShapeList(QWidget):
     def _fill(self) -> None:
         self.rows.show_rows(list(map(self._row, self._shapes.values())), self._shapes.keys() - self._taken.keys())
 
-    def _row(self, shape: DoubtfulShape) -> Row:
+    def _row(self, shape: DoubtfulShape) -> FactRow:
         subject = self._taken.get(shape.key)
-        outcome = Cell(self._context.text(_TAKEN_AS[subject]), Role.DIM if subject is None else Role.TEXT)
-        return Row(
-            (Cell(shape.name, hint=shape.name), Cell(shape.place, Role.DIM, hint=shape.place), outcome), shape.key
+        outcome = FactCell(self._context.text(_TAKEN_AS[subject]), Role.DIM if subject is None else Role.TEXT)
+        return FactRow(
+            (FactCell(shape.name, hint=shape.name), FactCell(shape.place, Role.DIM, hint=shape.place), outcome),
+            shape.key,
         )
 
     def _tick(self, key: str, is_taken: bool) -> None:

@@ -12,7 +12,7 @@ from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
 from designer.app.layouts import TOP, aligned, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n
@@ -186,7 +186,7 @@ class TargetPage(QWidget):
         (self._unticked.discard if is_taken else self._unticked.add)(label)
         self.changed.emit()
 
-    def _row(self, sized: Sized, target: Target) -> Row:
+    def _row(self, sized: Sized, target: Target) -> FactRow:
         is_memory = (
             sized.memory_percent / (100 - target.headroom_percent) >= sized.vcpus_per_core / target.vcpus_per_core
         )
@@ -201,7 +201,7 @@ class TargetPage(QWidget):
             *map(self._context.text, (sized.size_text, percent_text(sized.memory_percent), ratio, limit)),
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
-        return Row(tuple(Cell(text, role, hint=text) for text in texts), sized.label)
+        return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), sized.label)
 
 
 def _counts(sizes: tuple[Sized, ...]) -> tuple[Variant, ...]:

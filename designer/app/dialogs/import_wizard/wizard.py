@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QSizePolicy
 
 from designer.app.dialogs.import_wizard.columns_page import ColumnsPage
 from designer.app.dialogs.import_wizard.hosts_page import HostsPage
-from designer.app.dialogs.import_wizard.jobs import Proposal, Source, propose_hosts, propose_variants, read_source
+from designer.app.dialogs.import_wizard.jobs import ImportSource, Proposal, propose_hosts, propose_variants, read_source
 from designer.app.dialogs.import_wizard.selection_page import SelectionPage
 from designer.app.dialogs.import_wizard.target_page import TargetPage
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.layouts import STRETCH, container, extend, grows, row
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import assign_mnemonics
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, plain_label
@@ -44,7 +44,7 @@ class ImportWizard(Wizard):
         self._path = path
         self._designs = () if project is None else project.designs
         self._has_project = project is not None
-        self._source: Source | None = None
+        self._source: ImportSource | None = None
         self._proposal: Proposal | None = None
         self._obstacle: Message | None = None
         self._busy: Message | None = None
@@ -138,7 +138,7 @@ class ImportWizard(Wizard):
         job = partial(read_source, self._path, self.columns.choices())
         self._context.tasks.submit(READING, job, self._on_source, name=self._busy, heavy=True)
 
-    def _on_source(self, outcome: Outcome[Source]) -> None:
+    def _on_source(self, outcome: JobOutcome[ImportSource]) -> None:
         is_first, source, self._busy = self._source is None, outcome.value, None
         if source is None:
             refusal = outcome.refusal or DesignerError("inventory-unreadable", msg("The file could not be read."))
@@ -146,7 +146,7 @@ class ImportWizard(Wizard):
                 self.waiting.set_text(self._context, msg("Nothing to import"), refusal.message)
                 self._show()
                 return
-            source = Source(self._source.mapping, refusal=refusal)
+            source = ImportSource(self._source.mapping, refusal=refusal)
         self._source = source
         self.columns.show_source(source)
         self.existing.shapes.show_shapes(source.shapes)
@@ -186,7 +186,7 @@ class ImportWizard(Wizard):
                 self._refuse(refusal.message)
         self._show()
 
-    def _propose(self, source: Source) -> None:
+    def _propose(self, source: ImportSource) -> None:
         assert source.reading is not None
         context = self._context
         wishes = self.selection.applied_to(
@@ -202,7 +202,7 @@ class ImportWizard(Wizard):
         self._busy = msg("Preparing the design")
         context.tasks.submit(PROPOSING, job, self._on_proposal, name=self._busy, heavy=wishes.target is not None)
 
-    def _on_proposal(self, outcome: Outcome[Proposal]) -> None:
+    def _on_proposal(self, outcome: JobOutcome[Proposal]) -> None:
         proposal, self._busy = outcome.value, None
         self._proposal = proposal
         if proposal is None:

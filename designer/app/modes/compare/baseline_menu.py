@@ -13,7 +13,7 @@ from designer.model.design import Design
 
 
 @record
-class Side:
+class DiffSide:
     """One side of a diff. ``baseline`` is the id of the baseline it comes from, empty for a current variant."""
 
     key: str
@@ -32,7 +32,7 @@ class BaselineMenu(QToolButton):
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self._side: Side | None = None
+        self._side: DiffSide | None = None
         self.setObjectName("baselineMenu")
         self.setIcon(context.icon("flag"))
         self.setText(context.text(msg("Baseline")))
@@ -50,7 +50,7 @@ class BaselineMenu(QToolButton):
         self.setMenu(menu)
         self.show_side(None)
 
-    def show_side(self, side: Side | None) -> None:
+    def show_side(self, side: DiffSide | None) -> None:
         """Set the side that Restore and Remove apply to; None if no baseline is selected."""
         self._side = side
         for action in (self.restore, self.remove):

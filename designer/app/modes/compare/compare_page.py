@@ -6,11 +6,11 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.document.document_controller import Change, DocumentController, Mode
+from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
 from designer.app.layouts import column, grows, row, splitter, stack
 from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
-from designer.app.modes.compare.parts.panel_tabs import PanelTabs
+from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
 from designer.app.modes.compare.tabs.criteria_panel import CriteriaPanel
@@ -24,7 +24,7 @@ from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.panels.properties.targets_dialog import TargetsDialog
-from designer.app.runtime.background import Outcome as JobOutcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
@@ -33,7 +33,7 @@ from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison
 from designer.comparison.overview import Overview
 from designer.comparison.ranking.order import ranked
-from designer.comparison.summary.key_rows import Topic, first_rows
+from designer.comparison.summary.key_rows import OverviewTopic, first_rows
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import RecommendDesign
 from designer.model.design import Design
@@ -50,9 +50,9 @@ _GAP = 8
 _DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
 _CRITERION_OF = {
-    Topic.SITE_SWITCH: "blackout-s",
-    Topic.TARGETS: "rto-site-s",
-    Topic.SITE_THEN_NODE: "not-started-after-site-and-node",
+    OverviewTopic.SITE_SWITCH: "blackout-s",
+    OverviewTopic.TARGETS: "rto-site-s",
+    OverviewTopic.SITE_THEN_NODE: "not-started-after-site-and-node",
 }
 
 
@@ -237,7 +237,7 @@ class ComparePage(QWidget):
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
         self.differences.keep_asked.connect(self.baseline_asked)
-        self.tabs = PanelTabs(
+        self.tabs = CompareTabs(
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
             {
@@ -255,16 +255,16 @@ class ComparePage(QWidget):
 
     def _open_details(self, name: str, design_id: str, event: str) -> None:
         """Open the tab that explains a row of the overview, at the same failure or criterion and variant."""
-        topic = Topic(name)
-        if topic is Topic.WARNINGS:  # findings are listed beside the variant's diagram
+        topic = OverviewTopic(name)
+        if topic is OverviewTopic.WARNINGS:  # findings are listed beside the variant's diagram
             self._open_variant(design_id)
             return
         figures = {
-            Topic.HARDWARE: self.cost,
-            Topic.COST: self.cost,
-            Topic.LINK_NEED: self.cost,
-            Topic.DOWNTIME: self.year,
-            Topic.HEADROOM: self.memory,
+            OverviewTopic.HARDWARE: self.cost,
+            OverviewTopic.COST: self.cost,
+            OverviewTopic.LINK_NEED: self.cost,
+            OverviewTopic.DOWNTIME: self.year,
+            OverviewTopic.HEADROOM: self.memory,
         }
         self.tabs.setCurrentWidget(self.criteria if topic in _CRITERION_OF else figures.get(topic, self.failures))
         self.criteria.table.choose(_CRITERION_OF.get(topic, ""), design_id)
@@ -409,7 +409,7 @@ class ComparePage(QWidget):
             kept = ranked(self._comparison.assessments)[:-1]
             self.choose((*(variant.design.id for variant in kept), design_id))
 
-    def _on_document_changed(self, change: Change) -> None:
+    def _on_document_changed(self, change: DocumentChange) -> None:
         self.overview.table.heads.show_star(change.after.recommended)
         if not _affects_results(change):
             if self._comparison is not None and not self._is_stale:
@@ -468,7 +468,7 @@ class ComparePage(QWidget):
         self._controller.set_mode(Mode.DESIGN)
 
 
-def _affects_results(change: Change, apart_from: str = "") -> bool:
+def _affects_results(change: DocumentChange, apart_from: str = "") -> bool:
     """Whether the change affects any input of the comparison."""
     before, after = change.before, change.after
     if [design.id for design in before.designs] != [design.id for design in after.designs] or change.change_set.designs:

@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 
 from designer.app.modes.compare.compare_job import assess_share, compare_all
-from designer.app.runtime.background import Outcome, TaskRunner
+from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.assessment.assess import Assessment, assess
 from designer.base.texts import msg
 from designer.comparison.overview import Overview
@@ -26,7 +26,7 @@ class Comparer(QObject):
     rows_known = Signal(object)
     """Carries the rows of the overview as they stand before the annual downtime."""
     finished = Signal(object)
-    """Carries the :class:`Outcome` with the :class:`Overview`, or with the reason why there is none."""
+    """Carries the :class:`JobOutcome` with the :class:`Overview`, or with the reason why there is none."""
 
     def __init__(self, tasks: TaskRunner, parent: QObject) -> None:
         super().__init__(parent)
@@ -78,7 +78,7 @@ class Comparer(QObject):
         if any(design.id not in self._kept for design in self._designs):  # otherwise all rows follow at once
             self.rows_known.emit(rows)
 
-    def _on_assessed(self, outcome: Outcome[Sequence[Assessment]]) -> None:
+    def _on_assessed(self, outcome: JobOutcome[Sequence[Assessment]]) -> None:
         if outcome.value is None:
             self.stop()
             self.finished.emit(outcome)
@@ -88,7 +88,7 @@ class Comparer(QObject):
         if all(design.id in self._kept for design in self._designs):
             self.start(self._project, self._designs)
 
-    def _on_compared(self, outcome: Outcome[Overview]) -> None:
+    def _on_compared(self, outcome: JobOutcome[Overview]) -> None:
         if outcome.value is not None:
             self._kept |= _by_id(outcome.value.comparison.assessments)
         self.finished.emit(outcome)

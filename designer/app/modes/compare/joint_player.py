@@ -15,7 +15,7 @@ from designer.app.modes.simulate.transport import PaceBar, TransportBar
 from designer.app.modes.simulate.views.phase_ruler import PhaseRuler
 from designer.app.modes.simulate.views.phases import PHASE_NAMES
 from designer.app.modes.simulate.views.run_facts import outcome_role
-from designer.app.runtime.background import Outcome as JobOutcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
@@ -26,7 +26,7 @@ from designer.comparison.joint_run import JointRun, run_jointly
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.overlay import condition_at
-from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.display_state import DisplayState
 from designer.engine.kernel.timeline import Timeline
 from designer.film.chapters import told_phases
 from designer.model.design import Design
@@ -56,7 +56,7 @@ class JointPlayer(Panel):
         self._scenario: Scenario | None = None
         self._designs: tuple[Design, ...] = ()
         self._runs: tuple[JointRun, ...] = ()
-        self._drawn: dict[str, tuple[Condition, float]] = {}
+        self._drawn: dict[str, tuple[DisplayState, float]] = {}
         self._phases: dict[str, tuple[str, ...]] = {}
         self.playback = Playback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)

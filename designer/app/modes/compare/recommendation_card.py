@@ -11,7 +11,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, sentences
@@ -252,7 +252,9 @@ class RecommendationCard(QWidget):
     def _add_variant(self, command: Command) -> None:
         if self._controller.run(command):
             made = self._controller.project.designs[-1]
-            self._controller.notify(Notice(msg("“{label}” was added as a variant.", label=made.label), Severity.DONE))
+            self._controller.notify(
+                Notice(msg("“{label}” was added as a variant.", label=made.label), NoticeSeverity.DONE)
+            )
             self.variant_added.emit(made.id)
 
     def _ask_decision(self) -> None:
@@ -277,5 +279,5 @@ class RecommendationCard(QWidget):
 
     def _record(self, command: AddRegisterEntry) -> None:
         if self._controller.run(command):
-            notice = Notice(msg("The decision was recorded; Undo removes it."), Severity.DONE)
+            notice = Notice(msg("The decision was recorded; Undo removes it."), NoticeSeverity.DONE)
             self._controller.notify(notice)

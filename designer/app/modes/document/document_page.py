@@ -23,9 +23,9 @@ from designer.app.modes.document.document_job import (
 from designer.app.modes.document.document_settings import DocumentSettings
 from designer.app.modes.document.file_choice import ask_file
 from designer.app.modes.document.page_preview import Bookmark, PagePreview
-from designer.app.runtime.background import Outcome as JobOutcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, export_notice, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
@@ -287,7 +287,7 @@ class DocumentPage(QWidget):
             self._controller.notify(
                 notice_of(refusal)
                 if refusal is not None
-                else Notice(msg("The document could not be written."), Severity.ERROR)
+                else Notice(msg("The document could not be written."), NoticeSeverity.ERROR)
             )
             return
         text = msg("Document saved as {name}.", name=outcome.value.path.name)

@@ -18,7 +18,7 @@ from designer.app.modes.document.registers_dialog import RegistersDialog
 from designer.app.modes.document.statements import Statements
 from designer.app.modes.document.template_dialog import TemplateDialog
 from designer.app.modes.document.translations_dialog import TranslationsDialog
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of, open_file
 from designer.app.widgets.parts import PADDING, hint_label, label_for, push_button, section_head, separator
@@ -304,7 +304,7 @@ class DocumentSettings(QWidget):
         job = partial(open_points, project, order.profile, order.design_id, today)
         self._context.tasks.submit(_FINAL_CHECK, job, self._on_checked, name=msg("Checking the document"), heavy=True)
 
-    def _on_checked(self, outcome: Outcome[OpenPoints]) -> None:
+    def _on_checked(self, outcome: JobOutcome[OpenPoints]) -> None:
         points = outcome.value
         if outcome.refusal is not None:
             self._controller.notify(notice_of(outcome.refusal))

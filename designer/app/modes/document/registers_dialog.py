@@ -16,7 +16,7 @@ from designer.app import layouts
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, grows
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import hint_label, secondary_button
@@ -163,7 +163,7 @@ class RegistersDialog(Dialog):
             self._show_error(msg("{field} {problem}.", field=misfit.label, problem=misfit.problem))
 
     def _show_error(self, reason: Message) -> None:
-        self._controller.notify(Notice(reason, Severity.ERROR, of_edit=True))
+        self._controller.notify(Notice(reason, NoticeSeverity.ERROR, of_edit=True))
         self.table.typing.refuse()
         self.refresh()
 

@@ -23,9 +23,9 @@ from designer.app.document.file_names import plain_stem
 from designer.app.layouts import column, extend, gap, grows, row, stack
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.modes.document.runbook_job import RunbookOrder, generate_runbook
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
@@ -87,10 +87,10 @@ class RunbookDialog(Dialog):
         except OSError as error:
             reason = error.strerror or ""
             message = msg("{name} could not be written: {reason}.", name=target.name, reason=reason)
-            self._controller.notify(Notice(message, Severity.ERROR))
+            self._controller.notify(Notice(message, NoticeSeverity.ERROR))
             return
         self._context.preferences.last_folder = str(target.parent)
-        self._controller.notify(Notice(msg("Runbook written to {file}.", file=target.name), Severity.DONE))
+        self._controller.notify(Notice(msg("Runbook written to {file}.", file=target.name), NoticeSeverity.DONE))
         self.accept()
 
     # Building
@@ -154,7 +154,7 @@ class RunbookDialog(Dialog):
         job = partial(generate_runbook, self._design, self.order, self._controller.project.document.date)
         self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Generating the runbook"), heavy=True)
 
-    def _on_result(self, outcome: Outcome[bytes]) -> None:
+    def _on_result(self, outcome: JobOutcome[bytes]) -> None:
         if outcome.value is None:
             refusal = outcome.refusal
             message = msg("The runbook could not be generated.") if refusal is None else refusal.message

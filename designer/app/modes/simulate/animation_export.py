@@ -10,9 +10,9 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import ExtensionSync, stem_of_variant
 from designer.app.modes.simulate.animation_job import AnimationOrder, write_animation
 from designer.app.modes.simulate.run_view import RunView
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, export_notice, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.base.texts import Message, msg, msg_in
 from designer.report.animation.export import KINDS
 
@@ -59,7 +59,7 @@ class AnimationExport(QObject):
         if kind is None:
             known = tuple(f".{extension}" for extension in KINDS)
             text = msg("{name} must have one of the extensions {known}.", name=target.name, known=known)
-            self._controller.notify(Notice(text, Severity.ERROR))
+            self._controller.notify(Notice(text, NoticeSeverity.ERROR))
             return
         title = self._view.title
         order = AnimationOrder(facts.design, facts.timeline, kind, title, context.translator.language, context.is_dark)
@@ -96,7 +96,7 @@ class AnimationExport(QObject):
         self._context.tasks.forget(CHANNEL)
         self._close_progress()
 
-    def _on_done(self, outcome: Outcome[tuple[Path, tuple[Message, ...]]]) -> None:
+    def _on_done(self, outcome: JobOutcome[tuple[Path, tuple[Message, ...]]]) -> None:
         self._close_progress()
         if outcome.value is not None:
             path, warnings = outcome.value
@@ -104,4 +104,4 @@ class AnimationExport(QObject):
         elif outcome.refusal is not None:
             self._controller.notify(notice_of(outcome.refusal))
         else:
-            self._controller.notify(Notice(msg("The computation ended unexpectedly."), Severity.ERROR))
+            self._controller.notify(Notice(msg("The computation ended unexpectedly."), NoticeSeverity.ERROR))

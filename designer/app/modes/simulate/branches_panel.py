@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem, QWidget
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
-from designer.app.modes.simulate.scenarios.forking import Branch, Branches, instant_text
+from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, instant_text
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
@@ -66,7 +66,7 @@ class BranchesPanel(QWidget):
         """The text of each item, in the order in which the runs were requested."""
         return tuple(item.text(0) for item in self._items)
 
-    def _item_text(self, branch: Branch) -> str:
+    def _item_text(self, branch: ForkedRun) -> str:
         timeline = branch.facts.timeline
         how = msg(
             "{outcome} {length} in total",
@@ -79,7 +79,7 @@ class BranchesPanel(QWidget):
         self.chosen.emit(int(item.data(0, _INDEX_ROLE)))
 
 
-def _branch_title(branch: Branch) -> Message:
+def _branch_title(branch: ForkedRun) -> Message:
     """Return the scenario title for a root run, or the injected event and its time for a fork."""
     design, scenario = branch.facts.design, branch.scenario
     if branch.parent is None:

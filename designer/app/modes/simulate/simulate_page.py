@@ -11,13 +11,13 @@ from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
-from designer.app.modes.simulate.scenarios.forking import Branch, Branches, forked
+from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, forked
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure, scenario_title
 from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
-from designer.app.runtime.background import Outcome as JobOutcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
 from designer.base.errors import DesignerError
@@ -37,7 +37,7 @@ _MANY_VMS = 150
 
 
 @record
-class Request:
+class RunRequest:
     """A requested run. ``fork_ms`` is the instant at which it branches off the run that is shown."""
 
     design: Design
@@ -54,7 +54,7 @@ class SimulatePage(QWidget):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self._controller = controller
         self._context = context
-        self._request: Request | None = None
+        self._request: RunRequest | None = None
         self._facts: RunFacts | None = None
         self._branches = Branches()
         self._is_chosen = False
@@ -75,7 +75,7 @@ class SimulatePage(QWidget):
         design = self._controller.design
         if design is not None:
             self._is_chosen = True
-            self._compute(Request(design, scenario, plays=True))
+            self._compute(RunRequest(design, scenario, plays=True))
 
     def ask_inject_event(self) -> None:
         """Ask for an event to inject at the playhead, and fork the run there."""
@@ -83,7 +83,7 @@ class SimulatePage(QWidget):
             self.playback.pause()
             self.forks.ask(self._facts.design, self._request.scenario, self._now_ms())
 
-    def _compute(self, request: Request) -> None:
+    def _compute(self, request: RunRequest) -> None:
         design, scenario = request.design, request.scenario
         self.playback.pause()
         self._request = request
@@ -141,7 +141,7 @@ class SimulatePage(QWidget):
         if design is None or not 0 <= place < len(slides):
             return False
         self._is_chosen = True
-        self._compute(Request(design, slides[place]))
+        self._compute(RunRequest(design, slides[place]))
         return True
 
     def _slides(self) -> list[Scenario]:
@@ -169,7 +169,7 @@ class SimulatePage(QWidget):
         self._show_message(msg("Choose a scenario"))
 
     @property
-    def request(self) -> Request | None:
+    def request(self) -> RunRequest | None:
         """The last requested run, or None."""
         return self._request
 
@@ -236,9 +236,9 @@ class SimulatePage(QWidget):
             return
         self._facts = RunFacts(request.design, outcome.value)
         fork_ms = request.fork_ms
-        branch = Branch(request.scenario, self._facts)
+        branch = ForkedRun(request.scenario, self._facts)
         if fork_ms is not None:
-            branch = Branch(request.scenario, self._facts, self._branches.shown, fork_ms)
+            branch = ForkedRun(request.scenario, self._facts, self._branches.shown, fork_ms)
         self._branches = self._branches.added(branch)
         self._show_run(self._facts, request)
         if fork_ms is not None:
@@ -277,7 +277,7 @@ class SimulatePage(QWidget):
 
     def _fork(self, design: Design, scenario: Scenario, at_ms: int) -> None:
         self._is_chosen = True
-        self._compute(Request(design, scenario, plays=True, fork_ms=at_ms))
+        self._compute(RunRequest(design, scenario, plays=True, fork_ms=at_ms))
 
     def _take_next_action(self) -> None:
         """Continue the run with what the runbook has the administrator do next."""
@@ -292,7 +292,7 @@ class SimulatePage(QWidget):
             return
         self._branches = self._branches.showing(place)
         branch = self._branches.rows[place]
-        self._facts, self._request = branch.facts, Request(branch.facts.design, branch.scenario)
+        self._facts, self._request = branch.facts, RunRequest(branch.facts.design, branch.scenario)
         self._show_run(branch.facts, self._request)
         if branch.parent is not None:
             self._go_to_fork(branch.at_ms)
@@ -310,7 +310,7 @@ class SimulatePage(QWidget):
         self.message.set_text(self._context, title, text)
         self._stack.setCurrentWidget(self.message)
 
-    def _show_run(self, facts: RunFacts, request: Request) -> None:
+    def _show_run(self, facts: RunFacts, request: RunRequest) -> None:
         if not facts.timeline.steps:
             self._show_message(outcome_text(facts.timeline), msg("The run has no steps."))
             return
@@ -351,9 +351,9 @@ class SimulatePage(QWidget):
         if request is not None and request.design is design:
             self.scenarios.select(request.scenario)
         elif request is not None and self._is_chosen:
-            self._compute(Request(design, request.scenario))
+            self._compute(RunRequest(design, request.scenario))
         elif self.scenarios.offers:
-            self._compute(Request(design, saved[0] if saved else self.scenarios.offers[0].scenario))
+            self._compute(RunRequest(design, saved[0] if saved else self.scenarios.offers[0].scenario))
         else:
             self._request = None
             self._show_message(msg("Nothing to simulate yet"), msg("Add a node in Design mode."))

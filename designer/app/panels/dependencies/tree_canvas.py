@@ -9,7 +9,7 @@ from designer.app.panels.dependencies.tree_view import DependencyTreeView
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.base.texts import msg_in
-from designer.drawing.dependencies.figure import BOX_RADIUS, Part
+from designer.drawing.dependencies.figure import BOX_RADIUS, DependencyItem
 from designer.drawing.graphics.geometry import Point, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Mark, line
@@ -30,14 +30,14 @@ class DependencyCanvas(DependencyTreeView):
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
-        self.selected: Part | None = None
-        self._pressed: tuple[Part, QPoint] | None = None
+        self.selected: DependencyItem | None = None
+        self._pressed: tuple[DependencyItem, QPoint] | None = None
         self._dragged_to: QPoint | None = None
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
 
-    def select(self, part: Part | None, *, reveal: bool = True) -> None:
+    def select(self, part: DependencyItem | None, *, reveal: bool = True) -> None:
         """Select the part; if it is not drawn, its resource, or else the first box."""
-        choices = (part, None if part is None else Part("box", part.resource), *self._boxes())
+        choices = (part, None if part is None else DependencyItem("box", part.resource), *self._boxes())
         before, self.selected = self.selected, next((it for it in choices if it and it.key in self.figure.parts), None)
         self.update()
         self.selection_changed.emit()
@@ -84,7 +84,7 @@ class DependencyCanvas(DependencyTreeView):
         if event.key() == Qt.Key.Key_Escape and self._dragged_to is not None:
             self._end_drag()
         elif step is not None and self.selected is not None:
-            self.select(self._neighbour(Part("box", self.selected.resource), *step))
+            self.select(self._neighbour(DependencyItem("box", self.selected.resource), *step))
         else:
             super().keyPressEvent(event)
 
@@ -108,13 +108,13 @@ class DependencyCanvas(DependencyTreeView):
                 marks += label(self._context.lettering, word, Point(end.x + 34, end.y - 14), role=Role.PRIMARY).marks
         paint(painter, prepare(tuple(marks), self._context.ink))
 
-    def _highlight(self, part: Part, width: float) -> Mark:
+    def _highlight(self, part: DependencyItem, width: float) -> Mark:
         item = self.figure.scene.by_key[part.key]
         if item.is_line:
             return line(item.outline, Role.PRIMARY, width + 1.5)
         return line(rounded_rectangle(item.bounds.grown(2), BOX_RADIUS + 2), Role.PRIMARY, width)
 
-    def _link_at(self, spot: QPoint) -> tuple[Part, str] | None:
+    def _link_at(self, spot: QPoint) -> tuple[DependencyItem, str] | None:
         """What a drop here means. Dragged to or from a line or junction, a box is the provider."""
         target = self.part_at(spot)
         if self._pressed is None or target is None:
@@ -130,15 +130,15 @@ class DependencyCanvas(DependencyTreeView):
         self._pressed = self._dragged_to = None
         self.update()
 
-    def _boxes(self) -> list[Part]:
+    def _boxes(self) -> list[DependencyItem]:
         """The boxes in reading order."""
         boxes = (part for part in self.figure.parts.values() if part.kind == "box")
         return sorted(boxes, key=lambda part: (self._centre(part).y, self._centre(part).x))
 
-    def _centre(self, part: Part) -> Point:
+    def _centre(self, part: DependencyItem) -> Point:
         return self.figure.scene.by_key[part.key].outline.bounds().centre
 
-    def _neighbour(self, box: Part, across: int, down: int) -> Part:
+    def _neighbour(self, box: DependencyItem, across: int, down: int) -> DependencyItem:
         """Left and Right follow the reading order; Up and Down go to the nearest box of the next row."""
         boxes, at = self._boxes(), self._centre(box)
         if across:

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QMenu
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.drawing.dependencies.figure import Part
+from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.dependencies.tree import DependencyTree, ResourceBox
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.resources import AddResource
@@ -16,12 +16,12 @@ from designer.model.workload import ROLE_ADDRESS, Clause, FurtherKind
 
 
 @record
-class Choice:
+class MenuChoice:
     """A menu entry: a command, or a submenu."""
 
     text: Message | str
     command: Command | None = None
-    choices: "tuple[Choice, ...]" = ()
+    choices: "tuple[MenuChoice, ...]" = ()
 
 
 @record
@@ -32,40 +32,40 @@ class TreeEdits:
     group_id: str
     tree: DependencyTree
 
-    def link(self, part: Part, provider_id: str) -> AddDependency:
+    def link(self, part: DependencyItem, provider_id: str) -> AddDependency:
         """Add the provider with OR if the part belongs to a clause, otherwise with AND."""
         resource, provider = self._word(part.resource), self._word(provider_id)
         return AddDependency(self.design_id, self.group_id, resource, provider, self._clause(part))
 
-    def unlink(self, part: Part) -> RemoveDependency:
+    def unlink(self, part: DependencyItem) -> RemoveDependency:
         """Remove the provider that a line leads to, or the whole clause of an OR junction."""
         clause = self._clause(part)
         providers = (self._word(part.provider),) if part.provider else clause
         return RemoveDependency(self.design_id, self.group_id, self._word(part.resource), clause, providers)
 
-    def new_resources(self, text: Callable[[Message | str], str]) -> tuple[Choice, ...]:
+    def new_resources(self, text: Callable[[Message | str], str]) -> tuple[MenuChoice, ...]:
         """One entry for each type; ``text`` translates the type into the new resource's name."""
         names = {kind: text(name_of_choice(kind)) for kind in FurtherKind}
         return tuple(
-            Choice(name, AddResource(self.design_id, self.group_id, kind, name)) for kind, name in names.items()
+            MenuChoice(name, AddResource(self.design_id, self.group_id, kind, name)) for kind, name in names.items()
         )
 
-    def requirements(self, resource: ResourceBox) -> tuple[Choice, ...]:
+    def requirements(self, resource: ResourceBox) -> tuple[MenuChoice, ...]:
         """The providers that can be added with AND."""
         required = {clause.providers[0] for clause in resource.dependencies if len(clause.providers) == 1}
-        return tuple(self._providers(Part("box", resource.id), required))
+        return tuple(self._providers(DependencyItem("box", resource.id), required))
 
-    def alternatives(self, resource: ResourceBox) -> tuple[Choice, ...]:
+    def alternatives(self, resource: ResourceBox) -> tuple[MenuChoice, ...]:
         """For each clause that can take an alternative, the providers that can be added with OR."""
         found = []
         for index, clause in enumerate(resource.dependencies):
-            part = Part("or", resource.id, index)
+            part = DependencyItem("or", resource.id, index)
             providers = tuple(self._providers(part, set(clause.providers)))
             if providers and (not clause.is_built_in or self._clause(part) == (ROLE_ADDRESS,)):
-                found.append(Choice(msg("{clause} or", clause=self.tree.clause_text(clause)), choices=providers))
+                found.append(MenuChoice(msg("{clause} or", clause=self.tree.clause_text(clause)), choices=providers))
         return tuple(found)
 
-    def removals(self, resource: ResourceBox) -> tuple[Choice, ...]:
+    def removals(self, resource: ResourceBox) -> tuple[MenuChoice, ...]:
         """One entry for each line to a provider."""
         found = []
         for index, clause in enumerate(resource.dependencies):
@@ -73,19 +73,19 @@ class TreeEdits:
                 text: Message | str = self.tree.name_of(provider)
                 if len(clause.providers) > 1:
                     text = msg("{name} in {clause}", name=text, clause=self.tree.clause_text(clause))
-                found.append(Choice(text, self.unlink(Part("line", resource.id, index, provider))))
+                found.append(MenuChoice(text, self.unlink(DependencyItem("line", resource.id, index, provider))))
         return tuple(found)
 
-    def _providers(self, part: Part, without: set[str]) -> Iterator[Choice]:
+    def _providers(self, part: DependencyItem, without: set[str]) -> Iterator[MenuChoice]:
         for other in self.tree.resources:
             if other.id != part.resource and other.id not in without:
-                yield Choice(other.name, self.link(part, other.id))
+                yield MenuChoice(other.name, self.link(part, other.id))
 
     def _word(self, resource_id: str) -> str:
         found = self.tree.find(resource_id)
         return resource_id if found is None else found.word
 
-    def _clause(self, part: Part) -> Clause:
+    def _clause(self, part: DependencyItem) -> Clause:
         resource = self.tree.find(part.resource)
         if resource is None or part.clause is None:
             return ()
@@ -93,7 +93,7 @@ class TreeEdits:
 
 
 def fill_menu(
-    menu: QMenu, choices: tuple[Choice, ...], text: Callable[[Message | str], str], run: Callable[[Command], object]
+    menu: QMenu, choices: tuple[MenuChoice, ...], text: Callable[[Message | str], str], run: Callable[[Command], object]
 ) -> None:
     """Append the choices to the menu; choosing one passes its command to ``run``."""
     for choice in choices:

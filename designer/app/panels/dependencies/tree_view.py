@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 from designer.app.canvas.rendering.qt_marks import Prepared, paint, prepare
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
-from designer.drawing.dependencies.figure import Part, TreeFigure, tree_figure
+from designer.drawing.dependencies.figure import DependencyItem, TreeFigure, tree_figure
 from designer.drawing.dependencies.tree import DependencyTree, dependency_tree
 from designer.drawing.graphics.geometry import Point, point_along
 from designer.drawing.graphics.scene import Scene, SceneItem
@@ -48,13 +48,13 @@ class DependencyTreeView(QWidget):
         self.updateGeometry()
         self.update()
 
-    def point_of(self, part: Part) -> QPoint:
+    def point_of(self, part: DependencyItem) -> QPoint:
         """Return the middle of a part in widget coordinates; raises ``KeyError`` if it is not drawn."""
         item = self.figure.scene.by_key[part.key]
         at = point_along(item.outline.flattened()[0], 0.5) if item.is_line else item.bounds.centre
         return self._transform().map(QPointF(*at)).toPoint()
 
-    def part_at(self, spot: QPoint) -> Part | None:
+    def part_at(self, spot: QPoint) -> DependencyItem | None:
         """Return the box or junction under the point, or else the nearest line within reach."""
         point = self._in_scene(spot)
         items = [item for item in self.figure.scene.items if item.key in self.figure.parts]

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QComboBox, QMenu, QPushButton, QWidget
 
 from designer.analysis.finding import Finding, Severity
 from designer.app.layouts import STRETCH, row
-from designer.app.panels.findings.problem_groups import GROUPING_NAMES, Grouping
+from designer.app.panels.findings.problem_groups import GROUPING_NAMES, ProblemGrouping
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import filter_field, push_button
@@ -53,8 +53,8 @@ class ProblemBar(QWidget):
         self.wizard.hide()
 
     @property
-    def grouping(self) -> Grouping:
-        return Grouping(self.order.currentData())
+    def grouping(self) -> ProblemGrouping:
+        return ProblemGrouping(self.order.currentData())
 
     def passes_filters(self, finding: Finding, objects: Iterable[Message | str]) -> bool:
         """Return whether the finding passes the filters; ``objects`` names its subjects."""

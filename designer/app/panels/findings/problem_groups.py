@@ -12,7 +12,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 
 
-class Grouping(StrEnum):
+class ProblemGrouping(StrEnum):
     NONE = "none"
     SITE = "site"
     RULE = "rule"
@@ -20,10 +20,10 @@ class Grouping(StrEnum):
 
 
 GROUPING_NAMES = {
-    Grouping.NONE: msg_in("grouping", "By severity"),
-    Grouping.SITE: msg_in("grouping", "By site"),
-    Grouping.RULE: msg_in("grouping", "By rule"),
-    Grouping.VARIANT: msg_in("grouping", "All variants"),
+    ProblemGrouping.NONE: msg_in("grouping", "By severity"),
+    ProblemGrouping.SITE: msg_in("grouping", "By site"),
+    ProblemGrouping.RULE: msg_in("grouping", "By rule"),
+    ProblemGrouping.VARIANT: msg_in("grouping", "All variants"),
 }
 
 
@@ -41,20 +41,20 @@ class ProblemRow:
         return None if self.finding is None else (self.design.id, self.finding.rule, self.finding.subjects)
 
 
-def rows_of(judged: Sequence[tuple[Design, Sequence[Finding]]], grouping: Grouping) -> tuple[ProblemRow, ...]:
+def rows_of(judged: Sequence[tuple[Design, Sequence[Finding]]], grouping: ProblemGrouping) -> tuple[ProblemRow, ...]:
     """Return the rows for these designs' findings, keeping the given order within each group.
 
     Sites follow the design's order, before findings that span several; rules are sorted by id; variants stay as given.
     """
     rows = [ProblemRow(design, finding) for design, findings in judged for finding in findings]
     match grouping:
-        case Grouping.NONE:
+        case ProblemGrouping.NONE:
             return tuple(rows)
-        case Grouping.SITE:
+        case ProblemGrouping.SITE:
             return _grouped(rows, _site_rank, _site_name)
-        case Grouping.RULE:
+        case ProblemGrouping.RULE:
             return _grouped(rows, _rule, lambda row: title_of_rule(_rule(row)))
-        case Grouping.VARIANT:
+        case ProblemGrouping.VARIANT:
             order = [design.id for design, _ in judged]
             return _grouped(rows, lambda row: order.index(row.design.id), lambda row: row.design.label)
 

@@ -25,7 +25,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import titles_of
 from designer.app.panels.findings.explanation import explanation_of
 from designer.app.panels.findings.problem_bar import ProblemBar, offers_wizard
-from designer.app.panels.findings.problem_groups import Grouping, ProblemRow, rows_of
+from designer.app.panels.findings.problem_groups import ProblemGrouping, ProblemRow, rows_of
 from designer.app.panels.findings.variant_findings import VariantFindings
 from designer.app.panels.properties.field_help import FieldCard, FieldHelp
 from designer.app.services.context import AppContext
@@ -233,7 +233,7 @@ class ProblemsPanel(QWidget):
 
     @property
     def _shows_all(self) -> bool:
-        return self.bar.grouping is Grouping.VARIANT
+        return self.bar.grouping is ProblemGrouping.VARIANT
 
     def _findings_by_design(self) -> tuple[tuple[Design, tuple[Finding, ...]], ...]:
         """Return the listed designs with their unfiltered findings."""

@@ -7,7 +7,7 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 
 from designer.analysis.finding import Finding
-from designer.app.runtime.background import Outcome, TaskRunner
+from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.model.design import Design
 
 _CHANNEL = "findings-of-variants"
@@ -34,7 +34,7 @@ class VariantFindings(QObject):
             self._tasks.submit(_CHANNEL, partial(_check_all, tuple(designs), today), self._on_result)
         return tuple((design, known[design.id][1] if design.id in known else ()) for design in designs)
 
-    def _on_result(self, outcome: Outcome[tuple[tuple[Design, tuple[Finding, ...]], ...]]) -> None:
+    def _on_result(self, outcome: JobOutcome[tuple[tuple[Design, tuple[Finding, ...]], ...]]) -> None:
         self.is_looking = False
         if outcome.value is not None:
             self._cached = outcome.value

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head
@@ -20,7 +20,7 @@ from designer.model.design import Design
 from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
-    from designer.comparison.summary.key_rows import Answer
+    from designer.comparison.summary.key_rows import OverviewAnswer
 
 _CHANNEL = "if this fails"
 _HEIGHT = 60
@@ -65,7 +65,7 @@ class FailureCards(QWidget):
             self._running = design
             self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show)
 
-    def _show(self, outcome: "Outcome[tuple[Answer, ...]]") -> None:
+    def _show(self, outcome: "JobOutcome[tuple[OverviewAnswer, ...]]") -> None:
         design, self._running = self._running, None
         if self._latest is not None and self._latest is not design:
             self.evaluate(self._latest)
@@ -105,7 +105,7 @@ class FailureCard(QPushButton):
         self._play.hide()
         self._show_tone("")
 
-    def show_answer(self, title: Message, answer: "Answer") -> None:
+    def show_answer(self, title: Message, answer: "OverviewAnswer") -> None:
         lines = [self._context.text(line) for line in (title, answer.text, answer.note or "")]
         for label, line in zip((self.title, self.outcome, self.note), lines, strict=True):
             label.setText(line)
@@ -139,7 +139,7 @@ class FailureCard(QPushButton):
             self.setStyleSheet(sheet)
 
 
-def _answers(design: Design) -> "tuple[Answer, ...]":
+def _answers(design: Design) -> "tuple[OverviewAnswer, ...]":
     from designer.comparison.summary.if_this_fails import if_this_fails  # noqa: PLC0415 - imported on the worker thread
 
     return if_this_fails(design)

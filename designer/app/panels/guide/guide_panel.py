@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QStackedWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.applying_fixes import apply_fix
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.panels.guide.design_summary import DesignSummary
 from designer.app.panels.guide.failure_cards import FailureCards
@@ -101,7 +101,7 @@ class GuidePanel(QStackedWidget):
         self.follow_click()
         self._refresh.ask()
 
-    def _follow_change(self, change: Change) -> None:
+    def _follow_change(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):
             self._refresh.ask()
 

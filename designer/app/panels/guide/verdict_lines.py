@@ -18,7 +18,7 @@ from designer.model.design import Design
 from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
-    from designer.comparison.summary.key_rows import Answer
+    from designer.comparison.summary.key_rows import OverviewAnswer
 
 _TITLES: tuple[Message | SiteText, ...] = (
     msg("Node"),
@@ -52,7 +52,7 @@ class VerdictLines(QWidget):
                 label.setFixedHeight(ICON)
                 cells.addWidget(label, row, column)
 
-    def show_answers(self, design: Design, answers: "Sequence[Answer]") -> None:
+    def show_answers(self, design: Design, answers: "Sequence[OverviewAnswer]") -> None:
         text = self._context.text
         for (sign, subject, outcome), title, answer in zip(self.lines, _TITLES, answers, strict=True):
             sign.setPixmap(self._context.icons.pixmap(*SIGNS[answer.tone or ""], _SIGN))

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.layouts import column
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import section_head, styled_label
 from designer.base.record import record
@@ -83,7 +83,7 @@ class AfterLoss(QWidget):
         if not judgement.is_stale:
             self.refresh()
 
-    def _show(self, outcome: Outcome[_NodeLoad]) -> None:
+    def _show(self, outcome: JobOutcome[_NodeLoad]) -> None:
         if (carried := outcome.value) is not None:
             self._bar.show_shares(carried.shares, carried.available_mib)
             self._text.setText(" ".join(self._context.text(sentence) for sentence in carried.sentences))

@@ -39,7 +39,7 @@ from designer.app.panels.properties.kind_choice import KindChoice
 from designer.app.panels.properties.layout_choice import LayoutChoice
 from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.presets import Preset, is_same
 from designer.app.widgets.parts import push_button, styled_label
 from designer.app.widgets.theme import PADDING
@@ -138,7 +138,7 @@ class InspectorForm(QScrollArea):
         for row in self._built:
             if not row.refusal.isHidden():  # a click elsewhere would hide the error before it is read
                 message = msg("The entry for “{field}” is invalid; the value is unchanged.", field=row.spec.text)
-                self._controller.notify(Notice(message, Severity.WARNING, of_edit=True))
+                self._controller.notify(Notice(message, NoticeSeverity.WARNING, of_edit=True))
             row.discard_input()
         if self._after_loss is not None:
             self._after_loss.show_node("")

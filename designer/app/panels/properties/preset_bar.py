@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.presets import kind_of
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import icon_button, label_for, styled_label
@@ -89,12 +89,12 @@ class PresetBar(QWidget):
             existing.name == name and not existing.is_own for existing in self._context.presets.of(kind)
         ):
             taken = msg("A built-in preset is already named “{name}”. Choose another name.", name=name)
-            self._controller.notify(Notice(taken, Severity.ERROR))
+            self._controller.notify(Notice(taken, NoticeSeverity.ERROR))
             return
         try:
             preset = self._context.presets.keep(self._elements[0], name)
         except OSError:
-            self._controller.notify(Notice(msg("The preset could not be written."), Severity.ERROR))
+            self._controller.notify(Notice(msg("The preset could not be written."), NoticeSeverity.ERROR))
             return
         self._controller.run(preset.command(self._controller.design_id, *(element.id for element in self._elements)))
         self.presets_changed.emit()
@@ -107,7 +107,7 @@ class PresetBar(QWidget):
         try:
             self._context.presets.forget(preset)
         except OSError:
-            self._controller.notify(Notice(msg("The preset could not be written."), Severity.ERROR))
+            self._controller.notify(Notice(msg("The preset could not be written."), NoticeSeverity.ERROR))
             return
         self.show_elements(self._elements)
         self.presets_changed.emit()

@@ -10,14 +10,14 @@ from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import aligned, column, container, extend, gap, grows, row, scroll_area
 from designer.app.panels.dependencies.tree_canvas import DependencyCanvas
-from designer.app.panels.dependencies.tree_edits import Choice, TreeEdits, fill_menu
+from designer.app.panels.dependencies.tree_edits import MenuChoice, TreeEdits, fill_menu
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import secondary_button, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
-from designer.drawing.dependencies.figure import Part
+from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.dependencies.tree import ResourceBox
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource
 from designer.editing.undo.command import Command
@@ -167,7 +167,7 @@ class ResourcesDialog(Dialog):
 
     # Menus
 
-    def _choices(self) -> dict[Message, tuple[Choice, ...]]:
+    def _choices(self) -> dict[Message, tuple[MenuChoice, ...]]:
         edits, resource = self._edits(), self._resource()
         found = {_ADD: edits.new_resources(self._context.text)}
         if resource is None:
@@ -175,7 +175,7 @@ class ResourcesDialog(Dialog):
         links = {_AND: edits.requirements(resource), _OR: edits.alternatives(resource)}
         return links | {_UNLINK: edits.removals(resource)} | found
 
-    def _menu(self, choices: tuple[Choice, ...]) -> QMenu:
+    def _menu(self, choices: tuple[MenuChoice, ...]) -> QMenu:
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         fill_menu(menu, choices, self._context.text, self._run)
@@ -183,9 +183,9 @@ class ResourcesDialog(Dialog):
 
     def _show_context_menu(self, spot: QPoint) -> None:
         part, entries = self.canvas.selected, self._choices()
-        choices = [Choice(title, choices=inner) for title, inner in entries.items()]
+        choices = [MenuChoice(title, choices=inner) for title, inner in entries.items()]
         if part is not None and part.clause is not None:
-            choices[list(entries).index(_UNLINK)] = Choice(_UNLINK, self._edits().unlink(part))
+            choices[list(entries).index(_UNLINK)] = MenuChoice(_UNLINK, self._edits().unlink(part))
         menu = self._menu(tuple(choices))
         if part is not None and part.kind == "box":
             for button in (self.rename, self.remove):
@@ -194,16 +194,16 @@ class ResourcesDialog(Dialog):
 
     # Changes
 
-    def _link(self, part: Part, provider_id: str) -> None:
+    def _link(self, part: DependencyItem, provider_id: str) -> None:
         if self._run(self._edits().link(part, provider_id)):
-            self.canvas.select(Part("box", part.resource))
+            self.canvas.select(DependencyItem("box", part.resource))
 
     def _remove_selected(self) -> None:
         part = self.canvas.selected
         if part is not None and part.kind == "box":
             self._remove_resource()
         elif part is not None and part.clause is not None and self._run(self._edits().unlink(part)):
-            self.canvas.select(Part("box", part.resource))
+            self.canvas.select(DependencyItem("box", part.resource))
 
     def _remove_resource(self) -> None:
         further = self._additional()
@@ -245,7 +245,7 @@ class ResourcesDialog(Dialog):
         self._controller.break_merging()
         group = self._group()
         if isinstance(command, AddResource) and group is not None:
-            self.canvas.select(Part("box", group.further_resources[-1].id))
+            self.canvas.select(DependencyItem("box", group.further_resources[-1].id))
             self._start_renaming()
         return True
 

@@ -18,7 +18,7 @@ from designer.app.panels.tables.table_cells import (
     used_columns,
 )
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -205,4 +205,4 @@ class CellModel(QAbstractTableModel):
 
     def _report_error(self, field: str, reason: Message | str) -> None:
         message = msg("{field}: {reason}", field=field, reason=reason)
-        self._controller.notify(Notice(message, Severity.ERROR, of_edit=True))
+        self._controller.notify(Notice(message, NoticeSeverity.ERROR, of_edit=True))

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, container, grid, grows, scroll_area
 from designer.app.panels.tables.sheet_columns import Columns, SheetColumn, has_numbers, named_columns
-from designer.app.panels.tables.sheet_paste import Sheet, letters
+from designer.app.panels.tables.sheet_paste import PastedCells, letters
 from designer.app.panels.tables.table_cells import Rows, columns_of, heading
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
@@ -28,7 +28,7 @@ class ColumnChoice(Dialog):
     """One row per sheet column: its letter, sample values and a field chooser."""
 
     chosen = Signal(object)
-    """Carries the :class:`Sheet` with the chosen mapping."""
+    """Carries the :class:`PastedCells` with the chosen mapping."""
 
     def __init__(self, context: AppContext, rows: Rows, cells: Sequence[Sequence[str]], parent: QWidget) -> None:
         super().__init__(parent, "column-choice", context.text(msg("Map columns")))
@@ -96,4 +96,4 @@ class ColumnChoice(Dialog):
 
     def _confirm(self) -> None:
         self.accept()
-        self.chosen.emit(Sheet(self._cells, self._columns(), has_headings=self.has_headings.isChecked()))
+        self.chosen.emit(PastedCells(self._cells, self._columns(), has_headings=self.has_headings.isChecked()))

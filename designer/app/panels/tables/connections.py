@@ -7,7 +7,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QComboBox, QHeaderView, QLabel, QSizePolicy, QTableView, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.layouts import STRETCH, column, extend, grows, row
 from designer.app.panels.tables.connection_rows import ConnectionModel
 from designer.app.panels.tables.end_choice import EndChoice
@@ -143,7 +143,7 @@ class ConnectionsPanel(QWidget):
         design = self._controller.design
         return None if design is None else design.find(str(box.currentData() or ""))
 
-    def _on_document_changed(self, change: Change) -> None:
+    def _on_document_changed(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):
             self._when_seen.ask()
 

@@ -95,7 +95,7 @@ class PastePlan:
 
 
 @record
-class Sheet:
+class PastedCells:
     """Cells and their column mapping. Without a name column they fill the table's rows from ``first``.
 
     ``titles`` counts the rows above the headings.
@@ -146,7 +146,9 @@ def plan_paste(
     return _Paste(project, design_id, rows, language).plan(cells, onto or Area())
 
 
-def plan_sheet(project: Project, design_id: str, rows: Rows, sheet: Sheet, *, language: Language = "en") -> PastePlan:
+def plan_sheet(
+    project: Project, design_id: str, rows: Rows, sheet: PastedCells, *, language: Language = "en"
+) -> PastePlan:
     """Plan the paste of a sheet whose columns the user has mapped."""
     return _Paste(project, design_id, rows, language).plan_sheet(sheet)
 
@@ -191,7 +193,7 @@ class _Paste:
         titles = title_rows(self._rows, cells)
         headed = headed_columns(self._rows, cells[titles:])
         if headed is not None:
-            return self.plan_sheet(Sheet(cells, headed, first=onto.row, titles=titles))
+            return self.plan_sheet(PastedCells(cells, headed, first=onto.row, titles=titles))
         columns = tuple(SheetColumn(spec) for spec in used_columns(self._design, self._rows)[onto.column :])
         for offset, row in enumerate(_tile(cells, onto)):
             self._report_extra_cells(offset, row, len(columns))
@@ -212,7 +214,7 @@ class _Paste:
             self._cells += self._edits.make(edit(self._design, element, spec, ""), cell)
         return self._finish_plan(msg_n("Clear {n} table cell", "Clear {n} table cells", self._cells))
 
-    def plan_sheet(self, sheet: Sheet) -> PastePlan:
+    def plan_sheet(self, sheet: PastedCells) -> PastePlan:
         """Match rows to elements by name; without a name column, fill rows from ``sheet.first``."""
         skipped = sheet.titles + sheet.has_headings
         heads = sheet.cells[sheet.titles]

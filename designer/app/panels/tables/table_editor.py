@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QHeaderView, QMenu, QSizePolicy, QTabBar, QWidget
 from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.commands.removal_keys import holds_elements
-from designer.app.document.document_controller import Change, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.layouts import grows
 from designer.app.panels.tables.cell_errors import CellErrorsDialog
 from designer.app.panels.tables.cell_grid import CellGrid
@@ -25,8 +25,8 @@ from designer.app.panels.tables.cell_model import CellModel
 from designer.app.panels.tables.column_choice import ColumnChoice
 from designer.app.panels.tables.sheet_paste import (
     Area,
+    PastedCells,
     PastePlan,
-    Sheet,
     may_be_empty,
     plan_clear,
     plan_paste,
@@ -35,7 +35,7 @@ from designer.app.panels.tables.sheet_paste import (
 )
 from designer.app.panels.tables.table_cells import Rows, clipboard_text, elements_of, heading, used_columns
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import named, push_button
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -161,7 +161,7 @@ class TableEditor(QWidget):
             fresh = main_elements(after, (element_id for element_id in after.by_id if element_id not in before.by_id))
             self._controller.select(fresh)
             message = msg_n("{n} element was pasted.", "{n} elements were pasted.", len(fresh))
-            self._controller.notify(Notice(message, Severity.DONE))
+            self._controller.notify(Notice(message, NoticeSeverity.DONE))
 
     def paste_new(self, rows: Rows) -> None:
         """Paste the clipboard's sheet as elements of this type."""
@@ -170,7 +170,7 @@ class TableEditor(QWidget):
         self.table.setFocus(Qt.FocusReason.OtherFocusReason)
         self.paste()
 
-    def _paste_sheet(self, sheet: Sheet) -> None:
+    def _paste_sheet(self, sheet: PastedCells) -> None:
         project, language = self._controller.project, self._context.translator.language
         self._apply_plan(plan_sheet(project, self._controller.design_id, self.model.rows, sheet, language=language))
 
@@ -331,7 +331,7 @@ class TableEditor(QWidget):
         self._is_filling = False
         self._show_selection(self._controller.selection)
 
-    def _on_document_changed(self, change: Change) -> None:
+    def _on_document_changed(self, change: DocumentChange) -> None:
         if not change.alters(self._controller.design_id):
             return
         self._fit_tabs()
@@ -364,7 +364,7 @@ class TableEditor(QWidget):
             self.table.selectionModel().clear()
         self._is_filling = False
 
-    def _widen(self, change: Change) -> None:
+    def _widen(self, change: DocumentChange) -> None:
         """Widen columns to fit edited cells, except those the user has resized."""
         here = change.change_set.of(self._controller.design_id)
         touched = frozenset() if here is None else {*here.added, *here.altered}
@@ -415,4 +415,4 @@ def _paste_notice(plan: PastePlan) -> Notice:
         )
     if plan.totals:
         left.append(msg_n("Skipped {n} total row.", "Skipped {n} total rows.", plan.totals))
-    return Notice(done, Severity.DONE, sentences(*left)) if left else Notice(done, Severity.DONE)
+    return Notice(done, NoticeSeverity.DONE, sentences(*left)) if left else Notice(done, NoticeSeverity.DONE)

@@ -26,7 +26,7 @@ from designer.engine.kernel.state import (
     Stage,
     VmCondition,
 )
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.group import (
     explain_group_offline,
     explain_owner_change,
@@ -118,7 +118,7 @@ def end_in_failure(
             return
         if context.vm(vm_id).condition in ON_A_NODE:
             context.vm_does(vm_id, VmTrigger.CRASH)
-        context.conclude(vm_id, Outcome.FAILED)
+        context.conclude(vm_id, RunOutcome.FAILED)
         context.call(MoveNext())
     context.drop(procedure)
     fail_resource(context, vm_id, key, saying, phase=procedure.phase or Phase.RESTART, is_late=is_late)

@@ -2,8 +2,8 @@
 
 from enum import StrEnum
 
-from designer.engine.kernel.machines.table import Machine, each
-from designer.engine.kernel.state import FabricCondition, Health
+from designer.engine.kernel.machines.table import StateMachine, each
+from designer.engine.kernel.state import FabricCondition, PartHealth
 
 
 class PartTrigger(StrEnum):
@@ -18,18 +18,18 @@ class FabricTrigger(StrEnum):
     REPAIR_ALL = "repair-all"
 
 
-PART = Machine(
+PART = StateMachine(
     name="part",
-    states=tuple(Health),
+    states=tuple(PartHealth),
     triggers=tuple(PartTrigger),
-    moves={(Health.UP, PartTrigger.FAIL): Health.DOWN, (Health.DOWN, PartTrigger.REPAIR): Health.UP},
-    ignored=frozenset({(Health.DOWN, PartTrigger.FAIL), (Health.UP, PartTrigger.REPAIR)}),
+    moves={(PartHealth.UP, PartTrigger.FAIL): PartHealth.DOWN, (PartHealth.DOWN, PartTrigger.REPAIR): PartHealth.UP},
+    ignored=frozenset({(PartHealth.DOWN, PartTrigger.FAIL), (PartHealth.UP, PartTrigger.REPAIR)}),
 )
 
 _T = FabricTrigger
 _ALL = tuple(FabricCondition)
 
-FABRIC = Machine(
+FABRIC = StateMachine(
     name="fabric",
     states=_ALL,
     triggers=tuple(FabricTrigger),

@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from designer.engine.kernel.machines.table import Machine
+from designer.engine.kernel.machines.table import StateMachine
 from designer.engine.kernel.state import NodeCondition as Condition
 
 
@@ -16,7 +16,7 @@ class NodeTrigger(StrEnum):
 
 _T = NodeTrigger
 
-NODE = Machine(
+NODE = StateMachine(
     name="node",
     states=tuple(Condition),
     triggers=tuple(NodeTrigger),

@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from designer.engine.kernel.machines.table import Machine, each
+from designer.engine.kernel.machines.table import StateMachine, each
 from designer.engine.kernel.state import ResourceStatus as Status
 
 
@@ -19,7 +19,7 @@ class ResourceTrigger(StrEnum):
 _T = ResourceTrigger
 _LIVE = (Status.ONLINE, Status.ONLINE_PENDING, Status.OFFLINE_PENDING)
 
-RESOURCE = Machine(
+RESOURCE = StateMachine(
     name="resource",
     states=tuple(Status),
     triggers=tuple(ResourceTrigger),

@@ -14,7 +14,7 @@ class ImpossibleTransition(AssertionError):
 
 
 @dataclass(frozen=True)
-class Machine(Generic[State, Trigger]):
+class StateMachine(Generic[State, Trigger]):
     """A transition table. Any pair that is in neither ``moves`` nor ``ignored`` is impossible."""
 
     name: str

@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from designer.engine.kernel.machines.table import Machine, each
+from designer.engine.kernel.machines.table import StateMachine, each
 from designer.engine.kernel.state import VmCondition as Condition
 
 
@@ -34,7 +34,7 @@ _ALIVE = (
     Condition.SAVING,
 )
 
-VM = Machine(
+VM = StateMachine(
     name="vm",
     states=tuple(Condition),
     triggers=tuple(VmTrigger),

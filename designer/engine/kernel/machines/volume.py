@@ -6,7 +6,7 @@ other side is Failed Over.
 
 from enum import StrEnum
 
-from designer.engine.kernel.machines.table import Machine, each
+from designer.engine.kernel.machines.table import StateMachine, each
 from designer.model.array import PairState as State
 
 
@@ -59,7 +59,7 @@ _REPLICATING = (State.SYNCHRONIZED, State.CONSISTENT)
 _NOT_REPLICATING = (State.PARTITIONED, State.SUSPENDED)
 _ON_R2 = (State.FAILED_OVER, State.R1_UPDATING, State.R1_UPDATED)
 
-PAIR = Machine(
+PAIR = StateMachine(
     name="pair",
     states=tuple(State),
     triggers=tuple(PairTrigger),

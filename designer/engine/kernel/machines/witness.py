@@ -1,13 +1,13 @@
 """State machine of the witness: up or down. Its owner is decided by arbitration."""
 
 from designer.engine.kernel.machines.link import PartTrigger
-from designer.engine.kernel.machines.table import Machine
-from designer.engine.kernel.state import Health
+from designer.engine.kernel.machines.table import StateMachine
+from designer.engine.kernel.state import PartHealth
 
-WITNESS = Machine(
+WITNESS = StateMachine(
     name="witness",
-    states=tuple(Health),
+    states=tuple(PartHealth),
     triggers=tuple(PartTrigger),
-    moves={(Health.UP, PartTrigger.FAIL): Health.DOWN, (Health.DOWN, PartTrigger.REPAIR): Health.UP},
-    ignored=frozenset({(Health.DOWN, PartTrigger.FAIL), (Health.UP, PartTrigger.REPAIR)}),
+    moves={(PartHealth.UP, PartTrigger.FAIL): PartHealth.DOWN, (PartHealth.DOWN, PartTrigger.REPAIR): PartHealth.UP},
+    ignored=frozenset({(PartHealth.DOWN, PartTrigger.FAIL), (PartHealth.UP, PartTrigger.REPAIR)}),
 )

@@ -10,16 +10,16 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.storage_plan import moved_together
 from designer.storage.access import replication_up
-from designer.storage.pair import PairCondition as JudgedPair
+from designer.storage.pair import PairStatus
 from designer.topology.down import Down
 
 _Answer = TypeVar("_Answer")
 
 
-def judged(pair: PairCondition) -> JudgedPair:
+def judged(pair: PairCondition) -> PairStatus:
     """Convert a pair to the resilience layer's form."""
     halted = pair.target is not None and not pair.arrays_writable
-    return JudgedPair(pair.id, pair.state, pair.writable or pair.source, pair.copy, halted)
+    return PairStatus(pair.id, pair.state, pair.writable or pair.source, pair.copy, halted)
 
 
 class StorageAnswers:
@@ -40,7 +40,7 @@ class StorageAnswers:
         self._quorum: QuorumState | None = None
         self._pairs: Sequence[PairCondition] = ()
         self._vms: Sequence[VmState] = ()
-        self._judged: list[JudgedPair] = []
+        self._judged: list[PairStatus] = []
         self._case: Case | None = None
         self._placed: Case | None = None
         self._replicating: frozenset[str] | None = None

@@ -7,9 +7,9 @@ from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
-from designer.inventory.parsing.heading_words import Resource, words_of
+from designer.inventory.parsing.heading_words import ColumnResource, words_of
 from designer.inventory.parsing.power_states import power_of
-from designer.inventory.parsing.table import Column, Row, is_blank, number, text_of
+from designer.inventory.parsing.table import InventoryColumn, InventoryRow, is_blank, number, text_of
 from designer.inventory.questions import Answer, Question
 from designer.inventory.readers.checks.sizes import wrong_units
 from designer.inventory.readers.list_columns import MappedTable, chosen_fields
@@ -95,13 +95,13 @@ def sheet_questions(tables: Sequence[tuple[str, MappedTable]], choices: ColumnCh
         yield Question(problem, (*without, Answer(msg("Read both sheets"), both)), pair[1])
 
 
-def _unread_problem(mapped: MappedTable, rows: Sequence[Row], place: int) -> Message | None:
+def _unread_problem(mapped: MappedTable, rows: Sequence[InventoryRow], place: int) -> Message | None:
     table = mapped.table
     if is_usage(table, place) or not _NO_SIZES.isdisjoint(words_of(table.labels[place]).words):
         return None
     if holds_units(rows, place):
         return msg("It holds units, but is not read.")
-    cells = [cell for row in rows if not is_blank(cell := row.at(Column(place)))]
+    cells = [cell for row in rows if not is_blank(cell := row.at(InventoryColumn(place)))]
     texts = [text_of(cell)[:200] for cell in cells]
     figures = sum(number(text) is not None or _FIGURE.fullmatch(text) is not None for text in texts[:_SAMPLE])
     if 2 * figures >= len(texts[:_SAMPLE]) > 0:
@@ -120,18 +120,18 @@ def _numbers_rows(cells: Sequence[object], place: int) -> bool:
     return all(step > 0 for step in steps) if place == 0 else len(steps) > 2 and set(steps) == {1}
 
 
-def _is_part(mapped: MappedTable, rows: Sequence[Row], place: int) -> bool:
+def _is_part(mapped: MappedTable, rows: Sequence[InventoryRow], place: int) -> bool:
     """Return whether the column counts sockets, cores or disks of which the total is read."""
     field = field_named_by(mapped.table.labels[place])
     if field is None or field is Field.MEMORY or field not in mapped.columns:
         return False
     total = words_of(mapped.heading(field))
     is_total = total.is_total or total.is_allocation
-    counts = [(count_in(row.at(Column(place))) or 0, mapped.vcpus(row) or 0) for row in rows]
+    counts = [(count_in(row.at(InventoryColumn(place))) or 0, mapped.vcpus(row) or 0) for row in rows]
     if field is Field.DISK:
         is_count = not holds_amounts(mapped.table, rows, place, field)
         return is_count and (is_total or all(count <= 1 for count, _ in counts))
-    has_factors = sum(words_of(heading).resource is Resource.CPU for heading in mapped.table.labels) > 2
+    has_factors = sum(words_of(heading).resource is ColumnResource.CPU for heading in mapped.table.labels) > 2
     is_total = is_total or has_factors or not {"vcpu", "vcpus"}.isdisjoint(total.words)
     is_namesake = words_of(mapped.table.labels[place]).words == total.words  # of a second table beside the first
     return not is_namesake and all(count <= (vcpus if is_total else 1) for count, vcpus in counts)
@@ -160,8 +160,8 @@ def _key(mapped: MappedTable, place: int) -> str:
     return labels[place] if is_unique else f"#{place + 1}"
 
 
-def _state_questions(mapped: MappedTable, rows: Sequence[Row], sheet: str) -> Iterator[Question]:
-    by_state = defaultdict[str, list[Row]](list)
+def _state_questions(mapped: MappedTable, rows: Sequence[InventoryRow], sheet: str) -> Iterator[Question]:
+    by_state = defaultdict[str, list[InventoryRow]](list)
     for row in rows:
         by_state[mapped.text(row, Field.STATE).casefold()].append(row)
     unknown = [own for state, own in by_state.items() if power_of(state, mapped.states) is None]

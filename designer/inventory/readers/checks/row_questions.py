@@ -9,7 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
 from designer.inventory.parsing.name_ranges import vms_named
-from designer.inventory.parsing.table import GROUP_ROW, TOTAL_ROW, Row, Table
+from designer.inventory.parsing.table import GROUP_ROW, TOTAL_ROW, InventoryRow, InventoryTable
 from designer.inventory.questions import Answer, Question
 from designer.inventory.readers.checks.sizes import size_problems
 from designer.inventory.readers.checks.totals import Total, name_shape, totals_in
@@ -28,7 +28,7 @@ _LABELS = {
 
 
 @record
-class Place:
+class TableLocation:
     """A table's sheet, and the numbers of its hidden and struck-through rows."""
 
     sheet: str
@@ -40,7 +40,7 @@ class Place:
 class _Doubt:
     """A row's problem, and its wording for many rows. ``is_skipped`` means that the row is certainly no entry."""
 
-    row: Row
+    row: InventoryRow
     concern: Concern
     problem: Message
     shared: Message
@@ -53,7 +53,10 @@ def row_keys(sheet: str, number: int) -> tuple[str, str]:
 
 
 def checked_rows(
-    mapped: MappedTable, place: Place, choices: ColumnChoices, map_again: Callable[[Table], MappedTable]
+    mapped: MappedTable,
+    place: TableLocation,
+    choices: ColumnChoices,
+    map_again: Callable[[InventoryTable], MappedTable],
 ) -> tuple[MappedTable, list[Question]]:
     """Leave out the totals and the rows that the user skips, and return the questions about the others."""
     chosen = {key.casefold(): choice for key, choice in choices.rows}
@@ -106,7 +109,7 @@ def _verdicts(mapped: MappedTable, decisions: Mapping[int, RowChoice], totals: s
     return verdicts
 
 
-def _total(row: Row, total: Total) -> _Doubt:
+def _total(row: InventoryRow, total: Total) -> _Doubt:
     first, last = str(total.first), str(total.last)
     if first == last:
         problem = msg("Its figures equal those of row {first}, so it may be a subtotal.", first=first)
@@ -122,7 +125,7 @@ def _total(row: Row, total: Total) -> _Doubt:
     return _Doubt(row, Concern.TOTAL, problem, shared, total.is_certain)
 
 
-def _doubts(mapped: MappedTable, place: Place) -> Iterator[_Doubt]:
+def _doubts(mapped: MappedTable, place: TableLocation) -> Iterator[_Doubt]:
     for row in mapped.table:
         if row.number in place.hidden:
             yield _Doubt(row, Concern.HIDDEN, msg("It is hidden, but is read."), msg("They are hidden, but are read."))
@@ -173,7 +176,7 @@ def _several(mapped: MappedTable) -> Iterator[_Doubt]:
 
 def _repeated(mapped: MappedTable) -> Iterator[_Doubt]:
     """Question the namesakes that differ in size and in nothing else that tells VMs apart."""
-    first: dict[tuple[str, ...], tuple[Row, tuple[object, ...]]] = {}
+    first: dict[tuple[str, ...], tuple[InventoryRow, tuple[object, ...]]] = {}
     for row in filter(mapped.name, mapped.table):
         fields = (Field.NAME, Field.KEY, Field.HOST, Field.SITE, Field.CLUSTER, Field.ADDRESS)
         size = mapped.vcpus(row), mapped.size_mib(row, Field.MEMORY)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.inventory.column_mapping import Field
-from designer.inventory.parsing.table import Row, text_of
+from designer.inventory.parsing.table import InventoryRow, text_of
 from designer.inventory.parsing.units import LEAST_MIB_PER_VCPU
 from designer.inventory.readers.list_columns import MappedTable
 from designer.inventory.readers.size_columns import total_in
@@ -17,7 +17,7 @@ _LEAST_DISK_MIB, _MOST_DISK_MIB = 10 * 1024, 64 << 20
 """The latter is the limit of a VHDX file."""
 
 
-def size_problems(mapped: MappedTable) -> Iterator[tuple[Row, Message, Message]]:
+def size_problems(mapped: MappedTable) -> Iterator[tuple[InventoryRow, Message, Message]]:
     """Yield the rows with a problem, worded for that row and for many."""
     odd_units = wrong_units(mapped)
     for row in mapped.table:
@@ -39,7 +39,7 @@ def wrong_units(mapped: MappedTable) -> dict[Field, Message]:
     return {field: own[0] for field, own in problems.items() if len(own) > max(1, len(rows) / 2)}
 
 
-def _cell_problems(mapped: MappedTable, row: Row) -> Iterator[tuple[Message, Message]]:
+def _cell_problems(mapped: MappedTable, row: InventoryRow) -> Iterator[tuple[Message, Message]]:
     for field, text in mapped.unreadable(row):
         has_other_disks = field is Field.DISK and mapped.size_mib(row, field) is not None
         if any(map(str.isdigit, text)) or (mapped.name(row) and not has_other_disks):
@@ -63,7 +63,7 @@ def _cell_problems(mapped: MappedTable, row: Row) -> Iterator[tuple[Message, Mes
             )
 
 
-def _implausible(mapped: MappedTable, row: Row) -> Iterator[tuple[Field, Message]]:
+def _implausible(mapped: MappedTable, row: InventoryRow) -> Iterator[tuple[Field, Message]]:
     vcpus, memory_mib = mapped.vcpus(row), mapped.size_mib(row, Field.MEMORY)
     if vcpus and memory_mib:
         # Many vCPUs with less than half a GiB each suggest swapped columns, unless the memory may grow.

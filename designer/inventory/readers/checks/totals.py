@@ -14,7 +14,7 @@ from operator import add
 
 from designer.base.record import evolve, record
 from designer.inventory.column_mapping import Field
-from designer.inventory.parsing.table import Row, is_blank, names_total
+from designer.inventory.parsing.table import InventoryRow, is_blank, names_total
 from designer.inventory.readers.list_columns import MappedTable
 
 _FIELDS = (Field.MEMORY, Field.ASSIGNED, Field.VCPUS, Field.SOCKETS, Field.CORES_PER_SOCKET, Field.CORES, Field.DISK,
@@ -111,7 +111,7 @@ def _entries(mapped: MappedTable, fields: Sequence[Field]) -> Iterator[_Entry]:
             yield entry
 
 
-def _entry(mapped: MappedTable, row: Row, fields: Sequence[Field]) -> _Entry:
+def _entry(mapped: MappedTable, row: InventoryRow, fields: Sequence[Field]) -> _Entry:
     values = {
         field: (mapped.size_mib(row, field) or 0) / 1024 if field.is_size else mapped.count(row, field) or 0
         for field in fields

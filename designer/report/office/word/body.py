@@ -18,11 +18,9 @@ from designer.report.content import (
     Checklist,
     Code,
     Commands,
-    Contents,
     Document,
     Facts,
     Figure,
-    Frame,
     Illustration,
     KeyFigures,
     Landscape,
@@ -34,18 +32,27 @@ from designer.report.content import (
     Prose,
     Section,
     Storyboard,
+    StoryFrame,
     Table,
+    TableOfContents,
     Text,
     Tone,
     walk,
 )
 from designer.report.office.word.contents import ContentsWriter, Sequence, heading_bookmark, sequences
-from designer.report.office.word.flow import KEEP_WITH_NEXT, Flow
+from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import field, picture, run, twips
 from designer.report.office.word.pages import PageSetup
 from designer.report.office.word.styles import HEADING_LEVELS
 from designer.report.office.word.stylesheet import LIST_LEVELS, LIST_STEP
-from designer.report.office.word.tables import Line, add_facts, add_grid, add_key_figures, add_plain_table, add_table
+from designer.report.office.word.tables import (
+    CellLine,
+    add_facts,
+    add_grid,
+    add_key_figures,
+    add_plain_table,
+    add_table,
+)
 from designer.report.paper import IMAGE_SHARE, LANDSCAPE
 from designer.report.picture import images
 
@@ -66,7 +73,7 @@ _SMALLEST_PICTURE = 40.0
 class Body:
     """Writes one document into a flow, and numbers its figures and tables."""
 
-    def __init__(self, file: WordFile, document: Document, flow: Flow, progress: Callable[[float], None]) -> None:
+    def __init__(self, file: WordFile, document: Document, flow: BodyWriter, progress: Callable[[float], None]) -> None:
         self._file = file
         self._document = document
         self._flow = flow
@@ -165,7 +172,7 @@ class Body:
                 flow.turn(self._landscape)
                 self._blocks(block.blocks, level)
                 flow.turn(self._portrait)
-            case Contents():
+            case TableOfContents():
                 self._contents.add(block.levels)
             case _:
                 assert_never(block)
@@ -236,7 +243,7 @@ class Body:
         if story.abreast > 1:
             pitch = width / story.abreast
             scale = _fitting(scenes, pitch - _FRAME_PADDING, height)
-            blank = [Line("Frame Text", "")]
+            blank = [CellLine("Frame Text", "")]
             cells = [[self._frame(story, frame, scale) for frame in row] for row in story.rows]
             rows = [[*row, *[blank] * (story.abreast - len(row))] for row in cells]
             add_grid(flow, "Design Frames", [pitch] * story.abreast, rows, is_figure=True)
@@ -248,7 +255,7 @@ class Body:
         left = max((scene.bounds.width for scene in scenes), default=0) * scale + 12
         add_grid(flow, "Design Storyboard", [left, width - left], [[lines[:1], lines[1:]] for lines in frames])
 
-    def _frame(self, story: Storyboard, frame: Frame, scale: float) -> list[Line]:
+    def _frame(self, story: Storyboard, frame: StoryFrame, scale: float) -> list[CellLine]:
         """Return the frame's picture, followed by its texts."""
         flow = self._flow
         self._progress((self._done - 1) / self._total)
@@ -260,8 +267,8 @@ class Body:
             *(("Frame Text", text) for text in frame.texts),
             ("Frame Note", frame.why),
         )
-        words = [Line(style, flow.run(text), flow.text(text)) for style, text in texts if flow.text(text)]
-        return [Line("Frame Picture", drawn, height=frame.scene.bounds.height * scale + 8), *words]
+        words = [CellLine(style, flow.run(text), flow.text(text)) for style, text in texts if flow.text(text)]
+        return [CellLine("Frame Picture", drawn, height=frame.scene.bounds.height * scale + 8), *words]
 
     def _picture(self, scene: Scene, scale: float, alt: Text) -> str:
         view = scene.bounds.grown(0.5)

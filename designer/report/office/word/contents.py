@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.base.record import record
 from designer.base.texts import Translator, msg
 from designer.report.content import Block, Landscape, Section
-from designer.report.office.word.flow import KEEP_WITH_NEXT, Flow
+from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import FIELD_END, TAB, field, field_start, run
 
 _LAST_TOGETHER = 6
@@ -39,7 +39,7 @@ def heading_bookmark(count: int) -> str:
 class ContentsWriter:
     """Writes the entries, and their page numbers once the whole body is known."""
 
-    def __init__(self, flow: Flow, blocks: tuple[Block, ...]) -> None:
+    def __init__(self, flow: BodyWriter, blocks: tuple[Block, ...]) -> None:
         self._flow = flow
         self._blocks = blocks
         self._entries: dict[int, str] = {}

@@ -23,7 +23,7 @@ _NEARLY_EMPTY = 0.12
 _SPAN_STYLES = {(True, True): "Strong Emphasis", (True, False): "Strong", (False, True): "Emphasis"}
 
 
-class Flow:
+class BodyWriter:
     """Collects the body as XML fragments."""
 
     def __init__(self, styles: Stylesheet, translator: Translator, ruler: TextRuler, setup: PageSetup) -> None:

@@ -18,7 +18,7 @@ _KEEP = "<w:keepNext/><w:keepLines/>"
 
 
 @record
-class Style:
+class WordStyle:
     """A paragraph, character or table style; lengths are in points, and None inherits.
 
     ``flow`` and ``place`` are the paragraph properties that the schema orders before and after the spacing.
@@ -61,7 +61,7 @@ class Style:
         return (f"<w:pPr>{layout}</w:pPr>" if layout else "") + f"<w:rPr>{''.join(letters)}</w:rPr>{self.table}"
 
 
-def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, Style]:
+def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, WordStyle]:
     """All styles by name, each after its base. ``widths`` are those of the portrait and the landscape text area."""
     palette = PRINT
     heading, accent = (
@@ -73,68 +73,74 @@ def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, Styl
     return {style.name: style for style in (*built_in, *own)}
 
 
-def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list[Style]:
+def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list[WordStyle]:
     dim = palette[Role.DIM]
     headings = ((17, 20, 9), (12, 15, 5), (10, 11, 4), (9.5, 9, 3))
     return [
-        Style("Normal", "", 9.5, colour=palette[Role.TEXT]),
-        Style("Body Text", after=7, leading=12.5),
+        WordStyle("Normal", "", 9.5, colour=palette[Role.TEXT]),
+        WordStyle("Body Text", after=7, leading=12.5),
         *(
-            Style(f"heading {at + 1}", "Normal", *lengths, bold=True, colour=heading, flow=_KEEP, place=_outline(at))
+            WordStyle(
+                f"heading {at + 1}", "Normal", *lengths, bold=True, colour=heading, flow=_KEEP, place=_outline(at)
+            )
             for at, lengths in enumerate(headings)
         ),
-        Style("Title", "Normal", 28, 0, 8, bold=True, colour=heading),
-        Style("Subtitle", "Normal", 14, 0, 8, colour=dim),
-        Style("caption", "Normal", 8.5, 6, 10, colour=dim, flow="<w:keepLines/>"),
-        Style("List Bullet", after=4, leading=12.5),
-        Style("List Number", after=4, leading=12.5),
-        Style("List Continue", after=4, leading=12.5, place=_indent(16)),
-        Style("Quote", "Body Text", italic=True, flow=_border("pBdr", palette[Role.LINE], left=12), place=_indent(12)),
-        Style("toc 1", "Normal", 9, 3, 0, bold=True, flow=_tabs(width, left=22)),
-        Style("toc 2", "Normal", 8.5, 0.5, 0, flow=_tabs(width, left=50), place=_indent(22)),
-        Style("Strong", "", bold=True, kind="character"),
-        Style("Emphasis", "", italic=True, kind="character"),
-        Style("Hyperlink", "", colour=accent or palette[Role.PRIMARY], kind="character"),
+        WordStyle("Title", "Normal", 28, 0, 8, bold=True, colour=heading),
+        WordStyle("Subtitle", "Normal", 14, 0, 8, colour=dim),
+        WordStyle("caption", "Normal", 8.5, 6, 10, colour=dim, flow="<w:keepLines/>"),
+        WordStyle("List Bullet", after=4, leading=12.5),
+        WordStyle("List Number", after=4, leading=12.5),
+        WordStyle("List Continue", after=4, leading=12.5, place=_indent(16)),
+        WordStyle(
+            "Quote", "Body Text", italic=True, flow=_border("pBdr", palette[Role.LINE], left=12), place=_indent(12)
+        ),
+        WordStyle("toc 1", "Normal", 9, 3, 0, bold=True, flow=_tabs(width, left=22)),
+        WordStyle("toc 2", "Normal", 8.5, 0.5, 0, flow=_tabs(width, left=50), place=_indent(22)),
+        WordStyle("Strong", "", bold=True, kind="character"),
+        WordStyle("Emphasis", "", italic=True, kind="character"),
+        WordStyle("Hyperlink", "", colour=accent or palette[Role.PRIMARY], kind="character"),
     ]
 
 
-def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[Style]:
+def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[WordStyle]:
     dim, line = palette[Role.DIM], palette[Role.LINE]
     unnumbered = '<w:numPr><w:numId w:val="0"/></w:numPr>'
     found = [
-        Style("Lead", "Body Text", 11, 10, 6, 15),
-        Style("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
-        Style("Summary Text", "Body Text", 9.5, 0, 7, 12.5),
-        Style("Summary Bullet", "List Bullet", 9.5, 0, 4, 12.5),
-        Style("Summary Number", "List Number", 9.5, 0, 4, 12.5),
-        Style("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
-        Style("Checklist", after=4, leading=12.5),
-        Style("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
-        Style("Figure", before=6, after=0, flow="<w:keepNext/>", place=_CENTRED),
-        Style("Table Caption", "caption", before=9, after=4, flow="<w:keepNext/>"),
-        Style("Table Note", "Note", 7.5, 3, 9, 10),
-        Style("Table Gap", "Normal", 4, 0, 9),
-        Style("Cover Kind", "Normal", 10, 20, 8, bold=True, colour=accent or palette[Role.PRIMARY]),
-        Style("Cover Figure", "Figure", before=56),
-        Style("Cover Caption", "caption", after=72),
+        WordStyle("Lead", "Body Text", 11, 10, 6, 15),
+        WordStyle("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
+        WordStyle("Summary Text", "Body Text", 9.5, 0, 7, 12.5),
+        WordStyle("Summary Bullet", "List Bullet", 9.5, 0, 4, 12.5),
+        WordStyle("Summary Number", "List Number", 9.5, 0, 4, 12.5),
+        WordStyle("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
+        WordStyle("Checklist", after=4, leading=12.5),
+        WordStyle("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
+        WordStyle("Figure", before=6, after=0, flow="<w:keepNext/>", place=_CENTRED),
+        WordStyle("Table Caption", "caption", before=9, after=4, flow="<w:keepNext/>"),
+        WordStyle("Table Note", "Note", 7.5, 3, 9, 10),
+        WordStyle("Table Gap", "Normal", 4, 0, 9),
+        WordStyle("Cover Kind", "Normal", 10, 20, 8, bold=True, colour=accent or palette[Role.PRIMARY]),
+        WordStyle("Cover Figure", "Figure", before=56),
+        WordStyle("Cover Caption", "caption", after=72),
         *(
-            Style(f"Unnumbered Heading {at}", f"heading {at}", flow=unnumbered, place=_indent(0) + _outline(9))
+            WordStyle(f"Unnumbered Heading {at}", f"heading {at}", flow=unnumbered, place=_indent(0) + _outline(9))
             for at in range(1, HEADING_LEVELS + 1)
         ),
         *(
-            Style(f"Appendix Heading {at}", f"Unnumbered Heading {at}", place=_outline(at - 1))
+            WordStyle(f"Appendix Heading {at}", f"Unnumbered Heading {at}", place=_outline(at - 1))
             for at in range(1, HEADING_LEVELS + 1)
         ),
-        Style("Cover Logo", place='<w:jc w:val="right"/>'),
+        WordStyle("Cover Logo", place='<w:jc w:val="right"/>'),
     ]
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
         tabs = _tabs(width, leader="none")
         found.append(
-            Style(
+            WordStyle(
                 f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", accent or line, bottom=4) + tabs
             )
         )
-        found.append(Style(f"Footer {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs))
+        found.append(
+            WordStyle(f"Footer {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs)
+        )
     for name, bar, ground in (
         ("Callout", Role.PRIMARY, Role.PRIMARY_TINT),
         ("Callout Good", Role.ONLINE, Role.SECONDARY_TINT),
@@ -142,47 +148,49 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[St
         ("Callout Bad", Role.FAILED, Role.FAILED_TINT),
     ):
         box = _box(palette[bar], palette[ground])
-        found.append(Style(name, "Body Text", 9.5, 10, 14, 12.5, flow=box, place='<w:ind w:left="220" w:right="120"/>'))
+        found.append(
+            WordStyle(name, "Body Text", 9.5, 10, 14, 12.5, flow=box, place='<w:ind w:left="220" w:right="120"/>')
+        )
     return found
 
 
-def _cells(palette: Palette) -> list[Style]:
+def _cells(palette: Palette) -> list[WordStyle]:
     dim = palette[Role.DIM]
     found = [
-        Style("Table Text", "Normal", 8.5, 0, 0, 10.5, place=_FLUSH_LEFT),
-        Style("Table Head", "Table Text", 8, bold=True, colour=dim, flow="<w:keepNext/>"),
-        Style("Table Group", "Table Text", before=3, bold=True, flow="<w:keepNext/>"),
-        Style("Fact Name", "Table Text", 9, colour=dim),
-        Style("Fact Value", "Table Text", 9),
-        Style("Key Figure", "Table Text", 18, 6, bold=True, flow="<w:keepNext/>"),
-        Style("Key Figure Label", "Table Text", 8, colour=dim),
-        Style("Frame Title", "Table Text", 10, 4, 1, bold=True),
-        Style("Frame Text", "Table Text", after=3),
-        Style("Frame Note", "Frame Text", colour=dim),
-        Style("Frame Picture", "Table Text", before=4, after=4),
+        WordStyle("Table Text", "Normal", 8.5, 0, 0, 10.5, place=_FLUSH_LEFT),
+        WordStyle("Table Head", "Table Text", 8, bold=True, colour=dim, flow="<w:keepNext/>"),
+        WordStyle("Table Group", "Table Text", before=3, bold=True, flow="<w:keepNext/>"),
+        WordStyle("Fact Name", "Table Text", 9, colour=dim),
+        WordStyle("Fact Value", "Table Text", 9),
+        WordStyle("Key Figure", "Table Text", 18, 6, bold=True, flow="<w:keepNext/>"),
+        WordStyle("Key Figure Label", "Table Text", 8, colour=dim),
+        WordStyle("Frame Title", "Table Text", 10, 4, 1, bold=True),
+        WordStyle("Frame Text", "Table Text", after=3),
+        WordStyle("Frame Note", "Frame Text", colour=dim),
+        WordStyle("Frame Picture", "Table Text", before=4, after=4),
     ]
     for base in ("Table Text", "Table Head"):
-        found.append(Style(f"{base} Inset", base, place=_indent(INSET)))
-        found.append(Style(f"{base} Right", base, place='<w:jc w:val="right"/>'))
-        found.append(Style(f"{base} Centre", base, place='<w:jc w:val="center"/>'))
+        found.append(WordStyle(f"{base} Inset", base, place=_indent(INSET)))
+        found.append(WordStyle(f"{base} Right", base, place='<w:jc w:val="right"/>'))
+        found.append(WordStyle(f"{base} Centre", base, place='<w:jc w:val="center"/>'))
     return found
 
 
-def _characters(palette: Palette) -> list[Style]:
+def _characters(palette: Palette) -> list[WordStyle]:
     found = (
-        Style("Code", mono=True),
-        Style("Table Code", size=7.5, mono=True),
-        Style("Key Figure Mark", size=11),
-        Style("Strong Emphasis", bold=True, italic=True),
-        Style("Status Faint", colour=palette[Role.DIM]),
-        Style("Status Good", colour=palette[Role.ONLINE]),
-        Style("Status Caution", colour=palette[Role.PENDING]),
-        Style("Status Bad", colour=palette[Role.FAILED]),
+        WordStyle("Code", mono=True),
+        WordStyle("Table Code", size=7.5, mono=True),
+        WordStyle("Key Figure Mark", size=11),
+        WordStyle("Strong Emphasis", bold=True, italic=True),
+        WordStyle("Status Faint", colour=palette[Role.DIM]),
+        WordStyle("Status Good", colour=palette[Role.ONLINE]),
+        WordStyle("Status Caution", colour=palette[Role.PENDING]),
+        WordStyle("Status Bad", colour=palette[Role.FAILED]),
     )
     return [replace(style, base="", kind="character") for style in found]
 
 
-def _tables(palette: Palette) -> list[Style]:
+def _tables(palette: Palette) -> list[WordStyle]:
     line = palette[Role.LINE]
     head = (
         '<w:tblStylePr w:type="firstRow"><w:tcPr>'
@@ -197,7 +205,7 @@ def _tables(palette: Palette) -> list[Style]:
         "Design Frames": _table("", 4),
         "Design Storyboard": _table(_border("tblBorders", line, top=4, insideH=4), 4),
     }
-    return [Style(name, "", kind="table", table=layout) for name, layout in layouts.items()]
+    return [WordStyle(name, "", kind="table", table=layout) for name, layout in layouts.items()]
 
 
 def _table(borders: str, side: float) -> str:

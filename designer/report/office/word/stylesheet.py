@@ -7,7 +7,7 @@ from docx.oxml.ns import qn
 
 from designer.report.office.word.markup import Element, attribute, elements, list_item, twips
 from designer.report.office.word.package import numbering
-from designer.report.office.word.styles import HEADING_LEVELS, Style
+from designer.report.office.word.styles import HEADING_LEVELS, WordStyle
 
 LIST_LEVELS = 6
 LIST_STEP = 16.0
@@ -29,7 +29,7 @@ _LOCAL_NAMES = {
 class Stylesheet:
     """Gives the id of each style in the catalogue, and list definitions."""
 
-    def __init__(self, file: WordFile, catalogue: dict[str, Style], language: str) -> None:
+    def __init__(self, file: WordFile, catalogue: dict[str, WordStyle], language: str) -> None:
         self.catalogue = catalogue
         self._styles: Element = file.styles.element
         self._lists = numbering(file)
@@ -65,7 +65,7 @@ class Stylesheet:
         restart = f'<w:lvlOverride w:ilvl="{level}"><w:startOverride w:val="{start}"/></w:lvlOverride>'
         return list_item(self._instance(self._numbers, restart), level)
 
-    def _add(self, style: Style) -> Element:
+    def _add(self, style: WordStyle) -> Element:
         taken = {element.get(_ID) for element in self._styles}
         style_id = re.sub(r"\W", "", style.name.title())
         while style_id in taken:

@@ -11,16 +11,16 @@ from designer.report.content import (
     Cell,
     Column,
     Facts,
+    FigureOrigin,
     GroupRow,
     KeyFigures,
-    Origin,
     PlainTable,
     Table,
     Text,
     Tone,
     plain_text,
 )
-from designer.report.office.word.flow import KEEP_WITH_NEXT, Flow
+from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import attribute, paragraph, run, twips
 from designer.report.office.word.styles import INSET, shading
 from designer.report.origins import ASSUMED, assumed_note
@@ -39,7 +39,7 @@ _FACT_NAME_WIDTH = 130.0
 
 
 @record
-class Line:
+class CellLine:
     """A paragraph in a cell: its style, runs and plain text, or a picture of that ``height``."""
 
     style: str
@@ -50,11 +50,11 @@ class Line:
     is_highlighted: bool = False
 
 
-Row = Sequence[Sequence[Line]]
+Row = Sequence[Sequence[CellLine]]
 """The cells of a row; a single cell spans all columns."""
 
 
-def add_table(flow: Flow, table: Table) -> None:
+def add_table(flow: BodyWriter, table: Table) -> None:
     """Add the table and its notes."""
     looks = _looks(table.columns)
     head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
@@ -74,10 +74,10 @@ def add_table(flow: Flow, table: Table) -> None:
         flow.footnote_page = flow.page
 
 
-def add_plain_table(flow: Flow, table: PlainTable) -> None:
+def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
     head, *rows = (
         [
-            [Line(f"Table {'Text' if number else 'Head'}{_ALIGNED[align]}", flow.spans(cell), plain_text(cell))]
+            [CellLine(f"Table {'Text' if number else 'Head'}{_ALIGNED[align]}", flow.spans(cell), plain_text(cell))]
             for cell, align in zip(row, table.aligns, strict=False)
         ]
         for number, row in enumerate((table.head, *table.rows))
@@ -86,19 +86,19 @@ def add_plain_table(flow: Flow, table: PlainTable) -> None:
     add_grid(flow, "Design Table", widths, rows, head=head)
 
 
-def add_facts(flow: Flow, facts: Facts) -> None:
+def add_facts(flow: BodyWriter, facts: Facts) -> None:
     rows = [[[_line(flow, name, "Fact Name")], [_line(flow, value, "Fact Value")]] for name, value in facts.items]
     names = (flow.ruler.width(row[0][0].text, 9) * _WIDER + 2 * _PADDING for row in rows)
     first = min(max([_FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
     add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows)
 
 
-def add_key_figures(flow: Flow, figures: KeyFigures) -> None:
+def add_key_figures(flow: BodyWriter, figures: KeyFigures) -> None:
     values, labels = [], []
     for item in figures.items:
-        mark = flow.run(ASSUMED, "Key Figure Mark") if item.origin is Origin.ASSUMED else ""
+        mark = flow.run(ASSUMED, "Key Figure Mark") if item.origin is FigureOrigin.ASSUMED else ""
         values.append(
-            [Line("Key Figure", flow.run(item.value, _STATUS.get(item.tone, "")) + mark, flow.text(item.value))]
+            [CellLine("Key Figure", flow.run(item.value, _STATUS.get(item.tone, "")) + mark, flow.text(item.value))]
         )
         labels.append([_line(flow, item.label, "Key Figure Label")])
     if values:
@@ -106,7 +106,7 @@ def add_key_figures(flow: Flow, figures: KeyFigures) -> None:
 
 
 def add_grid(  # noqa: PLR0913 - the table and its options
-    flow: Flow,
+    flow: BodyWriter,
     style: str,
     widths: Sequence[float],
     rows: Sequence[Row],
@@ -159,7 +159,7 @@ def _looks(columns: Sequence[Column]) -> list[str]:
     ]
 
 
-def _cells(flow: Flow, row: Row, widths: Sequence[float], properties: str) -> str:
+def _cells(flow: BodyWriter, row: Row, widths: Sequence[float], properties: str) -> str:
     is_spanning = len(row) < len(widths)
     span = f'<w:gridSpan w:val="{len(widths)}"/>' if is_spanning else ""
     return "".join(
@@ -169,11 +169,11 @@ def _cells(flow: Flow, row: Row, widths: Sequence[float], properties: str) -> st
     )
 
 
-def _tint(lines: Sequence[Line]) -> str:
+def _tint(lines: Sequence[CellLine]) -> str:
     return shading(PRINT[Role.PRIMARY_TINT]) if any(line.is_highlighted for line in lines) else ""
 
 
-def _height(flow: Flow, row: Row, widths: Sequence[float]) -> float:
+def _height(flow: BodyWriter, row: Row, widths: Sequence[float]) -> float:
     rooms = [fsum(widths)] if len(row) < len(widths) else widths
     return _ROW_PADDING + max(
         fsum(line.height or flow.height(line.style, line.text, room - _PADDING) for line in lines)
@@ -181,18 +181,20 @@ def _height(flow: Flow, row: Row, widths: Sequence[float]) -> float:
     )
 
 
-def _line(flow: Flow, value: Cell | Text, style: str) -> Line:
+def _line(flow: BodyWriter, value: Cell | Text, style: str) -> CellLine:
     cell = value if isinstance(value, Cell) else Cell(value)
-    text = flow.text(cell.text) + (ASSUMED if cell.origin is Origin.ASSUMED else "")
+    text = flow.text(cell.text) + (ASSUMED if cell.origin is FigureOrigin.ASSUMED else "")
     if cell.capital:
         text = text[:1].upper() + text[1:]
     letters = "Table Code" if cell.mono else _STATUS.get(cell.tone, "Strong" if cell.strong else "")
     is_bold = letters == "Strong" or style.startswith("Table Head")
     face = Face.MONO if cell.mono else Face.BOLD if is_bold else Face.REGULAR
-    return Line(style, run(text, flow.styles[letters] if letters else ""), text, face, is_highlighted=cell.highlighted)
+    return CellLine(
+        style, run(text, flow.styles[letters] if letters else ""), text, face, is_highlighted=cell.highlighted
+    )
 
 
-def _widths(flow: Flow, columns: Sequence[Column], head: Row, rows: Sequence[Row]) -> list[float]:
+def _widths(flow: BodyWriter, columns: Sequence[Column], head: Row, rows: Sequence[Row]) -> list[float]:
     measured = []
     for at in range(len(columns)):
         word, whole = _extent(flow, head[at][0])
@@ -201,7 +203,7 @@ def _widths(flow: Flow, columns: Sequence[Column], head: Row, rows: Sequence[Row
     return column_widths(columns, measured, flow.room[0])
 
 
-def _extent(flow: Flow, line: Line) -> tuple[float, float]:
+def _extent(flow: BodyWriter, line: CellLine) -> tuple[float, float]:
     """Return the widths of the widest word and the widest line, with padding."""
     size = (_MONO_SIZE if line.face is Face.MONO else _SIZE) * _WIDER
     word, whole = (

@@ -14,7 +14,7 @@ from designer.model.project_data.authoring import Paper
 from designer.report.content import Document
 from designer.report.office.archive import repacked, time_stamp
 from designer.report.office.word.body import Body
-from designer.report.office.word.flow import Flow
+from designer.report.office.word.flow import BodyWriter
 from designer.report.office.word.markup import elements
 from designer.report.office.word.package import blank, from_template, update_fields_on_opening
 from designer.report.office.word.pages import Decorator, PageSetup, page_setups
@@ -50,7 +50,7 @@ def word(  # noqa: PLR0913 - the document's options
     styles = Stylesheet(file, catalogue(document.template, widths), _LOCALES[translator.language])
     decorator = Decorator(file, document, styles, translator)
     decorator.decorate(portrait, landscape)
-    flow = Flow(styles, translator, ruler, PageSetup(decorator.cover(portrait.properties), portrait.sheet))
+    flow = BodyWriter(styles, translator, ruler, PageSetup(decorator.cover(portrait.properties), portrait.sheet))
     Body(file, document, flow, lambda share: tell(share * _SHARE_OF_BLOCKS)).write(portrait, landscape)
     content = elements("".join(flow.parts))
     for index, setup in flow.section_ends.items():

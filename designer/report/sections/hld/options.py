@@ -7,12 +7,12 @@ from textwrap import shorten
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.recommend import architects_choice
-from designer.comparison.summary.key_rows import Answer, key_caveats, key_rows
+from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Frame, Paragraph, Section, Storyboard, Table, Text, Tone
+from designer.report.content import Block, Cell, Column, Paragraph, Section, Storyboard, StoryFrame, Table, Text, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.inventory.products import product_names
 from designer.report.sections.variants import site_loss_text
@@ -37,7 +37,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
     lettering = Lettering(evidence.ruler, evidence.translator)
     differ = len({product_names(design) for design in designs}) > 1
     frames = tuple(
-        Frame(
+        StoryFrame(
             number=0,
             scene=variant_sketch(design, lettering),
             title=_title(evidence, design),
@@ -89,7 +89,7 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
         yield Table("", columns, cells, note if places.stop == len(titles) else "", whole=True)
 
 
-def _answer(answer: Answer, *, is_chosen: bool) -> Cell:
+def _answer(answer: OverviewAnswer, *, is_chosen: bool) -> Cell:
     text = answer.text if answer.note is None else msg("{base}\n{range}", base=answer.text, range=answer.note)
     tone = Tone.GOOD if answer.is_best and answer.tone is None else JUDGEMENT[answer.tone]
     return Cell(text, tone, strong=answer.is_best, highlighted=is_chosen)

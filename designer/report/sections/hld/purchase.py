@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from designer.analysis.bom.costs import CostFigure, marked_as_example, money_text, unit_price
 from designer.analysis.bom.licences import licence_counts, unit_name
 from designer.analysis.bom.materials import local_cables, needed_gib
-from designer.analysis.bom.parts import FABRIC, OTHER, Part, PartGroup, parts_of
+from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, parts_of
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
@@ -58,7 +58,7 @@ def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
             yield part.title, price, part.count
 
 
-def _title(design: Design, part: Part) -> Message:
+def _title(design: Design, part: BomItem) -> Message:
     """Add what a quotation needs and the price list does not distinguish."""
     details = []
     arrays = [array for array in design.arrays if array.id in part.subjects]

@@ -14,7 +14,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
-from designer.report.content import Frame, Paragraph, Storyboard
+from designer.report.content import Paragraph, Storyboard, StoryFrame
 from designer.report.terms import PHASE
 from designer.runbook.acceptance.migration import typical_migration
 from designer.storage.lookup import kind_of
@@ -77,7 +77,7 @@ def storyboard_blocks(
     vm = design.vm(scenario.movement.vm or "")
     nodes = design.node(vm.node), design.node(scenario.movement.to or "")
     moment = _storage_at_start(design, vm, nodes)
-    frames: list[Frame] = []
+    frames: list[StoryFrame] = []
     for stage in _STAGES:
         if times_us.keys().isdisjoint(stage.phases):
             continue
@@ -86,7 +86,9 @@ def storyboard_blocks(
         is_copying = not {Phase.MEMORY, Phase.STOP_AND_COPY}.isdisjoint(stage.phases)
         scene = migration_sketch(design, nodes, replace(moment, vm=stage.vm, is_copying=is_copying), lettering)
         time = duration_text(sum(times_us.get(phase, 0) for phase in stage.phases))
-        frames.append(Frame(len(frames) + 1, scene, stage.title, time, (stage.text or _memory_text(timeline),), ""))
+        frames.append(
+            StoryFrame(len(frames) + 1, scene, stage.title, time, (stage.text or _memory_text(timeline),), "")
+        )
     caption = msg("Live migration of {vm}, with estimated times", vm=vm.name)
     lead = sentences(
         msg(

@@ -16,7 +16,7 @@ from designer.replica.clusters import each_cluster
 from designer.report.appendices import LONG_ROWS
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
-from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
+from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
 from designer.report.sections.inventory.products import explained_products, product_blocks
@@ -31,7 +31,7 @@ from designer.storage.lookup import kind_of, kinds_of
 from designer.storage.racks import has_racks, spans_racks
 from designer.topology.carriers import carried_links, carriers_of
 
-_TYPED = Origin.TYPED
+_TYPED = FigureOrigin.TYPED
 
 
 def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section:

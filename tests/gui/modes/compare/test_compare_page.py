@@ -13,11 +13,11 @@ from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.panels.properties.targets_dialog import TargetsDialog
-from designer.app.widgets.fact_table import Cell, FactTable
+from designer.app.widgets.fact_table import FactCell, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
-from designer.comparison.summary.key_rows import Topic
+from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
@@ -77,7 +77,9 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     assert table.isVisible()
     assert overview_row(page, "node") == ["A node fails", "Manual failover", *["3 VMs restart on site"] * 3]
     assert [row.key for row in table.facts.rows] == [
-        topic for topic in Topic if topic not in {Topic.COST, Topic.WARNINGS, Topic.SITE_SWITCH, Topic.LINK_NEED}
+        topic
+        for topic in OverviewTopic
+        if topic not in {OverviewTopic.COST, OverviewTopic.WARNINGS, OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}
     ]
     assert table.verticalScrollBar().maximum() == 0
     assert [design.label for design in table.heads.designs] == ["1+1", "2+2", "2+1"]
@@ -273,7 +275,7 @@ def test_the_label_of_a_variant_is_broken_before_it_is_cut(qtbot, context):
     table = FactTable(context, "labels")
     qtbot.addWidget(table)
     label = "2+1, FSW, no vote for P2"
-    table.facts.show((Cell("Failure"), Cell(label)), ())
+    table.facts.show((FactCell("Failure"), FactCell(label)), ())
 
     lines = table.facts.break_headings(table.horizontalHeader().font(), {1: 72.0})
 

@@ -8,19 +8,19 @@ from PySide6.QtWidgets import QApplication
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
-from designer.comparison.summary.key_rows import Topic
+from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 UNKNOWN_AT_FIRST = [
-    Topic.TARGETS,
-    Topic.NODE,
-    Topic.SITE,
-    Topic.LINK,
-    Topic.SITE_THEN_NODE,
-    Topic.HEADROOM,
-    Topic.DOWNTIME,
+    OverviewTopic.TARGETS,
+    OverviewTopic.NODE,
+    OverviewTopic.SITE,
+    OverviewTopic.LINK,
+    OverviewTopic.SITE_THEN_NODE,
+    OverviewTopic.HEADROOM,
+    OverviewTopic.DOWNTIME,
 ]
 
 
@@ -85,7 +85,7 @@ def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, he
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
 
     finish = held.work()
-    assert saying(page, "computing…") == [Topic.DOWNTIME]
+    assert saying(page, "computing…") == [OverviewTopic.DOWNTIME]
 
     finish()
     assert saying(page, "computing…") == []
@@ -129,7 +129,7 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
     tasks.cancel_shown()
     finish()
 
-    assert (saying(page, "computing…"), saying(page, "Not compared")) == ([], [Topic.DOWNTIME])
+    assert (saying(page, "computing…"), saying(page, "Not compared")) == ([], [OverviewTopic.DOWNTIME])
     assert (page.comparison, page.again.isVisible()) == (None, True)
 
 

@@ -17,7 +17,7 @@ from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.runtime.background import TaskRunner
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.kernel.state import VmCondition
@@ -361,7 +361,7 @@ def test_an_export_that_fails_says_so(page, controller, tmp_path, name):
 
     page.animation.write(str(tmp_path / name))
 
-    assert [notice.severity for notice in notices] == [Severity.ERROR]
+    assert [notice.severity for notice in notices] == [NoticeSeverity.ERROR]
     assert page.animation.progress is None
 
 

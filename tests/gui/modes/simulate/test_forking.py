@@ -3,10 +3,10 @@
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.app.modes.simulate.scenarios.forking import Branch, Branches, events_for_element, forked
+from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, events_for_element, forked
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.run_facts import RunFacts
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, build
@@ -45,15 +45,15 @@ def test_a_moved_vm_is_cancelled_and_its_resources_fail():
 
 
 def test_runs_of_one_design_make_a_tree_and_another_design_begins_anew():
-    first = Branch(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION)))
-    second = Branch(forked(MIGRATION, fail("node:p1", 5000)), first.facts, parent=0, at_ms=5000)
+    first = ForkedRun(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION)))
+    second = ForkedRun(forked(MIGRATION, fail("node:p1", 5000)), first.facts, parent=0, at_ms=5000)
     other = build(Blueprint(1, 1))
 
     branches = Branches().added(first).added(second)
 
     assert (branches.shown, branches.depth(1)) == (1, 1)
     assert branches.added(first) == Branches(branches.rows, 0), "the same run is found again"
-    elsewhere = Branch(MIGRATION, RunFacts(other, run(other, MIGRATION)))
+    elsewhere = ForkedRun(MIGRATION, RunFacts(other, run(other, MIGRATION)))
     assert branches.added(elsewhere).rows == (elsewhere,)
 
 
@@ -86,7 +86,7 @@ def test_a_right_click_lets_a_node_fail_in_the_middle_of_a_migration(qtbot, page
     page.forks.menu.close()
     entry.trigger()
 
-    assert page.facts.timeline.outcome is Outcome.FAILED
+    assert page.facts.timeline.outcome is RunOutcome.FAILED
     assert page.request.scenario.actions == (fail("node:p1", -(-moment_us // 1000)).evolve(injected=True),)
     assert page.playback.cursor.time_us >= moment_us, "it goes on from where it was"
     assert page.playback.is_playing
@@ -130,7 +130,7 @@ def test_the_run_as_it_was_is_one_click_away(qtbot, page):
     ]
     qtbot.mouseClick(tree.viewport(), Qt.MouseButton.LeftButton, pos=tree.visualItemRect(tree.topLevelItem(0)).center())
 
-    assert page.facts.timeline.outcome is Outcome.COMPLETED
+    assert page.facts.timeline.outcome is RunOutcome.COMPLETED
     assert page.request.scenario == MIGRATION
 
 
@@ -142,7 +142,7 @@ def test_everything_else_is_found_in_a_list(qtbot, page):
 
     qtbot.mouseClick(dialog.accept_button, Qt.MouseButton.LeftButton)
 
-    assert page.facts.timeline.outcome is Outcome.CANCELLED
+    assert page.facts.timeline.outcome is RunOutcome.CANCELLED
     assert page.request.scenario.actions[0].target == "link:link-lan"
 
 

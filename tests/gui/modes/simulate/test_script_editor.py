@@ -13,7 +13,7 @@ from designer.app.modes.simulate.scenarios.event_chooser import TARGET
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
 from designer.app.modes.simulate.simulate_page import SimulatePage
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
@@ -246,7 +246,7 @@ def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer):
 
     confirm(composer)
 
-    assert page.facts.timeline.outcome is Outcome.CANCELLED
+    assert page.facts.timeline.outcome is RunOutcome.CANCELLED
     assert page.facts.timeline.end.vm("vm-01").node == "p1"
 
 

@@ -6,14 +6,14 @@ from PySide6.QtCore import QPoint, Qt
 from designer.app.document.document_controller import Mode
 from designer.app.modes.compare.joint_player import JointScenarioDialog
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
-from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter, failure
+from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
 from designer.editing.commands.variants import AddScenario
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, build
@@ -54,7 +54,7 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     click_row(page.scenarios, "Migrate a VM")
 
     assert page.playback.is_playing
-    assert page.facts.timeline.outcome is Outcome.COMPLETED
+    assert page.facts.timeline.outcome is RunOutcome.COMPLETED
     assert page.facts.timeline.end.vm("vm-01").node == "s1"
     assert page.view.tabs.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
@@ -70,7 +70,7 @@ def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
     click_row(page.scenarios, "Primary site")
 
     assert page.facts is not None
-    assert page.facts.timeline.outcome is Outcome.STOPPED, "one vote of three is no majority"
+    assert page.facts.timeline.outcome is RunOutcome.STOPPED, "one vote of three is no majority"
 
 
 def test_stepping_moves_moment_table_and_card_together(page, controller):
@@ -234,9 +234,9 @@ def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     page.play_event("node:p2")
     assert page.playback.is_playing
     assert page.scenarios.rows.currentItem().text() == "A node"
-    assert page.scenarios.boxes[Parameter.NODE].currentData() == "p2"
+    assert page.scenarios.boxes[ScenarioParameter.NODE].currentData() == "p2"
 
-    set_parameter(page.scenarios, Parameter.NODE, "s1")
+    set_parameter(page.scenarios, ScenarioParameter.NODE, "s1")
 
     assert page.request.scenario == failure("node:s1")
 
@@ -278,7 +278,7 @@ def test_compare_plays_a_row_with_parameters_only_on_request(qtbot, controller, 
     dialog = JointScenarioDialog(context, controller.project, controller.project.designs, page)
     dialog.open()
     click_row(dialog.scenarios, "A node")
-    set_parameter(dialog.scenarios, Parameter.NODE, "s1")
+    set_parameter(dialog.scenarios, ScenarioParameter.NODE, "s1")
     assert dialog.isVisible()
 
     qtbot.mouseClick(dialog.play, Qt.MouseButton.LeftButton)
@@ -332,7 +332,7 @@ def test_a_failure_can_strike_during_the_movement(qtbot, page):
     confirm(dialog)
 
     timeline = page.facts.timeline
-    assert timeline.outcome is Outcome.CANCELLED, (
+    assert timeline.outcome is RunOutcome.CANCELLED, (
         "the target is lost while memory is copied: the VM goes on at its source"
     )
     assert timeline.end.vm("vm-01").node == "p1"

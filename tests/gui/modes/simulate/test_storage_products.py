@@ -4,7 +4,7 @@ import pytest
 
 from designer.app.modes.simulate.scenarios.event_catalogue import injectable_events
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
-from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter, failure, scenario_title
+from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure, scenario_title
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
@@ -21,7 +21,7 @@ def test_the_list_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
     click_row(scenarios, "Move a volume")
 
     with qtbot.waitSignal(scenarios.chosen) as chosen:
-        set_parameter(scenarios, Parameter.VOLUME, design.luns[1].id)
+        set_parameter(scenarios, ScenarioParameter.VOLUME, design.luns[1].id)
 
     assert chosen.args[0].movement == Movement(kind=MovementKind.MOVE_VOLUME, lun=design.luns[1].id, to="s1")
     assert ENGLISH.render(scenario_title(design, chosen.args[0])) == f"Move volume {design.luns[1].name} → S1"

@@ -4,7 +4,7 @@ import pytest
 
 from designer.comparison.compare import compare
 from designer.comparison.overview import overview
-from designer.comparison.summary.key_rows import Topic, first_rows, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, first_rows, key_rows
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
@@ -19,7 +19,9 @@ def shown(rows):
     return {row.topic: [(cell.text, cell.note, cell.tone, cell.event) for cell in row.answers] for row in rows}
 
 
-@pytest.mark.parametrize(("target", "last"), [(None, [Topic.DOWNTIME]), (99.9999, [Topic.TARGETS, Topic.DOWNTIME])])
+@pytest.mark.parametrize(
+    ("target", "last"), [(None, [OverviewTopic.DOWNTIME]), (99.9999, [OverviewTopic.TARGETS, OverviewTopic.DOWNTIME])]
+)
 def test_an_early_row_is_pending_or_final(target, last):
     project, told = project_with(target), []
 
@@ -27,7 +29,9 @@ def test_an_early_row_is_pending_or_final(target, last):
 
     final, (second,) = shown(key_rows(found.comparison)), map(shown, told)
     first = shown(first_rows(project.designs, project.prices))
-    assert first == {topic: final[topic] if topic in {Topic.HARDWARE, Topic.COST} else [] for topic in final}
+    assert first == {
+        topic: final[topic] if topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} else [] for topic in final
+    }
     assert list(second.items()) == [(topic, [] if topic in last else cells) for topic, cells in final.items()]
 
 

@@ -5,7 +5,7 @@ import pytest
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.comparison.compare import compare
 from designer.comparison.summary.failure_groups import failure_groups
-from designer.comparison.summary.key_rows import Topic, design_caveats, key_caveats, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, design_caveats, key_caveats, key_rows
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.designs import changed_all, with_settings
@@ -13,7 +13,7 @@ from tests.support.networked import sample_on_one_lan
 from tests.support.shipped import compared
 
 
-def answers(sample: str, topic: Topic) -> list[str]:
+def answers(sample: str, topic: OverviewTopic) -> list[str]:
     found = next(key for key in key_rows(compared(sample)) if key.topic is topic)
     return [str(answer.text).replace("\u00a0", " ") for answer in found.answers]
 
@@ -68,7 +68,7 @@ def test_a_race_shows_its_worse_ending():
     project = sample_on_one_lan("storage-replica")
     designs = (changed_all(design, "replication_links", carried_by="link-lan") for design in project.designs)
     rows = key_rows(compare(project.evolve(designs=tuple(designs))))
-    (link,) = next(key for key in rows if key.topic is Topic.LINK).answers
+    (link,) = next(key for key in rows if key.topic is OverviewTopic.LINK).answers
 
     assert (str(link.text), link.tone) == ("Split-brain risk", Judgement.BAD)
     assert "data loss assumed" in str(link.note)
@@ -76,15 +76,19 @@ def test_a_race_shows_its_worse_ending():
 
 
 def test_the_key_rows_of_the_article():
-    assert answers("article", Topic.NODE) == ["Manual failover", "3 VMs restart on site", "3 VMs restart on site"]
-    assert answers("article", Topic.LINK) == ["Manual restart", "Manual restart", "No impact"]
-    assert answers("article", Topic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
-    assert answers("article", Topic.HARDWARE)[1:] == ["4 × 12 cores, 96 GiB", "3 × 12 cores, 64–96 GiB"]
-    assert set(Topic) - {key.topic for key in key_rows(compared("article"))} == {
-        Topic.COST,
-        Topic.WARNINGS,
-        Topic.SITE_SWITCH,
-        Topic.LINK_NEED,
+    assert answers("article", OverviewTopic.NODE) == [
+        "Manual failover",
+        "3 VMs restart on site",
+        "3 VMs restart on site",
+    ]
+    assert answers("article", OverviewTopic.LINK) == ["Manual restart", "Manual restart", "No impact"]
+    assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
+    assert answers("article", OverviewTopic.HARDWARE)[1:] == ["4 × 12 cores, 96 GiB", "3 × 12 cores, 64–96 GiB"]
+    assert set(OverviewTopic) - {key.topic for key in key_rows(compared("article"))} == {
+        OverviewTopic.COST,
+        OverviewTopic.WARNINGS,
+        OverviewTopic.SITE_SWITCH,
+        OverviewTopic.LINK_NEED,
     }
     assert ["MirrorView/CE" in str(caveat) for caveat in key_caveats(compared("article"))] == [True]
 
@@ -92,10 +96,10 @@ def test_the_key_rows_of_the_article():
 def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
     best = {key.topic: [cell.is_best for cell in key.answers] for key in key_rows(compared("article"))}
 
-    assert best[Topic.HARDWARE] == [True, False, False]
-    assert best[Topic.NODE] == [False, True, True]
-    assert best[Topic.SITE] == [False, False, False]
-    assert best[Topic.HEADROOM] == [False, True, False]
+    assert best[OverviewTopic.HARDWARE] == [True, False, False]
+    assert best[OverviewTopic.NODE] == [False, True, True]
+    assert best[OverviewTopic.SITE] == [False, False, False]
+    assert best[OverviewTopic.HEADROOM] == [False, True, False]
 
 
 def test_variants_with_different_targets_are_pointed_out():

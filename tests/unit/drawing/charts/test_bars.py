@@ -5,7 +5,7 @@ import pytest
 from designer.analysis.availability.outages import Minutes
 from designer.base.texts import ENGLISH
 from designer.drawing.charts.axis import linear_axis
-from designer.drawing.charts.bars import Bar, BarChart, Hatch, Kind, hatching, stacked_bars
+from designer.drawing.charts.bars import Bar, BarChart, BarSeries, Hatch, hatching, stacked_bars
 from designer.drawing.charts.downtime_bars import KINDS, yearly_bars
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
@@ -14,7 +14,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 
 LETTERING = Lettering(BundledRuler(), ENGLISH)
-TWO = (Kind("a", Role.FAILED), Kind("b", Role.PRIMARY, Hatch.RISING))
+TWO = (BarSeries("a", Role.FAILED), BarSeries("b", Role.PRIMARY, Hatch.RISING))
 
 
 def drawn(*parts: tuple[float, float], width: float = 500.0):

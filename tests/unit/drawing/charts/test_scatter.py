@@ -4,7 +4,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.charts.axis import linear_axis
-from designer.drawing.charts.scatter import Dot, Field, scatter
+from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
@@ -20,7 +20,7 @@ DOTS = (
 def drawn(dots=DOTS, width=480.0, height=320.0):
     across = linear_axis([dot.x for dot in dots], from_zero=False, whole=True)
     return scatter(
-        LETTERING, dots, Field(across, linear_axis([dot.y for dot in dots]), "servers", "minutes"), width, height
+        LETTERING, dots, PlotAxes(across, linear_axis([dot.y for dot in dots]), "servers", "minutes"), width, height
     )
 
 

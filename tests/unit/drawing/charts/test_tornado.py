@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.availability.sensitivity import Parameter, Swing
+from designer.analysis.availability.sensitivity import SensitivityParameter, Swing
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -13,7 +13,7 @@ from designer.model.project_data.reliability import Grade, PartFigures, PartKind
 def swing(kind: PartKind, good: float, bad: float) -> Swing:
     hours = Spread(1.0, 2.0, 3.0)
     figures = PartFigures(kind, hours, hours, Grade.JUDGEMENT, "")
-    return Swing(Parameter(figures, "p1", msg("server {name}", name=kind.value)), good, bad)
+    return Swing(SensitivityParameter(figures, "p1", msg("server {name}", name=kind.value)), good, bad)
 
 
 SWINGS = (swing(PartKind.SERVER, 2.0, 8.0), swing(PartKind.ARRAY, 3.0, 5.0))

@@ -9,7 +9,7 @@ from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, flattened
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, exported_view
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.blueprint import WitnessPlace
@@ -32,7 +32,7 @@ def labels(scene):
 
 
 def failing(*keys):
-    return drawn(DESIGN, condition=Condition(health=dict.fromkeys(keys, Health.DOWN)))
+    return drawn(DESIGN, condition=DisplayState(health=dict.fromkeys(keys, Health.DOWN)))
 
 
 def revealing(*keys):

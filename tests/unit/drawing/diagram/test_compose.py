@@ -10,7 +10,14 @@ from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z
-from designer.drawing.symbols.display_state import Condition, Flow, Health, PairLook, VmCondition, VmStatus
+from designer.drawing.symbols.display_state import (
+    DisplayState,
+    Health,
+    MemoryTransfer,
+    PairLook,
+    VmDisplayState,
+    VmStatus,
+)
 from designer.drawing.symbols.link import directed
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -131,7 +138,7 @@ def test_a_healthy_cluster_of_vms_needs_no_legend(design):
 
 def test_the_legend_stands_clear_of_everything_and_can_be_left_out():
     design = build(Blueprint(2, 1))
-    failed = Condition(vms={"vm-01": VmCondition("p1", VmStatus.FAILED)})
+    failed = DisplayState(vms={"vm-01": VmDisplayState("p1", VmStatus.FAILED)})
     scene = drawn(design, condition=failed)
 
     rest = [item for item in scene.items if item.key != LEGEND]
@@ -190,7 +197,7 @@ def test_vms_beyond_the_room_of_a_card_are_counted():
 
 
 def test_a_vm_that_does_something_is_shown_before_those_that_only_run():
-    condition = Condition(vms={"vm-09": VmCondition("p1", VmStatus.FAILED)})
+    condition = DisplayState(vms={"vm-09": VmDisplayState("p1", VmStatus.FAILED)})
 
     scene = drawn(build(Blueprint(1, 1, vms=9)), condition=condition)
 
@@ -275,7 +282,7 @@ def test_waypoints_of_a_person_are_honoured():
 
 def test_replication_points_at_the_copy_and_turns_with_the_roles():
     design = build(Blueprint(1, 1))
-    turned = Condition(
+    turned = DisplayState(
         pairs={lun.id: PairLook(PairState.SYNCHRONIZED, source="array-s", writable="array-s") for lun in design.luns}
     )
 
@@ -290,7 +297,7 @@ def test_replication_points_at_the_copy_and_turns_with_the_roles():
 
 def test_what_is_lost_is_told_by_words_and_marks():
     design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
-    lost = Condition(health=dict.fromkeys(("p1", "link-lan", "array-s", "witness"), Health.DOWN))
+    lost = DisplayState(health=dict.fromkeys(("p1", "link-lan", "array-s", "witness"), Health.DOWN))
 
     scene = drawn(design, condition=lost)
 
@@ -304,7 +311,7 @@ def test_a_suspended_mirror_says_so_and_points_nowhere():
     design = build(Blueprint(1, 1))
     pairs = {lun.id: PairLook(PairState.SUSPENDED, "array-p", "array-p") for lun in design.luns}
 
-    scene = drawn(design, condition=Condition(pairs=pairs))
+    scene = drawn(design, condition=DisplayState(pairs=pairs))
 
     assert any("Suspended" in word for word in words_of(scene))
     assert len(scene.by_key["link-replication"].marks) == 1
@@ -314,7 +321,7 @@ def test_a_resync_says_how_far_it_is():
     design = build(Blueprint(1, 1))
     pairs = {lun.id: PairLook(PairState.SYNC_IN_PROGRESS, "array-p", "array-p") for lun in design.luns}
 
-    words = words_of(drawn(design, condition=Condition(pairs=pairs, progress={"link-replication": 0.45})))
+    words = words_of(drawn(design, condition=DisplayState(pairs=pairs, progress={"link-replication": 0.45})))
 
     assert any("45\u00a0%" in word for word in words)
 
@@ -322,7 +329,7 @@ def test_a_resync_says_how_far_it_is():
 def test_a_moving_vm_is_at_its_source_and_as_a_ghost_at_its_target():
     design = build(Blueprint(2, 1))
     words = msg("RAM · round {round} of {last}", round=2, last=3)
-    moving = Condition(targets={"vm-01": "s1"}, flows=(Flow("vm-01", "p1", "s1", words, 0.4),))
+    moving = DisplayState(targets={"vm-01": "s1"}, flows=(MemoryTransfer("vm-01", "p1", "s1", words, 0.4),))
 
     scene = drawn(design, condition=moving)
 
@@ -337,8 +344,8 @@ def test_a_moving_vm_is_at_its_source_and_as_a_ghost_at_its_target():
 
 def test_chips_stay_where_they_are_when_a_vm_is_announced_and_arrives():
     design = build(Blueprint(2, 1))
-    announced = drawn(design, condition=Condition(targets={"vm-01": "p2"}))
-    arrived = drawn(design, condition=Condition(vms={"vm-01": VmCondition("p2")}))
+    announced = drawn(design, condition=DisplayState(targets={"vm-01": "p2"}))
+    arrived = drawn(design, condition=DisplayState(vms={"vm-01": VmDisplayState("p2")}))
 
     before = drawn(design).by_key
     for key in ("vm-02", "vm-04", "vm-06"):
@@ -349,7 +356,7 @@ def test_chips_stay_where_they_are_when_a_vm_is_announced_and_arrives():
 
 def test_a_lost_site_says_so_in_its_head():
     design = build(Blueprint(1, 1))
-    lost = Condition(health=dict.fromkeys(("p1", "array-p"), Health.DOWN))
+    lost = DisplayState(health=dict.fromkeys(("p1", "array-p"), Health.DOWN))
 
     words = [text.text for text, _ in texts_in(drawn(design, condition=lost).by_key["site-p"])]
 
@@ -368,8 +375,8 @@ def test_an_arrow_head_never_reaches_past_the_last_corner():
 @pytest.mark.parametrize("shape", [(3, 2), (4, 4), (8, 8)])
 def test_flows_run_round_symbols_and_their_labels_keep_off(shape):
     design = build(Blueprint(*shape))
-    flows = tuple(Flow(f"vm-0{n}", f"p{n}", f"s{n}", msg("RAM"), 0.5) for n in (1, 2))
-    moving = Condition(targets={flow.vm: flow.target for flow in flows}, flows=flows)
+    flows = tuple(MemoryTransfer(f"vm-0{n}", f"p{n}", f"s{n}", msg("RAM"), 0.5) for n in (1, 2))
+    moving = DisplayState(targets={flow.vm: flow.target for flow in flows}, flows=flows)
 
     scene = drawn(design, condition=moving)
 

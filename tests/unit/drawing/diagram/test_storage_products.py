@@ -12,8 +12,8 @@ from designer.drawing.diagram.placement import members_of, places_of
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.routes.routing import Router
-from designer.drawing.symbols.display_state import AS_DESIGNED, Condition, Health
+from designer.drawing.routes.routing import LinkRouter
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, Health
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.parsing.contents import Contents
@@ -64,7 +64,7 @@ def test_the_mediator_and_the_witness_overlap_nothing_and_no_path_crosses_a_card
         )
     paths = [item for item in scene.items_of("mediator") if item.is_line]
     assert len(paths) == (0 if mediator is MediatorPlace.NONE else 2)
-    router = Router([item.outline.bounds().grown(-1) for item in scene.items if item.key in placing.cards])
+    router = LinkRouter([item.outline.bounds().grown(-1) for item in scene.items if item.key in placing.cards])
     assert all(router.is_free(item.outline.flattened()[0]) for item in scene.items if item.ends and item.is_line)
 
 
@@ -85,7 +85,7 @@ def test_uniform_paths_of_many_nodes_are_one_line_from_each_site():
 
 
 def test_a_failed_mediator_takes_its_paths_down():
-    scene = _scene(design_on(ACTIVECLUSTER), Condition(health={"mediator": Health.DOWN}), ["mediator"])
+    scene = _scene(design_on(ACTIVECLUSTER), DisplayState(health={"mediator": Health.DOWN}), ["mediator"])
 
     assert "Third site · Mediator: failed" in _words(scene.marks)
     assert scene.by_key["mediator"].is_alarming

@@ -13,7 +13,7 @@ from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Path, bounds_of, flattened
-from designer.drawing.symbols.display_state import Condition, Health, ReplicaArrow, VmCondition, standby_key
+from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmDisplayState, standby_key
 from designer.drawing.views.view import View, compose_view
 from designer.model.layout import Layout
 from designer.planning.blueprint import WitnessPlace
@@ -67,7 +67,7 @@ def test_the_arrow_is_the_link_and_says_what_it_needs():
 
 def test_each_witness_votes_in_its_own_cluster_and_fails_alone():
     keys = WITNESS, standby_key(WITNESS)
-    failed = drawn(DESIGN, condition=Condition(health={keys[1]: Health.DOWN}))
+    failed = drawn(DESIGN, condition=DisplayState(health={keys[1]: Health.DOWN}))
 
     assert words(drawn(DESIGN), *keys)[1::2] == ["disk · vote in reserve", "disk · 1 vote"]
     assert words(failed, *keys)[1::2] == ["disk · vote in reserve", "disk · failed"]
@@ -92,7 +92,7 @@ def test_only_replicated_vms_are_counted_and_the_standby_keeps_its_own():
 
 def test_a_cut_link_shows_its_backlog():
     arrow = ReplicaArrow(note=msg("{name}", name="12 GB"))
-    scene = drawn(DESIGN, condition=Condition(health={"link-lan": Health.DOWN}, replica=arrow))
+    scene = drawn(DESIGN, condition=DisplayState(health={"link-lan": Health.DOWN}, replica=arrow))
 
     assert words(scene, "link-lan:label")[0] == "12 GB"
     assert scene.by_key["link-lan"].is_alarming
@@ -100,8 +100,8 @@ def test_a_cut_link_shows_its_backlog():
 
 
 def test_after_a_planned_failover_the_primary_holds_the_replicas():
-    moved = {vm.id: VmCondition("s1") for vm in DESIGN.vms}
-    scene = drawn(DESIGN, condition=Condition(vms=moved, replica=ReplicaArrow(is_reversed=True)))
+    moved = {vm.id: VmDisplayState("s1") for vm in DESIGN.vms}
+    scene = drawn(DESIGN, condition=DisplayState(vms=moved, replica=ReplicaArrow(is_reversed=True)))
 
     assert words(scene, "p1:replicas") == ["40 replicas, off"]
     assert "s2:replicas" not in scene.by_key

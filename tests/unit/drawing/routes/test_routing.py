@@ -4,7 +4,15 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from designer.drawing.graphics.geometry import Point, Rect, distance
-from designer.drawing.routes.routing import Port, Router, facing_ports, facing_side, port, port_towards, through
+from designer.drawing.routes.routing import (
+    LinkAnchor,
+    LinkRouter,
+    facing_ports,
+    facing_side,
+    port,
+    port_towards,
+    through,
+)
 from tests.support.pictures import line_crosses
 
 LEFT = Rect(0, 0, 100, 60)
@@ -12,7 +20,7 @@ RIGHT = Rect(400, 0, 100, 60)
 
 
 def test_facing_symbols_are_joined_straight():
-    router = Router((LEFT, RIGHT))
+    router = LinkRouter((LEFT, RIGHT))
 
     points = router.route([(port(LEFT, "right"), port(RIGHT, "left"))])
 
@@ -21,7 +29,7 @@ def test_facing_symbols_are_joined_straight():
 
 def test_a_path_goes_round_what_stands_between():
     between = Rect(200, -20, 100, 100)
-    router = Router((LEFT, between, RIGHT))
+    router = LinkRouter((LEFT, between, RIGHT))
 
     points = router.route([(port(LEFT, "right"), port(RIGHT, "left"))])
 
@@ -31,7 +39,7 @@ def test_a_path_goes_round_what_stands_between():
 
 
 def test_of_several_sides_the_cheapest_is_taken():
-    router = Router((LEFT, RIGHT))
+    router = LinkRouter((LEFT, RIGHT))
     under = (port(LEFT, "bottom"), port(RIGHT, "bottom"))
     across = (port(LEFT, "right"), port(RIGHT, "left"))
 
@@ -41,7 +49,7 @@ def test_of_several_sides_the_cheapest_is_taken():
 def test_a_second_path_does_not_lie_on_the_first():
     wall = Rect(150, -200, 50, 190)
     low = Rect(400, -100, 100, 60)
-    router = Router((LEFT, low, wall))
+    router = LinkRouter((LEFT, low, wall))
     first = router.route([(port(LEFT, "right", 0.4), port(low, "left", 0.4))])
 
     second = router.route([(port(LEFT, "right", 0.6), port(low, "left", 0.6))])
@@ -53,7 +61,7 @@ def test_a_second_path_does_not_lie_on_the_first():
 @given(st.lists(st.tuples(st.integers(0, 9), st.integers(0, 9)), min_size=2, max_size=20, unique=True))
 def test_between_symbols_on_a_grid_a_path_never_enters_one(cells):
     cards = [Rect(column * 140.0, row * 100.0, 100.0, 60.0) for column, row in cells]
-    router = Router(cards)
+    router = LinkRouter(cards)
     start, end = cards[0], cards[1]
 
     points = router.route([(port(start, a), port(end, b)) for a in ("bottom", "right") for b in ("top", "left")])
@@ -63,7 +71,7 @@ def test_between_symbols_on_a_grid_a_path_never_enters_one(cells):
 
 def test_among_many_symbols_a_path_is_as_free_as_among_few():
     cards = [Rect(column * 140.0, row * 100.0, 100.0, 60.0) for column in range(12) for row in range(12)]
-    router = Router(cards)
+    router = LinkRouter(cards)
     first, neighbour, last = cards[0], cards[1], cards[-1]
 
     points = router.route([(port(first, "right"), port(last, "left"))])
@@ -111,14 +119,17 @@ def test_a_way_through_any_waypoints_stays_at_right_angles(waypoints, corner):
 def test_a_line_is_straight_where_two_symbols_stand_side_by_side():
     lower = Rect(400, 30, 100, 60)
 
-    assert facing_ports(LEFT, lower) == (Port(Point(100, 45), "right"), Port(Point(400, 45), "left"))
+    assert facing_ports(LEFT, lower) == (LinkAnchor(Point(100, 45), "right"), LinkAnchor(Point(400, 45), "left"))
     assert facing_ports(LEFT, Rect(400, 50, 100, 60)) is None
-    assert facing_ports(LEFT, Rect(20, 100, 100, 60)) == (Port(Point(60, 60), "bottom"), Port(Point(60, 100), "top"))
+    assert facing_ports(LEFT, Rect(20, 100, 100, 60)) == (
+        LinkAnchor(Point(60, 60), "bottom"),
+        LinkAnchor(Point(60, 100), "top"),
+    )
 
 
 def test_a_line_bends_in_the_middle_between_two_sites():
     lower = Rect(400, 100, 100, 60)
-    router = Router((LEFT, lower), (LEFT.grown(50), lower.grown(30)))
+    router = LinkRouter((LEFT, lower), (LEFT.grown(50), lower.grown(30)))
 
     points = router.route([(port(LEFT, "right"), port(lower, "left"))])
 

@@ -7,7 +7,7 @@ from designer.editing.commands.connections import AttachLun, Connect, DetachLun,
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import SetWaypoints
 from designer.editing.support.allowed_connections import (
-    LinkKind,
+    ConnectionKind,
     can_start_link,
     link_kind,
     move_refusal,
@@ -40,11 +40,11 @@ def bare():
 @pytest.mark.parametrize(
     ("a", "b", "kind", "new_id"),
     [
-        ("p1", "array-p", LinkKind.SAN, "san-p1"),
-        ("array-p", "array-s", LinkKind.REPLICATION, "link-replication"),
-        ("site-p", "site-s", LinkKind.LAN, "link-lan"),
-        ("site-p", "witness", LinkKind.WITNESS_PATH, "path-p"),
-        ("site-s", "witness", LinkKind.WITNESS_PATH, "path-s"),
+        ("p1", "array-p", ConnectionKind.SAN, "san-p1"),
+        ("array-p", "array-s", ConnectionKind.REPLICATION, "link-replication"),
+        ("site-p", "site-s", ConnectionKind.LAN, "link-lan"),
+        ("site-p", "witness", ConnectionKind.WITNESS_PATH, "path-p"),
+        ("site-s", "witness", ConnectionKind.WITNESS_PATH, "path-s"),
     ],
 )
 def test_the_ends_decide_the_kind_in_either_order(bare, a, b, kind, new_id):

@@ -10,16 +10,16 @@ from designer.base.errors import EditRefused
 from designer.editing.commands.placement import (
     AlignElements,
     ArrangeDesign,
-    Axis,
     DistributeElements,
+    DistributionMode,
     Edge,
+    LayoutAxis,
     MoveElements,
     MoveIntoSite,
     ResizeNote,
     ResizeSite,
     SetLocked,
     SetWaypoints,
-    Spread,
 )
 from designer.editing.commands.properties import SetProperty
 from designer.editing.layout.bounds import Box, boxes, members_of, site_at
@@ -228,10 +228,10 @@ def test_cards_of_sites_side_by_side_get_a_column_in_each_and_one_row_together()
         _after(AlignElements(D, ("p1", "s1"), Edge.LEFT), design)
 
 
-@pytest.mark.parametrize("by", Spread)
+@pytest.mark.parametrize("by", DistributionMode)
 @pytest.mark.parametrize("chosen", [("p1", "array-p", "s1"), ("p1", "p2", "array-p")])
 def test_no_distributed_card_covers_another(chosen, by):
-    found = boxes(_after(DistributeElements(D, chosen, Axis.VERTICAL, by)))
+    found = boxes(_after(DistributeElements(D, chosen, LayoutAxis.VERTICAL, by)))
 
     assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "s1", "array-p", "array-s"), 2))
 
@@ -254,8 +254,8 @@ def test_symbols_are_distributed_with_equal_gaps():
     layout = _SPREAD.with_places(Place(element="p2", x=300, y=40))
     design = two_plus_one().evolve(layout=layout)
 
-    across = _after(DistributeElements(D, ("p1", "p2", "array-p"), Axis.HORIZONTAL), design)
-    down = _after(DistributeElements(D, ("p1", "p2", "array-p"), Axis.VERTICAL), design)
+    across = _after(DistributeElements(D, ("p1", "p2", "array-p"), LayoutAxis.HORIZONTAL), design)
+    down = _after(DistributeElements(D, ("p1", "p2", "array-p"), LayoutAxis.VERTICAL), design)
 
     # Across: 1232 from end to end less three times 232 leaves two gaps of 268.
     assert [_at(across, element)[0] for element in ("p1", "p2", "array-p")] == [0, 500, 1000]
@@ -267,14 +267,14 @@ def test_symbols_are_distributed_with_equal_steps_from_middle_to_middle():
     layout = _SPREAD.with_places(Place(element="p2", x=300, y=40))
     design = two_plus_one().evolve(layout=layout)
 
-    down = _after(DistributeElements(D, ("p1", "p2", "array-p"), Axis.VERTICAL, Spread.CENTRES), design)
+    down = _after(DistributeElements(D, ("p1", "p2", "array-p"), LayoutAxis.VERTICAL, DistributionMode.CENTRES), design)
 
     # The outer middles are at 64 and 336, so the one between them belongs at 200, with its top 64 above that.
     assert [_at(down, element)[1] for element in ("p1", "p2", "array-p")] == [0, 136, 300]
 
 
 @pytest.mark.parametrize(
-    "command", [AlignElements(D, ("p1",), Edge.LEFT), DistributeElements(D, ("p1", "p2"), Axis.VERTICAL)]
+    "command", [AlignElements(D, ("p1",), Edge.LEFT), DistributeElements(D, ("p1", "p2"), LayoutAxis.VERTICAL)]
 )
 def test_too_few_symbols_are_refused(command):
     with pytest.raises(EditRefused) as refused:
@@ -347,7 +347,7 @@ def test_a_box_around_two():
 
 
 def test_gaps_are_equal_also_where_a_site_grows_by_it_and_pushes_the_other_aside():
-    after = _after(DistributeElements(D, ("p1", "p2", "s1"), Axis.HORIZONTAL), two_plus_one())
+    after = _after(DistributeElements(D, ("p1", "p2", "s1"), LayoutAxis.HORIZONTAL), two_plus_one())
 
     first, second, third = (boxes(after)[one] for one in ("p1", "p2", "s1"))
     assert second.x - first.right == pytest.approx(third.x - second.right, abs=1)
@@ -421,7 +421,7 @@ def test_sites_whose_locked_cards_want_different_layouts_are_not_laid_over_each_
 
 def test_distributing_over_both_sites_does_not_blow_the_picture_up():
     design = build(Blueprint(2, 2))
-    command = DistributeElements(design.id, ("p1", "p2", "s2", "array-p"), Axis.HORIZONTAL)
+    command = DistributeElements(design.id, ("p1", "p2", "s2", "array-p"), LayoutAxis.HORIZONTAL)
 
     after = command.apply(project_of(design)).design(design.id)
 

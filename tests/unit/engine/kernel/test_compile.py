@@ -6,7 +6,7 @@ import pytest
 
 from designer.base.errors import SimulationRefused, UnknownElement
 from designer.engine.kernel.compile import compile_design
-from designer.engine.kernel.state import FabricCondition, GroupStatus, Health, NodeCondition, ResourceKind
+from designer.engine.kernel.state import FabricCondition, GroupStatus, NodeCondition, PartHealth, ResourceKind
 from designer.engine.run import run
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -98,11 +98,11 @@ def test_what_is_down_is_read_anew_whenever_a_part_it_is_read_from_has_changed()
     plan, state = compile_design(with_share())
     gone = {
         "nodes": (replace(state.nodes[0], condition=NodeCondition.DOWN), *state.nodes[1:]),
-        "arrays": (replace(state.arrays[0], health=Health.DOWN), *state.arrays[1:]),
+        "arrays": (replace(state.arrays[0], health=PartHealth.DOWN), *state.arrays[1:]),
         "fabrics": (replace(state.fabrics[0], condition=FabricCondition.LOST), *state.fabrics[1:]),
-        "sites": (replace(state.sites[0], health=Health.DOWN), *state.sites[1:]),
-        "links": (replace(state.links[0], health=Health.DOWN), *state.links[1:]),
-        "witness": replace(state.witness, health=Health.DOWN),
+        "sites": (replace(state.sites[0], health=PartHealth.DOWN), *state.sites[1:]),
+        "links": (replace(state.links[0], health=PartHealth.DOWN), *state.links[1:]),
+        "witness": replace(state.witness, health=PartHealth.DOWN),
         "silent": (state.links[0].id,),
     }
 

@@ -6,7 +6,7 @@ from dataclasses import fields, replace
 import pytest
 
 from designer.engine.kernel.compile import compile_design
-from designer.engine.kernel.safety import _LOOKS_AT, INVARIANTS, Change, violations
+from designer.engine.kernel.safety import _LOOKS_AT, INVARIANTS, StateChange, violations
 from designer.engine.kernel.state import (
     Access,
     Act,
@@ -151,7 +151,7 @@ def test_a_promise_is_looked_at_whenever_something_it_reads_has_changed(check):
             return getattr(self._state, name)
 
     again = {field.name: (*getattr(START, field.name),) for field in fields(START) if field.name in {"vms", "nodes"}}
-    list(check(Change(PLAN, Watched(START), Watched(replace(START, **again)))))
+    list(check(StateChange(PLAN, Watched(START), Watched(replace(START, **again)))))
 
     assert read & {field.name for field in fields(START)} <= set(_LOOKS_AT[check])
 

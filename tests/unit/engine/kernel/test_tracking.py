@@ -10,7 +10,7 @@ from designer.compat import engine_queries
 from designer.engine.kernel import queries
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
-from designer.engine.kernel.safety import INVARIANTS, Change, violations
+from designer.engine.kernel.safety import INVARIANTS, StateChange, violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind, VmCondition
 from designer.engine.kernel.tracking import rope
 from designer.engine.kernel.tracking.differences import exchanged
@@ -81,7 +81,7 @@ def full_check(plan: Plan, before: ClusterState, after: ClusterState) -> set[tup
     """Every invariant on copies of all parts with fresh lookups, so that nothing counts as unchanged."""
     names = ("nodes", "pairs", "writes", "groups", "vms", "procedures")
     copied = replace(after, **{name: tuple(replace(part) for part in getattr(after, name)) for name in names})
-    change = Change(Plan(plan.design), before, copied)
+    change = StateChange(Plan(plan.design), before, copied)
     return {found for check in INVARIANTS for found in check(change)}
 
 

@@ -7,7 +7,7 @@ import pytest
 from designer.engine.kernel.machines.link import FABRIC, PART
 from designer.engine.kernel.machines.node import NODE
 from designer.engine.kernel.machines.resource import RESOURCE, ResourceTrigger
-from designer.engine.kernel.machines.table import ImpossibleTransition, Machine
+from designer.engine.kernel.machines.table import ImpossibleTransition, StateMachine
 from designer.engine.kernel.machines.vm import VM
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.machines.witness import WITNESS
@@ -18,7 +18,7 @@ MACHINES = (RESOURCE, VM, PAIR, NODE, PART, FABRIC, WITNESS)
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.name)
-def test_the_whole_product_is_decided_once(machine: Machine):
+def test_the_whole_product_is_decided_once(machine: StateMachine):
     everything = set(product(machine.states, machine.triggers))
     decided = [*machine.moves, *machine.ignored, *machine.impossible]
 
@@ -27,7 +27,7 @@ def test_the_whole_product_is_decided_once(machine: Machine):
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.name)
-def test_every_pair_does_what_its_class_says(machine: Machine):
+def test_every_pair_does_what_its_class_says(machine: StateMachine):
     for (state, trigger), result in machine.moves.items():
         assert machine.after(state, trigger) is result
     for state, trigger in machine.ignored:
@@ -38,7 +38,7 @@ def test_every_pair_does_what_its_class_says(machine: Machine):
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.name)
-def test_a_trigger_that_is_ignored_would_not_change_anything(machine: Machine):
+def test_a_trigger_that_is_ignored_would_not_change_anything(machine: StateMachine):
     for trigger in machine.triggers:
         assert any((state, trigger) in machine.moves for state in machine.states)
 

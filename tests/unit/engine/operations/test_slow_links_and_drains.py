@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.engine.kernel.timeline import Outcome
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.array import PairState
 from designer.model.products import product_named
@@ -29,13 +29,13 @@ def test_a_node_is_not_drained_while_its_pool_rebuilds(product_id, nodes):
     design = design_on(product_named(product_id), nodes=nodes)
     timeline = run(design, script(DRAIN, fails("drive:p2")))
 
-    assert timeline.outcome is Outcome.REFUSED
+    assert timeline.outcome is RunOutcome.REFUSED
     assert not timeline.end.node("p1").paused
     assert [vm.node for vm in timeline.end.vms] == [vm.node for vm in design.vms]
-    assert run(design, script(DRAIN)).outcome is Outcome.COMPLETED
+    assert run(design, script(DRAIN)).outcome is RunOutcome.COMPLETED
 
 
 def test_a_repair_of_the_other_sites_pool_does_not_stop_a_drain():
     design = design_on(product_named("s2d-stretch"))
 
-    assert run(design, script(DRAIN, fails("drive:s2"))).outcome is Outcome.COMPLETED
+    assert run(design, script(DRAIN, fails("drive:s2"))).outcome is RunOutcome.COMPLETED

@@ -6,7 +6,7 @@ from designer.analysis.availability.assess import Study, assess_downtime
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assets.reliability import reliability
 from designer.comparison.summary.answers import failure_answer
-from designer.engine.kernel.timeline import Outcome as Ending
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.era import Era
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
@@ -44,7 +44,7 @@ def test_it_is_unreachable_until_it_has_been_live_migrated(era):
 
     assert (verdict.outcome, timeline.outcome, link_answer(cluster)) == (
         Outcome.L,
-        Ending.RECOVERED,
+        RunOutcome.RECOVERED,
         "Unreachable until migrated",
     )
     assert set(running_on(timeline).values()) == {"p2"}
@@ -63,7 +63,7 @@ def test_it_stays_unreachable_before_2012_r2_or_without_a_node_that_has_links(er
     cluster = on_arrays(era, *node_ids)
     verdict, timeline = row(cluster, SWITCH).verdict, ran(cluster, None, fails(SWITCH))
 
-    assert (verdict.outcome, verdict.rto_us, timeline.outcome) == (Outcome.O, None, Ending.STOPPED)
+    assert (verdict.outcome, verdict.rto_us, timeline.outcome) == (Outcome.O, None, RunOutcome.STOPPED)
     assert running_on(timeline)["vm-01"] == "p1"
     assert "vm-01" in {*timeline.still_down} & {*timeline.dropped_sessions}
     assert (link_answer(cluster), "switch-p-a" in single_points(cluster)) == ("Outage", True)
@@ -90,7 +90,7 @@ def test_the_matrix_allows_for_replication_on_the_route_to_the_other_site():
 def test_a_link_that_returns_in_time_ends_the_outage_without_a_migration():
     timeline = ran(on_arrays(Era.W2025, "p1"), None, fails(SWITCH), repairs(SWITCH, 45))
 
-    assert (timeline.outcome, timeline.blackout_us, timeline.end.moved) == (Ending.RECOVERED, 45 * SECOND, ())
+    assert (timeline.outcome, timeline.blackout_us, timeline.end.moved) == (RunOutcome.RECOVERED, 45 * SECOND, ())
     assert running_on(timeline)["vm-01"] == "p1"
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from tests.support.workbooks import workbook
 
@@ -37,7 +37,7 @@ def test_servers_become_machines_with_their_load(data):
     found, reading = read(Contents("servers.csv", data))
     design = reading.drafted(ImportOptions()).design
 
-    assert found.kind is Kind.AZURE_MIGRATE
+    assert found.kind is InventoryKind.AZURE_MIGRATE
     web, db = design.vms
     assert (web.name, web.vcpus, web.memory.startup_mib, web.memory.demand_mib) == ("web", 4, 8192, 4096)
     assert (design.luns[0].r1.size_gib, design.luns[0].write_mib_s) == (328, 0.75)

@@ -6,7 +6,7 @@ import pytest
 
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from designer.model.era import Era
 from designer.model.node import CpuVendor
@@ -20,7 +20,7 @@ def drafted(data: bytes | str | object, **wishes: object):
     if not isinstance(data, bytes | str):
         data = json.dumps(data)
     found, reading = read(Contents("list", data.encode() if isinstance(data, str) else data))
-    assert found.kind is Kind.HYPER_V
+    assert found.kind is InventoryKind.HYPER_V
     return reading.drafted(ImportOptions(**wishes))
 
 

@@ -5,7 +5,7 @@ import zipfile
 
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from designer.model.era import Era
 from designer.model.node import CpuVendor
@@ -19,7 +19,7 @@ SERVERS = (
 
 def drafted(data: bytes, **wishes: object):
     found, reading = read(Contents("optics.xlsx", data))
-    assert found.kind is Kind.LIVE_OPTICS
+    assert found.kind is InventoryKind.LIVE_OPTICS
     return reading.drafted(ImportOptions(**wishes))
 
 

@@ -4,7 +4,7 @@ import json
 
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 
 
@@ -47,7 +47,7 @@ def answer(*found, count=None, following=None):
 
 def drafted(data):
     found, reading = read(Contents("netbox.json", json.dumps(data).encode()))
-    assert found.kind is Kind.NETBOX
+    assert found.kind is InventoryKind.NETBOX
     return reading.drafted(ImportOptions())
 
 

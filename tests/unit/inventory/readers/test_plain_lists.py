@@ -6,7 +6,7 @@ from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import EstateReading, preview, read
 from designer.inventory.import_summary import describe
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.errors import InventoryUnreadable
 from designer.storage.capacity.usage import volume_usage
@@ -15,7 +15,7 @@ from tests.support.workbooks import rvtools, workbook
 HEADS = ["Name", "RAM (GB)", "vCPU"]
 
 
-def reading(data: str | bytes, choices: ColumnChoices = NO_CHOICES, kind: Kind | None = None) -> EstateReading:
+def reading(data: str | bytes, choices: ColumnChoices = NO_CHOICES, kind: InventoryKind | None = None) -> EstateReading:
     found = read(Contents("list", data.encode() if isinstance(data, str) else data), kind, choices)[1]
     assert isinstance(found, EstateReading)
     return found
@@ -112,7 +112,7 @@ def test_common_words_do_not_make_a_list_a_tools_export(data):
 
 
 def test_a_named_format_needs_only_its_mandatory_columns():
-    found = reading("Server name,Cores,Memory\ncrm,2,2048", kind=Kind.AZURE_MIGRATE)
+    found = reading("Server name,Cores,Memory\ncrm,2,2048", kind=InventoryKind.AZURE_MIGRATE)
 
     assert (found.estate.origin.product, found.estate.machines[0].memory_mib) == ("Azure Migrate", 2048)
 
@@ -238,7 +238,7 @@ def test_too_many_rows_are_refused_with_the_limit(monkeypatch):
 def test_a_plain_list_is_not_credited_to_hyper_v():
     found, parsed = read(Contents("list", b"Name,RAM\ncrm,12"))
 
-    assert (found.kind, found.product) == (Kind.HYPER_V, "CSV")
+    assert (found.kind, found.product) == (InventoryKind.HYPER_V, "CSV")
     assert str(describe(parsed.drafted(ImportOptions()))).startswith("Imported from CSV:")
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from designer.inventory import formats
 from designer.inventory.draft import ImportOptions
-from designer.inventory.kinds import Kind
+from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.readers.rvtools import read, recognises
 from designer.model.node import CpuVendor
@@ -138,7 +138,7 @@ def test_all_sheets_exported_as_text_are_read_from_their_archive():
 
     found, reading = formats.read(Contents("export.zip", file.getvalue()))
 
-    assert found.kind is Kind.RVTOOLS
+    assert found.kind is InventoryKind.RVTOOLS
     assert [site.name for site in reading.drafted(ImportOptions()).design.sites] == ["One", "Two"]
 
 

@@ -34,11 +34,11 @@ def png(size=(40, 10)) -> bytes:
 TABLE = c.Table(
     "Nodes",
     (c.Column("Name"), c.Column("Remark"), c.Column("Cores", c.Align.RIGHT)),
-    (c.GroupRow("Primary"), ("P1", "A long remark on this node. " * 5, c.Cell("24", origin=c.Origin.ASSUMED))),
+    (c.GroupRow("Primary"), ("P1", "A long remark on this node. " * 5, c.Cell("24", origin=c.FigureOrigin.ASSUMED))),
 )
 BOLD = (c.Span("bold", bold=True), c.Span("link", link="https://example.com/a"))
 EVERY_BLOCK = document_of(
-    c.Section("Contents", (c.Contents(), c.PageBreak()), plain=True),
+    c.Section("Contents", (c.TableOfContents(), c.PageBreak()), plain=True),
     c.Section(
         "First",
         (
@@ -62,7 +62,9 @@ EVERY_BLOCK = document_of(
                     c.Illustration(Bitmap(png((2000, 500)), 2000, 500), "Rack", "A rack"),
                 ),
             ),
-            c.Landscape((c.Storyboard("Move", "Frames", (c.Frame(1, box_scene(), "Copy", "0 s", ("a",), "why"),)),)),
+            c.Landscape(
+                (c.Storyboard("Move", "Frames", (c.StoryFrame(1, box_scene(), "Copy", "0 s", ("a",), "why"),)),)
+            ),
             c.Landscape((c.Paragraph("still turned"),)),
         ),
     ),

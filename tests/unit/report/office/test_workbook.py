@@ -11,7 +11,7 @@ from designer.base.texts import ENGLISH, LANGUAGES, msg
 from designer.base.units import duration_text, memory_text, percent_text, rate_text
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
-from designer.report.content import Align, Cell, Column, Formula, Origin, Table
+from designer.report.content import Align, Cell, Column, FigureOrigin, Formula, Table
 from designer.report.office.workbook import workbook
 
 PROJECT = Project(document=DocumentDetails(date="2024-03-05", classification="R&D only"))
@@ -37,7 +37,7 @@ def column(*values, align=Align.LEFT, language=ENGLISH):
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_numbers_are_numbers_with_their_unit_in_the_format(language):
-    values = (memory_text(1536), percent_text(99.987, 2), Cell(rate_text(10_000), origin=Origin.ASSUMED), "1200")
+    values = (memory_text(1536), percent_text(99.987, 2), Cell(rate_text(10_000), origin=FigureOrigin.ASSUMED), "1200")
 
     cells = column(*values, align=Align.RIGHT, language=translator(language))
 

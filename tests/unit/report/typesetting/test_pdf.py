@@ -30,18 +30,18 @@ from designer.report.content import (
     Bullets,
     Cell,
     Column,
-    Contents,
     Cover,
     Document,
     Facts,
     Figure,
+    FigureOrigin,
     Landscape,
-    Origin,
     PageBreak,
     PageMarks,
     Paragraph,
     Section,
     Table,
+    TableOfContents,
     numbered,
 )
 from designer.report.document import report
@@ -300,14 +300,16 @@ def test_no_fact_stands_on_a_page_alone() -> None:
 def test_the_contents_list_no_tables_and_only_captioned_ones_are_numbered() -> None:
     tables = [Table(caption, (Column("x"),), (("y",),)) for caption in ("First", "", "Second")]
 
-    pages = page_texts(drawn(tree(Section("Contents", (Contents(), PageBreak()), plain=True), Section("One", tables))))
+    pages = page_texts(
+        drawn(tree(Section("Contents", (TableOfContents(), PageBreak()), plain=True), Section("One", tables)))
+    )
 
     assert "First" not in pages[1]
     assert re.findall(r"Table \d \w+", pages[2]) == ["Table 1 First", "Table 2 Second"]
 
 
 def test_the_mark_of_assumed_figures_is_explained_once_on_each_page_that_has_one() -> None:
-    table = Table("", (Column("x"),), ((Cell("1 s", origin=Origin.ASSUMED),),))
+    table = Table("", (Column("x"),), ((Cell("1 s", origin=FigureOrigin.ASSUMED),),))
 
     pages = page_texts(drawn(tree(table, table, PageBreak(), Paragraph("plain"), PageBreak(), table)))
 
@@ -370,7 +372,9 @@ def test_turned_parts_that_follow_each_other_share_a_page_and_leave_none_empty()
     parts = [Landscape((Section(name, (Paragraph(f"text of {name}"),)),)) for name in ("one", "two")]
 
     reader = drawn(
-        tree(Section("front", (Contents(), PageBreak()), plain=True), *parts, Section("after", (Paragraph("x"),)))
+        tree(
+            Section("front", (TableOfContents(), PageBreak()), plain=True), *parts, Section("after", (Paragraph("x"),))
+        )
     )
 
     texts = page_texts(reader)
@@ -453,7 +457,7 @@ def test_a_second_page_of_contents_never_holds_just_a_few_lines() -> None:
 
 def _second_page_of_contents(parts: int) -> str:
     """What stands between the contents' first page and the first part; nothing when one page is enough."""
-    front = Section("Contents", (Contents(), PageBreak()), plain=True)
+    front = Section("Contents", (TableOfContents(), PageBreak()), plain=True)
     body = [Section(f"Part {number}", (Paragraph("text of it"),)) for number in range(parts)]
     pages = page_texts(drawn(tree(front, *body)))
     return pages[2] if "text of it" not in pages[2] else ""
@@ -462,7 +466,7 @@ def _second_page_of_contents(parts: int) -> str:
 def test_a_figure_beside_marked_ones_stays_on_one_line() -> None:
     """A figure without the sign leaves the sign's room free, and the column must be wide enough for that as well."""
     figure = "304.44\u00a0s"
-    rows = (("a", Cell("0.50\u00a0s", origin=Origin.ASSUMED), "word " * 40), ("b", Cell(figure), "word " * 40))
+    rows = (("a", Cell("0.50\u00a0s", origin=FigureOrigin.ASSUMED), "word " * 40), ("b", Cell(figure), "word " * 40))
     columns = (Column("#"), Column("Time", Align.RIGHT), Column("Why", share=4))
 
     with pypdfium2.PdfDocument(pdf(tree(Table("T", columns, rows)), ENGLISH, BundledRuler())) as document:

@@ -10,7 +10,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import STRETCH, column, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
 from designer.app.widgets.verdicts import outcome_cell
 from designer.assessment.outcome_words import Judgement
@@ -74,7 +74,7 @@ class FullHeightTable(FactTable):
         self._min_title_width = least
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
 
-    def show_rows(self, headings: Sequence[Cell], rows: Sequence[Row]) -> None:
+    def show_rows(self, headings: Sequence[FactCell], rows: Sequence[FactRow]) -> None:
         self.facts.show(headings, rows)
         self._fit()
 
@@ -101,22 +101,24 @@ def cell_table(context: AppContext, name: str) -> FactTable:
     return table
 
 
-def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: str) -> Cell:
+def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: str) -> FactCell:
     """Return a design's value for a criterion with its rating; the best value is bold if the designs differ."""
     cell, is_best = criterion.cells[place], place in criterion.best
     hint = context.text(cell.reason)
     if cell.value is None:
-        return Cell("–", Role.FAINT, right=True, hint=hint, key=key)
+        return FactCell("–", Role.FAINT, right=True, hint=hint, key=key)
     if isinstance(cell.value, str):
         return outcome_cell(context, cell, key)
     shown = context.text(figure_text(criterion, cell))
     wraps = cell.told is not None
     if cell.judgement is None:
-        return Cell(shown, right=True, bold=is_best, hint=hint, key=key, wraps=wraps)
+        return FactCell(shown, right=True, bold=is_best, hint=hint, key=key, wraps=wraps)
     sign, role = RATING_STYLES[cell.judgement]
     brief = "" if cell.brief is None else context.text(cell.brief)
     hint = f"{shown}\n{hint}"
-    return Cell(shown, role, bold=is_best, hint=hint, letter=sign, background=role, key=key, brief=brief, wraps=wraps)
+    return FactCell(
+        shown, role, bold=is_best, hint=hint, letter=sign, background=role, key=key, brief=brief, wraps=wraps
+    )
 
 
 RATING_STYLES = {

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.modes.compare.parts.compare_parts import is_enter
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import ROW
 from designer.model.design import Design
 
@@ -36,11 +36,11 @@ class ComparedTable(FactTable):
         self.selectionModel().currentChanged.connect(self._emit_selection)
         self.doubleClicked.connect(self.cell_entered)
 
-    def show_columns(self, title: str, designs: Sequence[Design], rows: Sequence[Row]) -> None:
+    def show_columns(self, title: str, designs: Sequence[Design], rows: Sequence[FactRow]) -> None:
         """Replace the contents, keeping the selection by row key and design id or else selecting the first cell."""
         key, design_id = self.chosen
         self._designs = tuple(designs)
-        headings = [Cell(title), *(Cell(design.label, hint=design.label) for design in designs)]
+        headings = [FactCell(title), *(FactCell(design.label, hint=design.label) for design in designs)]
         self.facts.show(headings, rows)
         self.fit()
         keys, columns = [row.key for row in rows], [design.id for design in designs]

@@ -10,7 +10,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.parts.compared_table import ComparedTable
 from designer.app.modes.compare.parts.variant_heads import VariantHeads
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import CELL_ROLE, Cell, FactDelegate, Index
+from designer.app.widgets.fact_table import CELL_ROLE, FactCell, FactDelegate, Index
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.base.texts import msg
@@ -143,7 +143,7 @@ def _pitch(font: QFont) -> int:
     return QFontMetrics(font).height() - 1
 
 
-def _wrapped(cell: Cell, area: QRectF, points: float) -> list[Line]:
+def _wrapped(cell: FactCell, area: QRectF, points: float) -> list[Line]:
     font = interface_font(points, Face.SEMIBOLD if cell.bold else Face.REGULAR)
     small = interface_font(points * _NOTE_SHARE)
     most = max(1, int((area.height() - _pitch(small) * bool(cell.note)) // _pitch(font)))

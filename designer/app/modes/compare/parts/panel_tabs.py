@@ -10,7 +10,7 @@ from designer.app.widgets.parts import PADDING, UNIT, push_button
 from designer.base.texts import Message, msg, msg_in
 
 
-class PanelTabs(QStackedWidget):
+class CompareTabs(QStackedWidget):
     """The owner places ``bar`` and ``detail_bar``. The Details tab returns to the panel that it showed last."""
 
     def __init__(

@@ -12,9 +12,9 @@ from designer.app.layouts import STRETCH, column, container, gap, grows, row, sp
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.sweep.sweep_job import SweepJob
 from designer.app.modes.compare.sweep.sweep_rows import OWN, headings, rows_of, summary, sweep_chart, varies_storage
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, pad_spin_box, plain_label, push_button, secondary_button
@@ -101,7 +101,7 @@ class SweepDialog(Dialog):
         if self._controller.run(command):
             self._controller.show_design(new_id)
             label = self._controller.project.design(new_id).label
-            self._controller.notify(Notice(msg("“{label}” was added as a variant.", label=label), Severity.DONE))
+            self._controller.notify(Notice(msg("“{label}” was added as a variant.", label=label), NoticeSeverity.DONE))
 
     def closeEvent(self, event: QCloseEvent) -> None:
         self.job.stop()
@@ -187,7 +187,7 @@ class SweepDialog(Dialog):
 
     # Display
 
-    def _on_variants_placed(self, outcome: Outcome[tuple[VariantPoint, ...]]) -> None:
+    def _on_variants_placed(self, outcome: JobOutcome[tuple[VariantPoint, ...]]) -> None:
         """Plot the project's own variants as they were when the sweep started."""
         self._own = outcome.value or ()
         self._draw()

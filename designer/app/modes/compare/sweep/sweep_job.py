@@ -4,10 +4,10 @@ from functools import partial
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from designer.app.runtime.background import Outcome, TaskRunner
+from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.assessment.downtime import SHIPPED
 from designer.base.texts import Message, msg
-from designer.comparison.sweep import Point, evaluate_shapes
+from designer.comparison.sweep import SweepPoint, evaluate_shapes
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
@@ -31,7 +31,7 @@ class SweepJob(QObject):
         self.typed = SHIPPED
         self.prices = NO_PRICES
         self.total = 0
-        self.points: tuple[Point, ...] = ()
+        self.points: tuple[SweepPoint, ...] = ()
         self.is_running = False
         self.fault: Message | None = None
 
@@ -65,7 +65,7 @@ class SweepJob(QObject):
         job = partial(evaluate_shapes, self._design, self._remaining[:_BATCH_SIZE], self.typed, self.prices)
         self._tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=True)
 
-    def _on_result(self, outcome: Outcome[tuple[Point, ...]]) -> None:
+    def _on_result(self, outcome: JobOutcome[tuple[SweepPoint, ...]]) -> None:
         if not self.is_running:
             return
         if outcome.value is None:

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from designer.analysis.availability.texts import minutes_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.verdicts import outcome_cell
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
-from designer.comparison.sweep import Point, Sweep
+from designer.comparison.sweep import Sweep, SweepPoint
 from designer.comparison.trade_off import COST, DOWNTIME, SERVERS, VariantPoint
 from designer.drawing.charts.axis import linear_axis, log_axis
-from designer.drawing.charts.scatter import Dot, Field, scatter
+from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
@@ -27,7 +27,7 @@ def varies_storage(found: Sweep) -> bool:
     return any(point.shape.storage for point in found.points[:1] + found.points[-1:])
 
 
-def headings(context: AppContext, found: Sweep) -> list[Cell]:
+def headings(context: AppContext, found: Sweep) -> list[FactCell]:
     texts = (
         (msg("Variant"), False),
         *([(msg("Storage"), False)] if varies_storage(found) else []),
@@ -40,10 +40,10 @@ def headings(context: AppContext, found: Sweep) -> list[Cell]:
         (msg_in("column", "LAN failure"), False),
         (msg("Errors"), True),
     )
-    return [Cell(context.text(text), right=right, hint=context.text(text)) for text, right in texts]
+    return [FactCell(context.text(text), right=right, hint=context.text(text)) for text, right in texts]
 
 
-def rows_of(context: AppContext, found: Sweep, *, only_front: bool) -> list[Row]:
+def rows_of(context: AppContext, found: Sweep, *, only_front: bool) -> list[FactRow]:
     """Return rows keyed by point index: Pareto-optimal points first, then by downtime."""
     front = set(found.front)
     order = sorted(range(len(found.points)), key=lambda at: (at not in front, *_sort_key(found, at)))
@@ -77,11 +77,11 @@ def sweep_chart(
     return scatter(lettering, dots, downtime_axes(dots, found.price), width, height)
 
 
-def downtime_axes(dots: Sequence[Dot], price: str) -> Field:
+def downtime_axes(dots: Sequence[Dot], price: str) -> PlotAxes:
     """Return the axes for annual downtime against cost; downtime is logarithmic if its range is wide."""
     lengths = [dot.y for dot in dots if dot.y > 0]
     is_wide = bool(lengths) and max(lengths) > _WIDE_SPAN * min(lengths)
-    return Field(
+    return PlotAxes(
         linear_axis([dot.x for dot in dots], from_zero=False, whole=price == SERVERS, most=8),
         log_axis(lengths) if is_wide else linear_axis(lengths),
         msg("cost") if price == COST else msg("nodes"),
@@ -89,13 +89,13 @@ def downtime_axes(dots: Sequence[Dot], price: str) -> Field:
     )
 
 
-def summary(point: Point) -> Message:
+def summary(point: SweepPoint) -> Message:
     minutes = point.value(DOWNTIME)
     shown = minutes_text(minutes) if isinstance(minutes, int | float) else msg("unknown downtime")
     return msg("{variant}: {minutes} per year", variant=point_name(point), minutes=shown)
 
 
-def point_name(point: Point) -> Message:
+def point_name(point: SweepPoint) -> Message:
     """Describe a configuration: node counts, witness and the number of non-voting nodes."""
     silent = len(point.silent)
     witness = WITNESS_PLACE[point.shape.witness]
@@ -106,7 +106,7 @@ def point_name(point: Point) -> Message:
     return msg("{shape}, witness: {witness}, {votes}", shape=shape, witness=witness, votes=votes)
 
 
-def _product_label(point: Point) -> str:
+def _product_label(point: SweepPoint) -> str:
     return product_named(point.shape.storage).label if point.shape.storage else ""
 
 
@@ -117,17 +117,17 @@ def _sort_key(found: Sweep, at: int) -> tuple[float, float]:
     return minutes, price
 
 
-def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> Row:
+def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> FactRow:
     point, key = found.points[at], str(at)
     front = context.text(msg("Pareto-optimal for downtime and cost."))
-    name = Cell(point.shape.label, key=key)
+    name = FactCell(point.shape.label, key=key)
     if in_front:
-        name = Cell(point.shape.label, Role.PRIMARY, bold=True, background=Role.PRIMARY, hint=front, key=key)
+        name = FactCell(point.shape.label, Role.PRIMARY, bold=True, background=Role.PRIMARY, hint=front, key=key)
     witness = context.text(WITNESS_PLACE[point.shape.witness])
     cells = [
         name,
-        *([Cell(_product_label(point), hint=_product_label(point))] if varies_storage(found) else []),
-        Cell(witness, Role.DIM, hint=witness, wraps=True),
+        *([FactCell(_product_label(point), hint=_product_label(point))] if varies_storage(found) else []),
+        FactCell(witness, Role.DIM, hint=witness, wraps=True),
         _votes_cell(context, point),
         _number(context, point, found.price),
         _number(context, point, DOWNTIME),
@@ -136,27 +136,27 @@ def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> Row:
         cell = point.figure(measure).cells[0]
         why = context.text(cell.reason)
         cells.append(
-            outcome_cell(context, cell, key) if isinstance(cell.value, str) else Cell("–", Role.FAINT, hint=why)
+            outcome_cell(context, cell, key) if isinstance(cell.value, str) else FactCell("–", Role.FAINT, hint=why)
         )
     role = Role.FAILED if point.errors else Role.DIM
-    cells.append(Cell(str(point.errors), role, right=True))
-    return Row(tuple(cells), key)
+    cells.append(FactCell(str(point.errors), role, right=True))
+    return FactRow(tuple(cells), key)
 
 
-def _votes_cell(context: AppContext, point: Point) -> Cell:
+def _votes_cell(context: AppContext, point: SweepPoint) -> FactCell:
     """Return the number of non-voting nodes at the primary and secondary sites."""
     shape = point.shape
     if not point.silent:
-        return Cell("–", Role.DIM)
+        return FactCell("–", Role.DIM)
     hint = msg("Non-voting: {nodes}", nodes=point.silent)
-    return Cell(f"{shape.silent_primary}+{shape.silent_secondary}", Role.DIM, hint=context.text(hint))
+    return FactCell(f"{shape.silent_primary}+{shape.silent_secondary}", Role.DIM, hint=context.text(hint))
 
 
-def _number(context: AppContext, point: Point, measure: str) -> Cell:
+def _number(context: AppContext, point: SweepPoint, measure: str) -> FactCell:
     cell = point.figure(measure).cells[0]
     hint = context.text(cell.reason)
     if not isinstance(cell.value, int | float):
-        return Cell("–", Role.FAINT, right=True, hint=hint)
+        return FactCell("–", Role.FAINT, right=True, hint=hint)
     if measure == DOWNTIME:
-        return Cell(context.text(minutes_text(cell.value)), right=True, hint=hint)
-    return Cell(context.text(msg("{value}", value=Decimal(cell.value, 0))), right=True, hint=hint)
+        return FactCell(context.text(minutes_text(cell.value)), right=True, hint=hint)
+    return FactCell(context.text(msg("{value}", value=Decimal(cell.value, 0))), right=True, hint=hint)

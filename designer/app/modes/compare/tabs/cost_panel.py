@@ -13,7 +13,7 @@ from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -54,8 +54,8 @@ class CostPanel(QWidget):
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
-        labels = [Cell(found.design.label, right=True, hint=found.design.label) for found in assessments]
-        self.table.show_rows([Cell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
+        labels = [FactCell(found.design.label, right=True, hint=found.design.label) for found in assessments]
+        self.table.show_rows([FactCell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
         is_priced = all(found.cost is not None and found.cost.is_complete for found in assessments)
         self.empty.set_text(self._context, *(_SOME_PRICES if any(found.cost for found in assessments) else _NO_PRICES))
         self.empty.setVisible(not is_priced)
@@ -70,7 +70,7 @@ class CostPanel(QWidget):
             partial(scatter, lettering, dots, downtime_axes(dots, trade.price)), self.dominance.text()
         )
 
-    def _rows(self, assessments: Sequence[Assessment]) -> Iterator[Row]:
+    def _rows(self, assessments: Sequence[Assessment]) -> Iterator[FactRow]:
         yield self._row(msg("Hardware"), [found.hardware.size_text for found in assessments])
         yield self._row(msg("Windows Server"), [found.hardware.quantity_text for found in assessments])
         figures = [found.cost for found in assessments]
@@ -81,10 +81,10 @@ class CostPanel(QWidget):
             title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
             yield self._row(title, [None if figure is None else figure.text for figure in figures], bold=True)
 
-    def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> Row:
+    def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> FactRow:
         name, *texts = (self._context.text(text or "–") for text in (title, *values))
-        cells = (Cell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
-        return Row((Cell(name[:1].upper() + name[1:], bold=bold), *cells))
+        cells = (FactCell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
+        return FactRow((FactCell(name[:1].upper() + name[1:], bold=bold), *cells))
 
 
 def _dominance_text(trade: TradeOff) -> Message:

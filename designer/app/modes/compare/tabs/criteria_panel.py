@@ -6,7 +6,7 @@ from designer.app.layouts import column, grows
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane, criterion_cell
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion
@@ -40,12 +40,12 @@ class CriteriaPanel(QWidget):
         """Make room for the rows by shortening the explanation."""
         self.why.set_brief(brief)
 
-    def _row(self, criterion: Criterion, designs: list[Design]) -> Row:
+    def _row(self, criterion: Criterion, designs: list[Design]) -> FactRow:
         title = self._context.text(criterion.title)
-        cells = [Cell(title, hint=title, key=criterion.id, wraps=True)]
+        cells = [FactCell(title, hint=title, key=criterion.id, wraps=True)]
         for place, design in enumerate(designs):
             cells.append(criterion_cell(self._context, criterion, place, f"{criterion.id}\n{design.id}"))
-        return Row(tuple(cells), criterion.id)
+        return FactRow(tuple(cells), criterion.id)
 
     def _explain(self, criterion_id: str, design: Design | None) -> None:
         comparison = self._comparison

@@ -13,13 +13,13 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, grows, row, stack
-from designer.app.modes.compare.baseline_menu import BaselineMenu, Side
+from designer.app.modes.compare.baseline_menu import BaselineMenu, DiffSide
 from designer.app.modes.compare.parts.compare_parts import cell_table
 from designer.app.modes.compare.tabs.difference_rows import consequence_rows, headings, rows_of
-from designer.app.runtime.background import Outcome as JobOutcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n
@@ -45,7 +45,7 @@ class DifferencePanel(QWidget):
         self._controller = controller
         self._context = context
         self._designs: tuple[Design, ...] = ()
-        self._sides: dict[str, Side] = {}
+        self._sides: dict[str, DiffSide] = {}
         self._difference: Difference | None = None
         self._impact: Consequences | None = None
         self._basis: tuple[object, ...] = ()
@@ -114,11 +114,11 @@ class DifferencePanel(QWidget):
 
     def _fill_choices(self) -> None:
         chosen = self.first.currentData(), self.second.currentData()
-        sides = [Side(design.id, design.label, design) for design in self._designs]
+        sides = [DiffSide(design.id, design.label, design) for design in self._designs]
         for baseline in self._controller.project.kept_baselines:
             for design in baseline.designs:
                 label = self._context.text(msg("{label} in “{baseline}”", label=design.label, baseline=baseline.name))
-                sides.append(Side(f"{baseline.id}:{design.id}", label, design, baseline.id))
+                sides.append(DiffSide(f"{baseline.id}:{design.id}", label, design, baseline.id))
         self._sides = {side.key: side for side in sides}
         for box in (self.first, self.second):
             box.blockSignals(True)
@@ -152,7 +152,7 @@ class DifferencePanel(QWidget):
         if present and present[-1] not in known:
             self.since(present[-1])
 
-    def _pair(self) -> tuple[Side, Side] | None:
+    def _pair(self) -> tuple[DiffSide, DiffSide] | None:
         first, second = (self._sides.get(box.currentData() or "") for box in (self.first, self.second))
         return None if first is None or second is None else (first, second)
 
@@ -190,15 +190,15 @@ class DifferencePanel(QWidget):
             self._impact = outcome.value
             self._fill(pair, self._difference)
 
-    def _fill(self, pair: tuple[Side, Side], found: Difference) -> None:
+    def _fill(self, pair: tuple[DiffSide, DiffSide], found: Difference) -> None:
         text = self._context.text
         designs = pair[0].design, pair[1].design
         rows = rows_of(self._context, found, *designs)
         if self._impact is not None:
             after = consequence_rows(self._context, self._impact, *designs)
             head = msg("Impact") if after else msg("No change in figures, outcomes or findings.")
-            blank = Cell("")
-            rows += [Row((Cell(text(head), bold=True, wraps=True), blank, blank, blank)), *after]
+            blank = FactCell("")
+            rows += [FactRow((FactCell(text(head), bold=True, wraps=True), blank, blank, blank)), *after]
         self._stack.setCurrentIndex(int(found.is_empty))
         kept = self.table.key_at(self.table.currentIndex())
         self.table.facts.show(headings(self._context, pair[0].label, pair[1].label), rows)

@@ -2,7 +2,7 @@
 
 from designer.app.modes.compare.parts.compare_parts import criterion_cell
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.comparison.diff.change_texts import value_text
@@ -14,13 +14,13 @@ from designer.help.field_labels import field_label
 from designer.model.design import COLLECTIONS, Design
 
 
-def headings(context: AppContext, before: str, after: str) -> list[Cell]:
+def headings(context: AppContext, before: str, after: str) -> list[FactCell]:
     """Return the column headings; ``before`` and ``after`` name the two sides."""
     texts = (context.text(msg("Item")), context.text(msg("Property")), before, after)
-    return [Cell(text, hint=text) for text in texts]
+    return [FactCell(text, hint=text) for text in texts]
 
 
-def rows_of(context: AppContext, found: Difference, before: Design, after: Design) -> list[Row]:
+def rows_of(context: AppContext, found: Difference, before: Design, after: Design) -> list[FactRow]:
     """Return a row for each added or removed element, then one for each changed property."""
     rows = [_one_sided_row(context, before, element, is_first=True) for element in found.removed]
     rows += [_one_sided_row(context, after, element, is_first=False) for element in found.added]
@@ -28,29 +28,33 @@ def rows_of(context: AppContext, found: Difference, before: Design, after: Desig
     return rows
 
 
-def consequence_rows(context: AppContext, found: Consequences, before: Design, after: Design) -> list[Row]:
+def consequence_rows(context: AppContext, found: Consequences, before: Design, after: Design) -> list[FactRow]:
     """Return rows for the impact: changed criteria and outcomes, and resolved and new findings."""
     text = context.text
     rows = []
     for criterion in found.criteria:
         title = text(criterion.title)
         cells = [criterion_cell(context, criterion, place, "") for place in (0, 1)]
-        rows.append(Row((Cell(title, hint=title, wraps=True), Cell(text(msg("Criterion")), Role.DIM), *cells)))
+        rows.append(
+            FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Criterion")), Role.DIM), *cells))
+        )
     for line in found.failures:
         title = text(line.title)
         cells = [
             verdict_cell(context, design, verdict, "")
             for design, verdict in zip((before, after), line.verdicts, strict=True)
         ]
-        rows.append(Row((Cell(title, hint=title, wraps=True), Cell(text(msg("Outcome")), Role.DIM), *cells)))
+        rows.append(
+            FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Outcome")), Role.DIM), *cells))
+        )
     for findings, is_first in ((found.gone, True), (found.new, False)):
         for finding in findings:
             message = text(finding.message)
             rows.append(
-                Row(
+                FactRow(
                     (
-                        Cell(message, hint=message, wraps=True),
-                        Cell(text(msg("Finding {rule}", rule=finding.rule)), Role.DIM),
+                        FactCell(message, hint=message, wraps=True),
+                        FactCell(text(msg("Finding {rule}", rule=finding.rule)), Role.DIM),
                         *_presence_cells(context, is_first=is_first, good=Role.FAILED),
                     ),
                     finding.subjects[0] if finding.subjects else "",
@@ -59,17 +63,17 @@ def consequence_rows(context: AppContext, found: Consequences, before: Design, a
     return rows
 
 
-def _one_sided_row(context: AppContext, design: Design, element: str, *, is_first: bool) -> Row:
+def _one_sided_row(context: AppContext, design: Design, element: str, *, is_first: bool) -> FactRow:
     text = context.text
     name, kind = text(caption(design, element)), text(field_label(_collection(design, element)))
     pair = _presence_cells(context, is_first=is_first, good=Role.ONLINE)
-    return Row((Cell(name, hint=name, wraps=True), Cell(kind, Role.DIM), *pair), element)
+    return FactRow((FactCell(name, hint=name, wraps=True), FactCell(kind, Role.DIM), *pair), element)
 
 
-def _presence_cells(context: AppContext, *, is_first: bool, good: Role) -> tuple[Cell, Cell]:
+def _presence_cells(context: AppContext, *, is_first: bool, good: Role) -> tuple[FactCell, FactCell]:
     """Return the two cells for something that only one side has; ``good`` colours the side that has it."""
-    here = Cell(context.text(msg_in("variant", "present")), good, letter="+", background=good)
-    there = Cell(context.text(msg_in("variant", "absent")), Role.OFFLINE, letter="−", background=Role.OFFLINE)
+    here = FactCell(context.text(msg_in("variant", "present")), good, letter="+", background=good)
+    there = FactCell(context.text(msg_in("variant", "absent")), Role.OFFLINE, letter="−", background=Role.OFFLINE)
     return (here, there) if is_first else (there, here)
 
 
@@ -79,7 +83,7 @@ def _collection(design: Design, element: str) -> str:
     return next(lists, "witness")
 
 
-def _changed_row(context: AppContext, change: Altered, before: Design, after: Design) -> Row:
+def _changed_row(context: AppContext, change: Altered, before: Design, after: Design) -> FactRow:
     text = context.text
     name: Message | str = msg("Cluster") if change.element == CLUSTER else caption(after, change.element)
     label = text(field_label(change.field))
@@ -88,7 +92,8 @@ def _changed_row(context: AppContext, change: Altered, before: Design, after: De
         text(value_text(design, change.field, value)) for design, value in ((before, change.old), (after, change.new))
     ]
     hint = text(msg("{property}: {old} → {new}", property=whole, old=values[0], new=values[1]))
-    cells = [Cell(value, hint=hint, key=change.element) for value in values]
-    return Row(
-        (Cell(text(name), hint=text(name), wraps=True), Cell(label, hint=whole, wraps=True), *cells), change.element
+    cells = [FactCell(value, hint=hint, key=change.element) for value in values]
+    return FactRow(
+        (FactCell(text(name), hint=text(name), wraps=True), FactCell(label, hint=whole, wraps=True), *cells),
+        change.element,
     )

@@ -12,7 +12,7 @@ from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.tabs.tornado_panel import TornadoPanel
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.comparison.annual_downtime import AnnualDowntime
@@ -60,25 +60,25 @@ class DowntimePanel(QScrollArea):
 
     def _show_figures(self) -> None:
         text = self._context.text
-        headings = [Cell(text(msg("Cause"))), *(Cell(year.label, hint=year.label) for year in self._years)]
+        headings = [FactCell(text(msg("Cause"))), *(FactCell(year.label, hint=year.label) for year in self._years)]
         rows = [
             self._row(name, title, [getattr(year.minutes, name, None) for year in self._years])
             for name, title in CLASSES.items()
         ]
         totals = [year.minutes.total if year.minutes is not None else None for year in self._years]
         rows.append(self._row("total", msg("total"), totals, bold=True))
-        shares = [Cell(text(msg("availability")), wraps=True)]
+        shares = [FactCell(text(msg("availability")), wraps=True)]
         shares += [_availability_cell(self._context, year.minutes, text(year.reason)) for year in self._years]
-        rows.append(Row(tuple(shares), "available"))
+        rows.append(FactRow(tuple(shares), "available"))
         self.figures.show_rows(headings, rows)
 
-    def _row(self, key: str, title: Message, values: Sequence[float | None], *, bold: bool = False) -> Row:
+    def _row(self, key: str, title: Message, values: Sequence[float | None], *, bold: bool = False) -> FactRow:
         text = self._context.text
-        cells = [Cell(text(title), bold=bold, wraps=True)]
+        cells = [FactCell(text(title), bold=bold, wraps=True)]
         for value, year in zip(values, self._years, strict=True):
             shown = "–" if value is None else text(minutes_text(value))
-            cells.append(Cell(shown, right=True, bold=bold, hint=text(year.reason)))
-        return Row(tuple(cells), key)
+            cells.append(FactCell(shown, right=True, bold=bold, hint=text(year.reason)))
+        return FactRow(tuple(cells), key)
 
     def _show_texts(self) -> None:
         clear(self._texts)
@@ -101,6 +101,6 @@ class DowntimePanel(QScrollArea):
         self._texts.addWidget(plain_label(self._context, text, points=9.5, role=Role.DIM, wrap=True))
 
 
-def _availability_cell(context: AppContext, minutes: Minutes | None, hint: str) -> Cell:
+def _availability_cell(context: AppContext, minutes: Minutes | None, hint: str) -> FactCell:
     shown = "–" if minutes is None else context.text(nines_text(minutes.unavailability))
-    return Cell(shown, right=True, hint=hint)
+    return FactCell(shown, right=True, hint=hint)

@@ -7,7 +7,7 @@ from designer.app.layouts import column, extend, grows
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import push_button
 from designer.app.widgets.verdicts import verdict_cell, verdict_facts
 from designer.assessment.effects import effect_of
@@ -18,7 +18,7 @@ from designer.comparison.summary.failure_groups import FailureGroup, failure_gro
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation.matrix import Row as FailureRow
+from designer.resilience.evaluation.matrix import Row
 
 _TITLE_WIDTH = 172
 
@@ -74,13 +74,15 @@ class FailurePanel(QWidget):
         """Make room for the rows by shortening the explanation."""
         self.why.set_brief(brief)
 
-    def _row(self, group: FailureGroup) -> Row:
+    def _row(self, group: FailureGroup) -> FactRow:
         title = self._context.text(group.title)
-        cells = [Cell(title[:1].upper() + title[1:], hint="\n".join((title, *group.events)), key=group.key, wraps=True)]
+        cells = [
+            FactCell(title[:1].upper() + title[1:], hint="\n".join((title, *group.events)), key=group.key, wraps=True)
+        ]
         for design, row in zip(self._designs, group.rows, strict=True):
             verdict = None if row is None else row.verdict
             cells.append(verdict_cell(self._context, design, verdict, f"{group.key}\n{design.id}"))
-        return Row(tuple(cells), group.key)
+        return FactRow(tuple(cells), group.key)
 
     def _explain(self, key: str, design: Design | None) -> None:
         group = self._groups.get(key)
@@ -100,7 +102,7 @@ class FailurePanel(QWidget):
                 facts = (*facts, msg("RTO target missed"))
             self.why.set_text(msg("{event} in {label}", event=row.title, label=design.label), row.verdict.reason, facts)
 
-    def _failure(self, group: FailureGroup, design_id: str) -> FailureRow | None:
+    def _failure(self, group: FailureGroup, design_id: str) -> Row | None:
         """Return the group's worst failure in a variant."""
         return next(
             (row for design, row in zip(self._designs, group.rows, strict=True) if design.id == design_id), None

@@ -10,12 +10,12 @@ from designer.app.layouts import column, grows, row
 from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.summary.key_rows import Answer, KeyRow, design_caveats, key_caveats, key_rows
+from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, design_caveats, key_caveats, key_rows
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 
@@ -112,18 +112,18 @@ class OverviewPanel(QWidget):
         if 0 < section <= len(self.table.heads.designs):
             self.variant_opened.emit(self.table.heads.designs[section - 1].id)
 
-    def _row(self, row: KeyRow, pending: Message) -> Row:
+    def _row(self, row: KeyRow, pending: Message) -> FactRow:
         name, scope = self._context.text(row.title), self._context.text(row.scope)
-        title = Cell(name, bold=True, hint=f"{name}\n{scope}".strip())
-        blanks = [Cell(self._context.text(pending), Role.DIM)] * len(self.table.heads.columns)
-        return Row((title, *(map(self._cell, row.answers) if row.answers else blanks)), row.topic.value)
+        title = FactCell(name, bold=True, hint=f"{name}\n{scope}".strip())
+        blanks = [FactCell(self._context.text(pending), Role.DIM)] * len(self.table.heads.columns)
+        return FactRow((title, *(map(self._cell, row.answers) if row.answers else blanks)), row.topic.value)
 
-    def _cell(self, answer: Answer) -> Cell:
+    def _cell(self, answer: OverviewAnswer) -> FactCell:
         text, note = self._context.text(answer.text), self._context.text(answer.note or "")
         sign, role = ("", Role.TEXT) if answer.tone is None else RATING_STYLES[answer.tone]
         best = self._context.text(msg("Best in this row")) if answer.is_best else ""
         hint = "\n".join(filter(None, (text, note, best, self._context.text(answer.reason))))
-        return Cell(text, role, bold=answer.is_best, hint=hint, letter=sign, note=note)
+        return FactCell(text, role, bold=answer.is_best, hint=hint, letter=sign, note=note)
 
     def _ask_details(self) -> None:
         """The suggestion is in no other tab, so its cells explain themselves in place."""

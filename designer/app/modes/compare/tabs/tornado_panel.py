@@ -7,14 +7,14 @@ from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QWidget
 
-from designer.analysis.availability.sensitivity import Parameter, Trial, base_trial
+from designer.analysis.availability.sensitivity import SensitivityParameter, Trial, base_trial
 from designer.analysis.availability.texts import common_cause_meaning, minutes_text, origin_text
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, container, grid, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.figure_slider import FigureSlider
-from designer.app.runtime.background import Outcome
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
@@ -142,7 +142,7 @@ class TornadoPanel(QWidget):
         name = msg("Running the sensitivity analysis")
         self._context.tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=is_large)
 
-    def _on_result(self, outcome: Outcome[tuple[Sensitivity, ...]]) -> None:
+    def _on_result(self, outcome: JobOutcome[tuple[Sensitivity, ...]]) -> None:
         self.waiting.hide()
         if outcome.value is None:
             self._is_stale |= outcome.is_cancelled
@@ -178,7 +178,7 @@ class TornadoPanel(QWidget):
     def _current(self) -> Sensitivity | None:
         return next((result for result in self._sensitivities if result.design == self.variant.currentData()), None)
 
-    def _lever(self, key: str) -> Parameter | None:
+    def _lever(self, key: str) -> SensitivityParameter | None:
         current = self._current
         return None if current is None else next((lever for lever in current.levers if lever.key == key), None)
 

@@ -11,7 +11,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, clear, hint_label, pad_spin_box, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.weights import Ranking, order_text, range_text, weigh
+from designer.comparison.weights import WeightedRanking, order_text, range_text, weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.comparison import SetWeight, SetWeights
 from designer.model.project_data.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
@@ -89,7 +89,7 @@ class WeightsPanel(QScrollArea):
         if self._comparison is not None:
             self._show(weigh(self._comparison, self._controller.project.priorities.by_criterion))
 
-    def _show(self, found: Ranking) -> None:
+    def _show(self, found: WeightedRanking) -> None:
         text = self._context.text
         self.reset.setEnabled(any(weighed.weight != DEFAULT_WEIGHT for weighed in found.criteria))
         labels = {design: self._label(design) for group in found.order for design in group}
@@ -103,7 +103,7 @@ class WeightsPanel(QScrollArea):
         self.silent.setVisible(bool(silent))
         self.silent.setText(text(msg("Equal in all variants or not available: {criteria}.", criteria=silent or ("–",))))
 
-    def _why_text(self, found: Ranking) -> Message | None:
+    def _why_text(self, found: WeightedRanking) -> Message | None:
         parts = []
         if found.speak_for:
             parts.append(msg("Pros: {criteria}.", criteria=tuple(self._titles[name] for name in found.speak_for)))

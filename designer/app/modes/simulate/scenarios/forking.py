@@ -24,7 +24,7 @@ _WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
 
 
 @record
-class Branch:
+class ForkedRun:
     """A computed run with its scenario and fork point.
 
     ``parent`` is an index into the branches, None for a root run; ``at_ms`` counts from the start of the run.
@@ -40,10 +40,10 @@ class Branch:
 class Branches:
     """The runs of one design in request order, and the index of the displayed one."""
 
-    rows: tuple[Branch, ...] = ()
+    rows: tuple[ForkedRun, ...] = ()
     shown: int = 0
 
-    def added(self, branch: Branch) -> "Branches":
+    def added(self, branch: ForkedRun) -> "Branches":
         """Add and select a run. A run of another design resets the list; a duplicate selects the existing run."""
         rows = self.rows
         if rows and rows[0].facts.design is not branch.facts.design:
@@ -54,7 +54,7 @@ class Branches:
         if len(rows) >= _MAX_BRANCHES:
             rows = ()
         parent = branch.parent if rows else None
-        return Branches((*rows, Branch(branch.scenario, branch.facts, parent, branch.at_ms)), len(rows))
+        return Branches((*rows, ForkedRun(branch.scenario, branch.facts, parent, branch.at_ms)), len(rows))
 
     def showing(self, place: int) -> "Branches":
         return Branches(self.rows, place)

@@ -14,7 +14,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     scenario_title,
 )
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import PADDING, push_button
 from designer.base.texts import msg, msg_in
 from designer.editing.commands.variants import AddScenario, RemoveScenario, ReplaceScenario
@@ -53,7 +53,7 @@ class SavedScenarios(QWidget):
             name, design.id, scenario.movement, scenario.actions, begins_at_min=scenario.begins_at_min
         )
         if self._controller.run(command):
-            self._controller.notify(Notice(msg("The scenario was saved; Undo removes it."), Severity.DONE))
+            self._controller.notify(Notice(msg("The scenario was saved; Undo removes it."), NoticeSeverity.DONE))
 
     def _ask_change(self) -> None:
         design, scenario = self._controller.design, self._list.scenario
@@ -72,4 +72,4 @@ class SavedScenarios(QWidget):
         scenario = self._list.scenario
         if scenario is not None and self._controller.run(RemoveScenario(scenario.id)):
             text = msg("The scenario {name} was removed; Undo restores it.", name=scenario.name)
-            self._controller.notify(Notice(text, Severity.DONE))
+            self._controller.notify(Notice(text, NoticeSeverity.DONE))

@@ -11,7 +11,7 @@ from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.standard_scenarios import (
     AD_HOC_ID,
     Offer,
-    Parameter,
+    ScenarioParameter,
     has_same_events,
     parameters_of,
     standard_failures,
@@ -27,14 +27,14 @@ from designer.model.scenario import Movement, Scenario
 _OFFER_INDEX = int(Qt.ItemDataRole.UserRole)
 _HEADINGS = (msg_in("scenarios", "Move"), msg_in("scenarios", "Fail"), msg_in("scenarios", "Saved"))
 _LABELS = {
-    Parameter.VM: msg("VM"),
-    Parameter.VOLUME: msg("Volume"),
-    Parameter.NODE: msg_in("movement", "Node"),
-    Parameter.ARRAY: msg("Array"),
-    Parameter.SWITCH: msg("Switch"),
-    Parameter.ROUTE: msg("Route"),
-    Parameter.TO: msg_in("movement", "To"),
-    Parameter.KIND: msg_in("movement", "Type"),
+    ScenarioParameter.VM: msg("VM"),
+    ScenarioParameter.VOLUME: msg("Volume"),
+    ScenarioParameter.NODE: msg_in("movement", "Node"),
+    ScenarioParameter.ARRAY: msg("Array"),
+    ScenarioParameter.SWITCH: msg("Switch"),
+    ScenarioParameter.ROUTE: msg("Route"),
+    ScenarioParameter.TO: msg_in("movement", "To"),
+    ScenarioParameter.KIND: msg_in("movement", "Type"),
 }
 
 
@@ -56,7 +56,7 @@ class ScenarioList(QWidget):
         self.offers: tuple[Offer, ...] = ()
         self.rows = self._build_rows()
         self._form = form(margins=(UNIT, 0))
-        self.boxes = {parameter: self._add_box(parameter) for parameter in Parameter}
+        self.boxes = {parameter: self._add_box(parameter) for parameter in ScenarioParameter}
         self.setLayout(column(grows(self.rows), self._form, margins=(2 * UNIT, 0, 2 * UNIT, 2 * UNIT)))
         self._show_choices()
 
@@ -125,7 +125,7 @@ class ScenarioList(QWidget):
         rows.currentRowChanged.connect(self._show_choices)
         return rows
 
-    def _add_box(self, parameter: Parameter) -> QComboBox:
+    def _add_box(self, parameter: ScenarioParameter) -> QComboBox:
         box = QComboBox()
         box.setAccessibleName(self._context.text(_LABELS[parameter]))
         box.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
@@ -156,11 +156,11 @@ class ScenarioList(QWidget):
                 box.setCurrentIndex(box.findData(choices[parameter].value))
         self.current_changed.emit()
 
-    def _set_parameter(self, parameter: Parameter, index: int) -> None:
-        if parameter is Parameter.VM:
+    def _set_parameter(self, parameter: ScenarioParameter, index: int) -> None:
+        if parameter is ScenarioParameter.VM:
             # Another VM starts from its own defaults: it may be at the other site, or not be a VM.
-            self._wanted.pop(Parameter.TO, None)
-            self._wanted.pop(Parameter.KIND, None)
+            self._wanted.pop(ScenarioParameter.TO, None)
+            self._wanted.pop(ScenarioParameter.KIND, None)
         self._wanted[parameter] = self.boxes[parameter].itemData(index)
         self._update_offers()
         self._show_choices()

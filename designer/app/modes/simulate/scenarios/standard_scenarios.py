@@ -19,7 +19,7 @@ AD_HOC_ID = "run"
 LONGEST_NAME = 120
 
 
-class Parameter(StrEnum):
+class ScenarioParameter(StrEnum):
     """What the user can change in a standard scenario."""
 
     VM = "vm"
@@ -33,10 +33,10 @@ class Parameter(StrEnum):
 
 
 @record
-class Choice:
+class ParameterChoice:
     """The values of a parameter with their names, and the value in use."""
 
-    parameter: Parameter
+    parameter: ScenarioParameter
     options: Mapping[str, Message | str]
     value: str
 
@@ -47,7 +47,7 @@ class Offer:
 
     title: Message | str
     scenario: Scenario
-    choices: tuple[Choice, ...] = ()
+    choices: tuple[ParameterChoice, ...] = ()
 
 
 def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
@@ -58,11 +58,11 @@ def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]
         return
     if design.vms:
         yield _migration(design, wanted)
-    node = _choice(Parameter.NODE, _node_names(design), wanted, design.vms[0].node if design.vms else None)
+    node = _choice(ScenarioParameter.NODE, _node_names(design), wanted, design.vms[0].node if design.vms else None)
     yield _move(msg("Drain a node"), Movement(kind=MovementKind.DRAIN, node=node.value), node)
     if volumes := {lun.id: lun.name for lun in design.luns if lun.csv}:
-        volume = _choice(Parameter.VOLUME, volumes, wanted)
-        to = _choice(Parameter.TO, _node_names(design), wanted, _remote_node(design, design.nodes[0].id))
+        volume = _choice(ScenarioParameter.VOLUME, volumes, wanted)
+        to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _remote_node(design, design.nodes[0].id))
         movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.value, to=to.value)
         yield _move(msg("Move a volume"), movement, volume, to)
     if design.replica is None:
@@ -78,7 +78,7 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     if not design.nodes:
         return
     busiest = max(design.nodes, key=lambda node: len(design.vms_on(node.id)))
-    node = _choice(Parameter.NODE, _node_names(design), wanted, busiest.id)
+    node = _choice(ScenarioParameter.NODE, _node_names(design), wanted, busiest.id)
     yield Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
     yield from (Offer(site.name, failure(f"site:{site.id}")) for site in design.sites)
     for title, links in (
@@ -88,13 +88,13 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
         if links:
             yield Offer(title, failure("+".join(f"link:{link.id}" for link in links)))
     if design.switches:
-        switch = _choice(Parameter.SWITCH, {switch.id: switch.name for switch in design.switches}, wanted)
+        switch = _choice(ScenarioParameter.SWITCH, {switch.id: switch.name for switch in design.switches}, wanted)
         yield Offer(msg("A switch"), failure(f"switch:{switch.value}"), (switch,))
     if design.network_links[1:]:
-        route = _choice(Parameter.ROUTE, {link.id: link.name for link in design.network_links}, wanted)
+        route = _choice(ScenarioParameter.ROUTE, {link.id: link.name for link in design.network_links}, wanted)
         yield Offer(msg("A route"), failure(f"link:{route.value}"), (route,))
     if design.arrays:
-        array = _choice(Parameter.ARRAY, {array.id: array.name for array in design.arrays}, wanted)
+        array = _choice(ScenarioParameter.ARRAY, {array.id: array.name for array in design.arrays}, wanted)
         yield Offer(msg("An array"), failure(f"array:{array.value}"), (array,))
     if design.witness is not None:
         yield Offer(msg("The witness"), failure("witness"))
@@ -175,24 +175,27 @@ def _movement_title(design: Design, movement: Movement) -> Message:
 def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
     """Offer the move of one role, by default to the other site. Only a VM can be migrated."""
     first_vm = next((vm.id for vm in design.vms if vm.is_vm), None)
-    vm = _choice(Parameter.VM, {vm.id: vm.name for vm in design.vms}, wanted, first_vm)
+    vm = _choice(ScenarioParameter.VM, {vm.id: vm.name for vm in design.vms}, wanted, first_vm)
     role = design.vm(vm.value)
-    to = _choice(Parameter.TO, _node_names(design, without=role.node), wanted, _remote_node(design, role.node))
+    to = _choice(ScenarioParameter.TO, _node_names(design, without=role.node), wanted, _remote_node(design, role.node))
     kinds = (MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE) if role.is_vm else (MovementKind.MOVE,)
-    kind = _choice(Parameter.KIND, {kind.value: movement_kind_name(kind) for kind in kinds}, wanted)
+    kind = _choice(ScenarioParameter.KIND, {kind.value: movement_kind_name(kind) for kind in kinds}, wanted)
     movement = Movement(kind=MovementKind(kind.value), vm=vm.value, to=to.value)
     return _move(msg("Move a role") if first_vm is None else msg("Migrate a VM"), movement, vm, to, kind)
 
 
-def _move(title: Message, movement: Movement, *choices: Choice) -> Offer:
+def _move(title: Message, movement: Movement, *choices: ParameterChoice) -> Offer:
     return Offer(title, Scenario(id=AD_HOC_ID, name=movement.kind.value, movement=movement), choices)
 
 
 def _choice(
-    parameter: Parameter, options: Mapping[str, Message | str], wanted: Mapping[str, str], default: str | None = None
-) -> Choice:
+    parameter: ScenarioParameter,
+    options: Mapping[str, Message | str],
+    wanted: Mapping[str, str],
+    default: str | None = None,
+) -> ParameterChoice:
     value = next(value for value in (wanted.get(parameter), default, *options) if value and value in options)
-    return Choice(parameter, options, value)
+    return ParameterChoice(parameter, options, value)
 
 
 def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:

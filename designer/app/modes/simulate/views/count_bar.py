@@ -8,7 +8,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING
 from designer.drawing.graphics.ink import Role
 from designer.drawing.symbols.display_state import STATUS_ROLE
-from designer.drawing.symbols.vm_tally import Count
+from designer.drawing.symbols.vm_tally import StatusCount
 
 _FIGURE_POINTS, _NAME_POINTS = 16.0, 10.0
 
@@ -18,7 +18,7 @@ class CountBar(QLabel):
         super().__init__()
         self._context = context
         self._scale = 1.0
-        self.counts: tuple[Count, ...] = ()
+        self.counts: tuple[StatusCount, ...] = ()
         self.setTextFormat(Qt.TextFormat.RichText)
         self.setStyleSheet(
             f"background: #{context.ink[Role.CANVAS]}; color: #{context.ink[Role.DIM]}; padding: 6px {PADDING}px 0;"
@@ -29,7 +29,7 @@ class CountBar(QLabel):
         self.setFont(interface_font(_NAME_POINTS * scale))
         self._write()
 
-    def show_counts(self, counts: tuple[Count, ...]) -> None:
+    def show_counts(self, counts: tuple[StatusCount, ...]) -> None:
         if counts != self.counts:
             self.counts = counts
             self._write()

@@ -12,7 +12,7 @@ from designer.app import layouts
 from designer.app.layouts import grows
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, ROW, filter_field
 from designer.base.texts import Decimal, msg, msg_in
 from designer.base.units import US_PER_S
@@ -37,7 +37,7 @@ class EventTable(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._rows: tuple[Row, ...] = ()
+        self._rows: tuple[FactRow, ...] = ()
         self._shown: tuple[int, ...] = ()
         self._place = -1
         self.table = FactTable(context, "eventTable")
@@ -96,20 +96,22 @@ class EventTable(QWidget):
         for column in (2, 3):
             self.table.setColumnHidden(column, self.width() < _ALL_COLUMNS_FROM)
 
-    def _row(self, facts: RunFacts, step: Step) -> Row:
+    def _row(self, facts: RunFacts, step: Step) -> FactRow:
         text = self._context.text
         shown = text(step.text)
         before, after = (facts.storage.state_word(step.subject, state) for state in (step.before, step.after))
         transition = f"{before} → {after}" if before and after else after
         time_s = Decimal(step.time_us / US_PER_S, 3, keep_zeros=False)
-        return Row(
+        return FactRow(
             (
-                Cell(str(step.n), Role.DIM, right=True, hint=text(msg("Toggle breakpoint"))),
-                Cell(text(msg("{value}\u00a0s", value=time_s)), right=True),
-                Cell(text(PHASE[step.phase]), Role.DIM),
-                Cell(text(facts.subject_text(step))),
-                Cell(shown, hint=f"{shown}\n{transition}".strip(), wraps=True),
-                Cell("" if step.cause is None else f"#{step.cause}", Role.PRIMARY, hint=self._cause_hint(facts, step)),
+                FactCell(str(step.n), Role.DIM, right=True, hint=text(msg("Toggle breakpoint"))),
+                FactCell(text(msg("{value}\u00a0s", value=time_s)), right=True),
+                FactCell(text(PHASE[step.phase]), Role.DIM),
+                FactCell(text(facts.subject_text(step))),
+                FactCell(shown, hint=f"{shown}\n{transition}".strip(), wraps=True),
+                FactCell(
+                    "" if step.cause is None else f"#{step.cause}", Role.PRIMARY, hint=self._cause_hint(facts, step)
+                ),
             ),
             str(step.n),
         )
@@ -130,10 +132,10 @@ class EventTable(QWidget):
             msg_in("column", "Change"),
         )
         first = [
-            Cell("#", right=True),
-            *(Cell(self._context.text(text), right=number == 0) for number, text in enumerate(texts)),
+            FactCell("#", right=True),
+            *(FactCell(self._context.text(text), right=number == 0) for number, text in enumerate(texts)),
         ]
-        headings = [*first, Cell(self._context.text(msg_in("column", "Cause")))]
+        headings = [*first, FactCell(self._context.text(msg_in("column", "Cause")))]
         self.table.painter.marked_row = -1
         self.table.facts.show(headings, [self._rows[place] for place in self._shown])
         number, time, cause = (self._needed_width(column) for column in (0, 1, 5))
@@ -143,7 +145,7 @@ class EventTable(QWidget):
 
     def _needed_width(self, column: int) -> int:
         cells = (row.cells[column] for row in self._rows)
-        longest = max(cells, key=lambda cell: len(cell.text), default=Cell(""))
+        longest = max(cells, key=lambda cell: len(cell.text), default=FactCell(""))
         return max(self.table.painter.needed_width(longest), self.table.heading_width(column))
 
     def _fit_rows(self, first: int) -> None:
@@ -179,13 +181,13 @@ class EventTable(QWidget):
             self.step_chosen.emit(self._shown[index.row()])
 
 
-def _matches(row: Row, word: str) -> bool:
+def _matches(row: FactRow, word: str) -> bool:
     if numbers := _STEP_RANGE.fullmatch(word):
         return int(numbers[1]) <= int(row.key) <= int(numbers[2])
     return any(word in cell.text.casefold() for cell in row.cells)
 
 
-def _with_breakpoint(row: Row, *, is_halt: bool) -> Row:
+def _with_breakpoint(row: FactRow, *, is_halt: bool) -> FactRow:
     number = f"● {row.key}" if is_halt else row.key
     return (
         row if row.cells[0].text == number else replace(row, cells=(replace(row.cells[0], text=number), *row.cells[1:]))

@@ -15,7 +15,7 @@ from designer.drawing.graphics.ink import Face, Role
 
 
 @record
-class Figure:
+class StripMetric:
     """One metric: its name, current value, colour role and tooltip."""
 
     name: Message
@@ -31,7 +31,7 @@ class NumberStrip(QWidget):
         super().__init__()
         self._context = context
         self._labels: list[tuple[QLabel, QLabel]] = []
-        self._shown: tuple[Figure, ...] = ()
+        self._shown: tuple[StripMetric, ...] = ()
         self.setObjectName("plainArea")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -39,10 +39,10 @@ class NumberStrip(QWidget):
         self.setLayout(self._grid)
 
     @property
-    def figures(self) -> tuple[Figure, ...]:
+    def figures(self) -> tuple[StripMetric, ...]:
         return self._shown
 
-    def show_figures(self, figures: Sequence[Figure]) -> None:
+    def show_figures(self, figures: Sequence[StripMetric]) -> None:
         """Show these metrics, recreating the labels only if their count changes."""
         if len(figures) != len(self._labels):
             self._rebuild(len(figures))
@@ -52,7 +52,7 @@ class NumberStrip(QWidget):
                 self._fill(place, figure)
         self._shown = tuple(figures)
 
-    def _fill(self, place: int, figure: Figure) -> None:
+    def _fill(self, place: int, figure: StripMetric) -> None:
         name, value = self._labels[place]
         name.setText(self._context.text(figure.name))
         value.setText(self._context.text(figure.value))

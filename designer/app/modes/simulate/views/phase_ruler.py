@@ -33,7 +33,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
-from designer.film.chapters import Chapter
+from designer.film.chapters import FilmChapter
 
 _HEAD = 8
 _BAND = 24
@@ -44,11 +44,11 @@ _NAME_MARGIN = 6
 _MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
 _MOST_BANDS_OF_ONE_MOVE = 12
-_NOT_OF_A_MOVE = frozenset({*Chapter, Phase.RESYNC})
+_NOT_OF_A_MOVE = frozenset({*FilmChapter, Phase.RESYNC})
 
 
 @record
-class Band:
+class PhaseBand:
     """Consecutive steps of one phase, given by the first and last step index."""
 
     first: int
@@ -61,26 +61,26 @@ class Band:
         return self.title or PHASE_NAMES[self.phase]
 
 
-def phase_bands(phases: Sequence[str]) -> tuple[Band, ...]:
+def phase_bands(phases: Sequence[str]) -> tuple[PhaseBand, ...]:
     """Group consecutive equal phases into bands. A single step of an earlier phase does not split a band."""
-    bands: list[Band] = []
+    bands: list[PhaseBand] = []
     seen: set[str] = set()
     for place, phase in enumerate(phases):
         is_aside = phase in seen and place + 1 < len(phases) and phases[place + 1] == bands[-1].phase
         seen.add(phase)
         if bands and (bands[-1].phase == phase or is_aside):
-            bands[-1] = Band(bands[-1].first, place, bands[-1].phase)
+            bands[-1] = PhaseBand(bands[-1].first, place, bands[-1].phase)
         else:
-            bands.append(Band(place, place, phase))
+            bands.append(PhaseBand(place, place, phase))
     return tuple(bands)
 
 
-def _with_moves_joined(bands: Sequence[Band]) -> Iterator[Band]:
+def _with_moves_joined(bands: Sequence[PhaseBand]) -> Iterator[PhaseBand]:
     """Join the interleaved phases of several moves, as in a drain, into one band."""
     for is_move, grouped in groupby(bands, key=lambda band: band.phase not in _NOT_OF_A_MOVE):
         group = tuple(grouped)
         if is_move and len(group) > _MOST_BANDS_OF_ONE_MOVE and any(band.phase == Phase.PRE_CHECK for band in group):
-            yield Band(group[0].first, group[-1].last, Phase.MEMORY, msg("Migrations"))
+            yield PhaseBand(group[0].first, group[-1].last, Phase.MEMORY, msg("Migrations"))
         else:
             yield from group
 
@@ -120,11 +120,11 @@ class PhaseRuler(QWidget):
         self._context = context
         self._playback = playback
         self._pace = Pace(Track(), Clock.EVENT)
-        self._bands: tuple[Band, ...] = ()
+        self._bands: tuple[PhaseBand, ...] = ()
         self._shown = Cursor()
         self._positions: tuple[float, ...] = ()
         self._edges: tuple[float, ...] = ()
-        self._named: frozenset[Band] = frozenset()
+        self._named: frozenset[PhaseBand] = frozenset()
         self.setFont(interface_font(8.5, Face.MEDIUM))
         self._lay_out()
         self.setObjectName("phaseRuler")
@@ -138,10 +138,10 @@ class PhaseRuler(QWidget):
         playback.halts_changed.connect(self.update)
 
     @property
-    def bands(self) -> tuple[Band, ...]:
+    def bands(self) -> tuple[PhaseBand, ...]:
         return self._bands
 
-    def band_area(self, band: Band) -> QRectF:
+    def band_area(self, band: PhaseBand) -> QRectF:
         index = bisect_left(self._bands, band.first, key=lambda other: other.first)
         return QRectF(self._edges[index], _HEAD, self._edges[index + 1] - self._edges[index], _BAND)
 
@@ -199,7 +199,7 @@ class PhaseRuler(QWidget):
             return True
         return super().event(event)
 
-    def _tooltip(self, band: Band) -> str:
+    def _tooltip(self, band: PhaseBand) -> str:
         track = self._pace.track
         begin = track.starts_us[band.first]
         end = track.starts_us[band.last + 1] if band.last + 1 < len(track.starts_us) else track.end.time_us
@@ -253,7 +253,7 @@ class PhaseRuler(QWidget):
     def _x(self, position: float) -> float:
         return _interpolated(position, self._positions, self._edges)
 
-    def _paint_band(self, painter: QPainter, band: Band, here: float) -> None:
+    def _paint_band(self, painter: QPainter, band: PhaseBand, here: float) -> None:
         area = self.band_area(band)
         gap = min(1.0, area.width() / 4)
         area.adjust(gap, 0, -gap, 0)

@@ -6,25 +6,25 @@ from types import MappingProxyType
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.state import Phase
-from designer.film.chapters import Chapter
+from designer.film.chapters import FilmChapter
 from designer.report.terms import PHASE
 
 PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
     {
         **{phase.value: name for phase, name in PHASE.items()},
-        Chapter.HARMLESS: msg_in("phase", "No interruption"),
-        Chapter.FAILURE: msg_in("phase", "Failure"),
-        Chapter.REPAIR: msg_in("phase", "Repair"),
-        Chapter.IO_PAUSE: msg_in("phase", "I/O pause"),
-        Chapter.DETECTION: msg_in("phase", "Detection"),
-        Chapter.QUORUM: msg_in("phase", "Quorum"),
-        Chapter.WAITING: msg_in("phase", "Waiting for nodes"),
-        Chapter.ADMINISTRATOR: msg_in("phase", "Manual intervention"),
-        Chapter.RECOVERY: msg_in("phase", "Recovery"),
-        Chapter.START: msg_in("phase", "VMs start"),
-        Chapter.SHUTDOWN: msg_in("phase", "VMs shut down"),
-        Chapter.BACKLOG: msg_in("phase", "Backlog grows"),
-        Chapter.ADDRESSES: msg_in("phase", "New addresses"),
+        FilmChapter.HARMLESS: msg_in("phase", "No interruption"),
+        FilmChapter.FAILURE: msg_in("phase", "Failure"),
+        FilmChapter.REPAIR: msg_in("phase", "Repair"),
+        FilmChapter.IO_PAUSE: msg_in("phase", "I/O pause"),
+        FilmChapter.DETECTION: msg_in("phase", "Detection"),
+        FilmChapter.QUORUM: msg_in("phase", "Quorum"),
+        FilmChapter.WAITING: msg_in("phase", "Waiting for nodes"),
+        FilmChapter.ADMINISTRATOR: msg_in("phase", "Manual intervention"),
+        FilmChapter.RECOVERY: msg_in("phase", "Recovery"),
+        FilmChapter.START: msg_in("phase", "VMs start"),
+        FilmChapter.SHUTDOWN: msg_in("phase", "VMs shut down"),
+        FilmChapter.BACKLOG: msg_in("phase", "Backlog grows"),
+        FilmChapter.ADDRESSES: msg_in("phase", "New addresses"),
     }
 )
 PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
@@ -45,19 +45,19 @@ PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
         Phase.RETRY: Role.PENDING,
         Phase.RESYNC: Role.REPLICATION,
         Phase.MANUAL: Role.PENDING,
-        Chapter.HARMLESS: Role.ONLINE,
-        Chapter.FAILURE: Role.FAILED,
-        Chapter.REPAIR: Role.SECONDARY,
-        Chapter.IO_PAUSE: Role.PENDING,
-        Chapter.DETECTION: Role.FAILED,
-        Chapter.QUORUM: Role.THIRD,
-        Chapter.WAITING: Role.PENDING,
-        Chapter.ADMINISTRATOR: Role.OFFLINE,
-        Chapter.RECOVERY: Role.ONLINE,
-        Chapter.START: Role.ONLINE,
+        FilmChapter.HARMLESS: Role.ONLINE,
+        FilmChapter.FAILURE: Role.FAILED,
+        FilmChapter.REPAIR: Role.SECONDARY,
+        FilmChapter.IO_PAUSE: Role.PENDING,
+        FilmChapter.DETECTION: Role.FAILED,
+        FilmChapter.QUORUM: Role.THIRD,
+        FilmChapter.WAITING: Role.PENDING,
+        FilmChapter.ADMINISTRATOR: Role.OFFLINE,
+        FilmChapter.RECOVERY: Role.ONLINE,
+        FilmChapter.START: Role.ONLINE,
         Phase.REPLICATION: Role.REPLICATION,
-        Chapter.SHUTDOWN: Role.PENDING,
-        Chapter.BACKLOG: Role.PENDING,
-        Chapter.ADDRESSES: Role.SECONDARY,
+        FilmChapter.SHUTDOWN: Role.PENDING,
+        FilmChapter.BACKLOG: Role.PENDING,
+        FilmChapter.ADDRESSES: Role.SECONDARY,
     }
 )

@@ -15,7 +15,7 @@ from designer.app.modes.simulate.views.run_facts import (
 from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
@@ -128,11 +128,11 @@ class EndingTable(QWidget):
             msg("Data lost"),
             msg("RPO achieved"),
         )
-        heads = [Cell(self._context.text(text), right=place in {3, 5, 6}) for place, text in enumerate(texts)]
+        heads = [FactCell(self._context.text(text), right=place in {3, 5, 6}) for place, text in enumerate(texts)]
         self.table.facts.show(heads, rows)
         self.table.set_widths((120, 130, 150, 110, 110, 110, 110), stretch=2)
 
-    def _vm_row(self, facts: RunFacts, vm: VmState, *, is_dropped: bool) -> Row:
+    def _vm_row(self, facts: RunFacts, vm: VmState, *, is_dropped: bool) -> FactRow:
         text = self._context.text
         is_down = vm.down_since_us is not None
         outage = vm.outage_us
@@ -146,20 +146,20 @@ class EndingTable(QWidget):
             sessions = _NONE
         lost_us = facts.lost_us.get(vm.id, 0)
         rpo = msg("no bound") if lost_us is None else duration_text(lost_us) if lost_us else _NONE
-        return Row(
+        return FactRow(
             (
-                Cell(facts.name_of(vm.id), bold=True),
-                Cell(facts.name_of(vm.node)),
-                Cell(text(vm_text(vm)), vm_role(vm), bold=True),
-                Cell(text(length), Role.FAILED if is_down else Role.TEXT, right=True),
-                Cell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
-                Cell(_NONE, Role.DIM, right=True),
-                Cell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),
+                FactCell(facts.name_of(vm.id), bold=True),
+                FactCell(facts.name_of(vm.node)),
+                FactCell(text(vm_text(vm)), vm_role(vm), bold=True),
+                FactCell(text(length), Role.FAILED if is_down else Role.TEXT, right=True),
+                FactCell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
+                FactCell(_NONE, Role.DIM, right=True),
+                FactCell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),
             ),
             vm.id,
         )
 
-    def _pair_rows(self, facts: RunFacts) -> list[Row]:
+    def _pair_rows(self, facts: RunFacts) -> list[FactRow]:
         text, end = self._context.text, facts.timeline.end
         rows = []
         for pair, account in zip(end.pairs, end.writes, strict=True):
@@ -170,15 +170,15 @@ class EndingTable(QWidget):
             side = facts.name_of(pair.writable) if pair.writable else _NONE
             state = facts.storage.pair_state(pair) if pair.target is not None else _NONE
             rows.append(
-                Row(
+                FactRow(
                     (
-                        Cell(facts.name_of(pair.id), bold=True),
-                        Cell(side, hint=text(msg("The side that hosts can write to"))),
-                        Cell(state, pair_role(pair.state) if pair.target is not None else Role.DIM, bold=True),
-                        Cell(_NONE, Role.DIM, right=True),
-                        Cell(_NONE, Role.DIM),
-                        Cell(text(lost), role, right=True, bold=is_lost),
-                        Cell(text(written), role, right=True),
+                        FactCell(facts.name_of(pair.id), bold=True),
+                        FactCell(side, hint=text(msg("The side that hosts can write to"))),
+                        FactCell(state, pair_role(pair.state) if pair.target is not None else Role.DIM, bold=True),
+                        FactCell(_NONE, Role.DIM, right=True),
+                        FactCell(_NONE, Role.DIM),
+                        FactCell(text(lost), role, right=True, bold=is_lost),
+                        FactCell(text(written), role, right=True),
                     ),
                     pair.id,
                 )

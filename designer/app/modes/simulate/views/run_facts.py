@@ -10,7 +10,7 @@ from functools import cached_property
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
-from designer.app.modes.simulate.views.number_strip import Figure
+from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
 from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
@@ -22,8 +22,8 @@ from designer.engine.kernel.state import (
     REPLICA,
     STANDBY_CLUSTER,
     ClusterState,
-    Health,
     NodeCondition,
+    PartHealth,
     Phase,
     Procedure,
     ProcedureKind,
@@ -31,7 +31,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
-from designer.engine.kernel.timeline import Moment, Outcome, Step, Timeline
+from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
 from designer.film.chapters import told_phases
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
@@ -81,7 +81,7 @@ class RunFacts:
 
     # Metrics
 
-    def figures(self, place: int, moment: Moment) -> tuple[Figure, ...]:
+    def figures(self, place: int, moment: Moment) -> tuple[StripMetric, ...]:
         """Return the strip's metrics at a moment; ``place`` is the moment's step index."""
         copying = (self._sent(place, moment), self._throughput(moment)) if self.timeline.sent_kib else ()
         storage = (self.storage.figure(moment.state),) if self.design.pools or not self.design.is_single_site else ()
@@ -135,7 +135,7 @@ class RunFacts:
         share = min(1.0, (time_us - procedure.since_us) / stage.duration_us) if stage.duration_us else 1.0
         return round(stage.volume_kib * share)
 
-    def _blackout(self, moment: Moment) -> Figure:
+    def _blackout(self, moment: Moment) -> StripMetric:
         outages = [vm.outage_us for vm in moment.state.vms]
         outages += [moment.time_us - vm.down_since_us for vm in moment.state.vms if vm.down_since_us is not None]
         longest = max(outages, default=0)
@@ -143,26 +143,26 @@ class RunFacts:
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")
             shown = msg("over {length}", length=duration_text(longest))
-            return Figure(msg("blackout"), shown, Role.FAILED, origin)
+            return StripMetric(msg("blackout"), shown, Role.FAILED, origin)
         role = Role.PENDING if is_down else Role.TEXT
         caveats = caveats_note(self.design, Result.MIGRATION if self.timeline.rounds else Result.RECOVERY)
         origin = sentences(msg("The longest interruption of any VM so far."), figures_note(self.design), caveats)
         has_any = longest > 0 or is_down
-        return Figure(msg("blackout"), duration_text(longest) if has_any else _NONE, role, origin)
+        return StripMetric(msg("blackout"), duration_text(longest) if has_any else _NONE, role, origin)
 
-    def _sent(self, place: int, moment: Moment) -> Figure:
+    def _sent(self, place: int, moment: Moment) -> StripMetric:
         mib = self.sent_kib(place, moment) // KIB_PER_MIB
         shown = msg("{value}\u00a0MiB", value=mib) if mib else _NONE
-        return Figure(msg("sent"), shown, origin=msg("Memory sent over the migration network."))
+        return StripMetric(msg("sent"), shown, origin=msg("Memory sent over the migration network."))
 
-    def _throughput(self, moment: Moment) -> Figure:
+    def _throughput(self, moment: Moment) -> StripMetric:
         rates = [
             (interval.volume_kib / KIB_PER_MIB) / ((interval.end_us - interval.start_us) / US_PER_S)
             for interval in moment.intervals
             if interval.volume_kib and interval.end_us > interval.start_us and interval.fraction < 1
         ]
         shown = msg("{value}\u00a0MiB/s", value=Decimal(sum(rates), 0)) if rates else _NONE
-        return Figure(msg("link"), shown, origin=msg("Current throughput of the migration network."))
+        return StripMetric(msg("link"), shown, origin=msg("Current throughput of the migration network."))
 
     # Objects
 
@@ -200,7 +200,7 @@ class RunFacts:
     def _link_states(self, state: ClusterState) -> Iterator[ObjectState]:
         shown = {link.id for link in self.design.replication_links} | {link.id for link in self.design.network_links}
         for link in state.links:
-            if link.id in shown or link.health is Health.DOWN:
+            if link.id in shown or link.health is PartHealth.DOWN:
                 yield ObjectState(link.id, self.name_of(link.id), msg_in("kind", "Link"), *health_words(link.health))
         for subject, cluster, quorum in self._clusters(state):
             witness = state.replica.standby_witness if state.replica and subject != CLUSTER else state.witness
@@ -244,22 +244,22 @@ def _votes_text(votes: int) -> Message:
     return msg_n("{n} vote", "{n} votes", votes)
 
 
-def votes_figure(quorum: QuorumState) -> Figure:
+def votes_figure(quorum: QuorumState) -> StripMetric:
     """Return the metric of votes held out of the total, with the quorum threshold as its tooltip."""
     origin = msg("Votes needed for quorum: {need}.", need=quorum.need)
     if not quorum.settled:
-        return Figure(msg("votes"), msg("regrouping"), Role.PENDING, origin)
+        return StripMetric(msg("votes"), msg("regrouping"), Role.PENDING, origin)
     if not quorum.living:
-        return Figure(msg("votes"), msg("no quorum"), Role.FAILED, origin)
-    return Figure(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
+        return StripMetric(msg("votes"), msg("no quorum"), Role.FAILED, origin)
+    return StripMetric(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
 
 
 def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
     if timeline.is_idle:
         return msg("There was nothing to move.")
-    if timeline.outcome is not Outcome.COMPLETED and _is_planned_failover(timeline):
+    if timeline.outcome is not RunOutcome.COMPLETED and _is_planned_failover(timeline):
         return msg("The planned failover did not move every replicated VM.")
-    if timeline.outcome is Outcome.STOPPED and not timeline.still_down:
+    if timeline.outcome is RunOutcome.STOPPED and not timeline.still_down:
         return (
             msg("All VMs run again after manual intervention or a repair.")
             if only_vms
@@ -267,22 +267,22 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
         )
     if not only_vms:
         return {
-            Outcome.COMPLETED: msg("Completed: all roles are running at their destination."),
-            Outcome.CANCELLED: msg("Cancelled: the role kept running at the source without interruption."),
-            Outcome.FAILED: msg("The move failed; the role was interrupted."),
-            Outcome.REFUSED: msg("Rejected: the move did not start."),
-            Outcome.UNAFFECTED: msg("No role was affected."),
-            Outcome.RECOVERED: msg("All roles recovered automatically."),
-            Outcome.STOPPED: msg("Roles stay down until manual intervention or a repair."),
+            RunOutcome.COMPLETED: msg("Completed: all roles are running at their destination."),
+            RunOutcome.CANCELLED: msg("Cancelled: the role kept running at the source without interruption."),
+            RunOutcome.FAILED: msg("The move failed; the role was interrupted."),
+            RunOutcome.REFUSED: msg("Rejected: the move did not start."),
+            RunOutcome.UNAFFECTED: msg("No role was affected."),
+            RunOutcome.RECOVERED: msg("All roles recovered automatically."),
+            RunOutcome.STOPPED: msg("Roles stay down until manual intervention or a repair."),
         }[timeline.outcome]
     return {
-        Outcome.COMPLETED: msg("Completed: all VMs are running at their destination."),
-        Outcome.CANCELLED: msg("Cancelled: the VM kept running at the source without interruption."),
-        Outcome.FAILED: msg("The migration failed; the VM was interrupted."),
-        Outcome.REFUSED: msg("Rejected: the migration did not start."),
-        Outcome.UNAFFECTED: msg("No VM was affected."),
-        Outcome.RECOVERED: msg("All VMs recovered automatically."),
-        Outcome.STOPPED: msg("VMs stay down until manual intervention or a repair."),
+        RunOutcome.COMPLETED: msg("Completed: all VMs are running at their destination."),
+        RunOutcome.CANCELLED: msg("Cancelled: the VM kept running at the source without interruption."),
+        RunOutcome.FAILED: msg("The migration failed; the VM was interrupted."),
+        RunOutcome.REFUSED: msg("Rejected: the migration did not start."),
+        RunOutcome.UNAFFECTED: msg("No VM was affected."),
+        RunOutcome.RECOVERED: msg("All VMs recovered automatically."),
+        RunOutcome.STOPPED: msg("VMs stay down until manual intervention or a repair."),
     }[timeline.outcome]
 
 
@@ -290,10 +290,10 @@ def _is_planned_failover(timeline: Timeline) -> bool:
     return any(step.subject == REPLICA and step.phase is Phase.PRE_CHECK for step in timeline.steps)
 
 
-def outcome_role(outcome: Outcome) -> Role:
-    if outcome in {Outcome.COMPLETED, Outcome.UNAFFECTED, Outcome.RECOVERED}:
+def outcome_role(outcome: RunOutcome) -> Role:
+    if outcome in {RunOutcome.COMPLETED, RunOutcome.UNAFFECTED, RunOutcome.RECOVERED}:
         return Role.ONLINE
-    return Role.PENDING if outcome in {Outcome.CANCELLED, Outcome.REFUSED} else Role.FAILED
+    return Role.PENDING if outcome in {RunOutcome.CANCELLED, RunOutcome.REFUSED} else Role.FAILED
 
 
 def vm_text(vm: VmState) -> Message:

@@ -2,7 +2,7 @@
 
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.state import ClusterState
@@ -27,12 +27,12 @@ class StateTable(FactTable):
         for item in facts.objects(state):
             is_new = before.get(item.id) != item
             rows.append(
-                Row(
+                FactRow(
                     (
-                        Cell(item.name, bold=is_new),
-                        Cell(text(item.kind), Role.DIM),
-                        Cell(text(item.state), item.role, bold=True),
-                        Cell(text(item.detail), bold=is_new, hint=text(item.detail)),
+                        FactCell(item.name, bold=is_new),
+                        FactCell(text(item.kind), Role.DIM),
+                        FactCell(text(item.state), item.role, bold=True),
+                        FactCell(text(item.detail), bold=is_new, hint=text(item.detail)),
                     ),
                     item.id,
                 )
@@ -40,5 +40,7 @@ class StateTable(FactTable):
         if self.facts.rows:
             self.facts.change(rows)
             return
-        self.facts.show([Cell(text(name)) for name in (msg("Object"), msg("Type"), msg("State"), msg("Detail"))], rows)
+        self.facts.show(
+            [FactCell(text(name)) for name in (msg("Object"), msg("Type"), msg("State"), msg("Detail"))], rows
+        )
         self.set_widths((150, 130, 190, 300), stretch=3)

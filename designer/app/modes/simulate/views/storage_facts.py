@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from designer.app.modes.simulate.views.number_strip import Figure
+from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.drawing.graphics.ink import Role
@@ -14,8 +14,8 @@ from designer.engine.kernel.state import (
     REPLICA,
     ClusterState,
     FabricCondition,
-    Health,
     PairCondition,
+    PartHealth,
     ReplicaStatus,
 )
 from designer.film.replica_captions import protection_texts
@@ -74,23 +74,23 @@ class StorageFacts:
             return words_of(self.design, lun).state(PairState(state))
         return state
 
-    def figure(self, state: ClusterState) -> Figure:
+    def figure(self, state: ClusterState) -> StripMetric:
         pairs = [pair for pair in state.pairs if pair.target is not None]
         if state.replica is not None:
-            return Figure(msg("replication"), *_REPLICA_STATES[state.replica.status])
+            return StripMetric(msg("replication"), *_REPLICA_STATES[state.replica.status])
         if pool := self.design.pool:
-            return Figure(msg("pool"), *self._pool_state(state, pool), msg("Whether the pool has all its copies."))
+            return StripMetric(msg("pool"), *self._pool_state(state, pool), msg("Whether the pool has all its copies."))
         if not pairs:
-            return Figure(msg("replication"), _NONE)
+            return StripMetric(msg("replication"), _NONE)
         worst = max(pairs, key=lambda pair: _pair_rank(pair.state))
         if worst.state is PairState.SYNCHRONIZED and self._has_lost_array(state, pairs):
             # The steps that change the pairs' states follow the failure within the same instant.
-            return Figure(msg("replication"), msg("array down"), Role.FAILED, msg("The worst state of any pair."))
+            return StripMetric(msg("replication"), msg("array down"), Role.FAILED, msg("The worst state of any pair."))
         shown: Message | str = self.pair_state(worst)
         count = sum(self.pair_state(pair) == shown for pair in pairs)
         if count < len(pairs):
             shown = msg("{n} of {total} {state}", n=count, total=len(pairs), state=self.pair_state(worst))
-        return Figure(msg("replication"), shown, pair_role(worst.state), msg("The worst state of any pair."))
+        return StripMetric(msg("replication"), shown, pair_role(worst.state), msg("The worst state of any pair."))
 
     def _pool_state(self, state: ClusterState, pool: StoragePool) -> tuple[Message, Role]:
         health = dict(storage_healths(self.design, state)).get(pool.id)
@@ -104,7 +104,7 @@ class StorageFacts:
 
     @staticmethod
     def _has_lost_array(state: ClusterState, pairs: list[PairCondition]) -> bool:
-        down = {array.id for array in state.arrays if array.health is Health.DOWN}
+        down = {array.id for array in state.arrays if array.health is PartHealth.DOWN}
         return any(pair.source in down or pair.target in down for pair in pairs)
 
     def objects(self, state: ClusterState) -> Iterator[ObjectState]:
@@ -120,7 +120,7 @@ class StorageFacts:
                 role = Role.FAILED if lost else Role.PENDING
                 yield ObjectState(fabric.site, self.design.name_of(fabric.site), msg("Host fabric"), text, role)
         for mediator in self.design.mediators:
-            health = Health.DOWN if mediator.id in dict(storage_healths(self.design, state)) else Health.UP
+            health = PartHealth.DOWN if mediator.id in dict(storage_healths(self.design, state)) else PartHealth.UP
             yield ObjectState(mediator.id, mediator.name, msg("Mediator"), *health_words(health))
         for pool in self.design.pools:
             failed = tuple(self.design.name_of(node.id) for node in state.nodes if node.lost_drive)
@@ -162,5 +162,5 @@ def _pair_rank(state: PairState) -> int:
     return (Role.ONLINE, Role.PENDING, Role.FAILED).index(pair_role(state))
 
 
-def health_words(health: Health) -> tuple[Message, Role]:
-    return (msg_in("health", "up"), Role.ONLINE) if health is Health.UP else (msg_in("health", "down"), Role.FAILED)
+def health_words(health: PartHealth) -> tuple[Message, Role]:
+    return (msg_in("health", "up"), Role.ONLINE) if health is PartHealth.UP else (msg_in("health", "down"), Role.FAILED)

@@ -7,7 +7,7 @@ import pytest
 
 from designer.analysis.availability.logic.bdd import FALSE, TRUE, Bdd
 from designer.analysis.availability.logic.components import Variable, all_of, any_of
-from designer.analysis.availability.logic.frequencies import Change, Passes, crossings, rates_of
+from designer.analysis.availability.logic.frequencies import DowntimeKind, Passes, crossings, rates_of
 from designer.analysis.availability.logic.states import Level
 
 FAILS, REPAIR = 1e-3, 0.1  # an hour
@@ -142,7 +142,7 @@ def test_equal_functions_are_one():
 def entries_an_hour(diagram, stopped, down, per_hour):
     """How often a true function is entered, by failures and by repairs."""
     root = diagram.with_terminals(stopped, (Level.RUNS, Level.MANUAL))
-    found = crossings(diagram, root, (Change.MANUAL,))
+    found = crossings(diagram, root, (DowntimeKind.MANUAL,))
     reach = Passes(diagram, [root])
     reached = reach.reach(down, root)
     return sum(
