@@ -27,7 +27,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
-from designer.engine.kernel.tracking.differences import Grouping
+from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.engine.kernel.tracking.residents import Residents
 from designer.engine.kernel.tracking.storage import StorageAnswers
@@ -70,8 +70,8 @@ class Plan:
         self.procedures = ProcedureIndex()
         self.residents = Residents(self.design, self.procedures)
         self.storage = StorageAnswers(self.design, self.down)
-        self.pairs_by_state: Grouping[PairCondition] = Grouping(attrgetter("state"))
-        self._groups_by_trouble = Grouping(self._is_troubled)
+        self.pairs_by_state: GroupIndex[PairCondition] = GroupIndex(attrgetter("state"))
+        self._groups_by_trouble = GroupIndex(self._is_troubled)
         self._last_down: tuple[object, Down] = (None, Down())
         self._quorums: dict[tuple[Votes, Down], Quorum] = {}
         self._reached: dict[tuple[Down, str], tuple[str, ...]] = {}

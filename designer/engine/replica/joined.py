@@ -35,7 +35,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
-from designer.engine.kernel.tracking.differences import Grouping, changed_places
+from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
 from designer.engine.kernel.tracking.rope import spliced
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
@@ -125,7 +125,7 @@ class JoinedRun:
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
         self.replicated = replicated = {vm.id: rank for rank, vm in enumerate(self.clusters.replicated)}
-        self._replicated_by_condition: Grouping[VmState] = Grouping(lambda vm: vm.id in replicated and vm.condition)
+        self._replicated_by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.id in replicated and vm.condition)
         standby = self.clusters.standby
         self._at_standby = standby.by_id.keys() - self.clusters.primary.by_id.keys() | {standby.nodes[0].site}
         self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)

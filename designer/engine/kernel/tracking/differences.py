@@ -12,7 +12,7 @@ from designer.engine.kernel.tracking.rope import Rope
 _Part = TypeVar("_Part")
 
 
-class Grouping(Generic[_Part]):
+class GroupIndex(Generic[_Part]):
     """Groups a collection of any state by a key, fastest if it differs little from the last one asked about."""
 
     def __init__(self, key_of: Callable[[_Part], Hashable]) -> None:

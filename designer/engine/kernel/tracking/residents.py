@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, Procedure, VmCondition, VmState
-from designer.engine.kernel.tracking.differences import Grouping, changed_places, exchanged
+from designer.engine.kernel.tracking.differences import GroupIndex, changed_places, exchanged
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.model.design import Design
 from designer.resilience.cluster.admission import held_at_least_mib
@@ -39,7 +39,7 @@ class Residents:
         self._procedures: Sequence[Procedure] = ()
         self._places: list[tuple[str, str | None]] = [(vm.id, None) for vm in design.vms]
         self._placement: tuple[tuple[str, str | None], ...] | None = None
-        self._by_condition: Grouping[VmState] = Grouping(lambda vm: vm.condition)
+        self._by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.condition)
         self._present, self._load = Occupancy(design), Occupancy(design)
         self._unattended: set[int] = set()
         self._stale = set(self._index.values())

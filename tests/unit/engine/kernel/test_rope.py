@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from designer.engine.kernel.tracking.differences import Grouping, changed_places
+from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
 from designer.engine.kernel.tracking.rope import CHUNK_LENGTH, Rope, spliced
 
 
@@ -53,7 +53,7 @@ def test_an_edit_copies_one_chunk():
 
 def test_a_grouping_asks_only_for_the_keys_of_changed_parts():
     asked = []
-    by_length, before = Grouping(lambda part: asked.append(part) or len(part)), rope_of(200)
+    by_length, before = GroupIndex(lambda part: asked.append(part) or len(part)), rope_of(200)
     assert by_length.select(before, 5) == ["first"]
     asked.clear()
 
