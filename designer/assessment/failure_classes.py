@@ -128,10 +128,10 @@ def _minimal(design: Design, effects: Mapping[Event, Effect]) -> Iterator[Event]
         return losses.union(route for route, links in routes.items() if links <= losses)
 
     for _, of_one_size in groupby(sorted(effects, key=_size), key=_size):
-        found = {event: (with_routes(_losses(event)), _loss_grade(design, effects[event])) for event in of_one_size}
+        graded = {event: (with_routes(_losses(event)), _loss_grade(design, effects[event])) for event in of_one_size}
         kept = {
             event: (whole, whole_loses)
-            for event, (whole, whole_loses) in found.items()
+            for event, (whole, whole_loses) in graded.items()
             if not any(part <= whole and part_loses >= whole_loses for part, part_loses in smaller)
         }
         smaller += kept.values()

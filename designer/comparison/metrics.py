@@ -239,8 +239,8 @@ def left_off(effect: Effect | None) -> CriterionValue:
 
 def blackout(design: Design) -> CriterionValue:
     """Return the blackout of the worst cross-site live migration in seconds."""
-    found = worst_blackout(design)
-    return CriterionValue(found.time_s, found.reason)
+    worst = worst_blackout(design)
+    return CriterionValue(worst.time_s, worst.reason)
 
 
 def downtime_cell(variant: Assessment) -> CriterionValue:
@@ -251,12 +251,12 @@ def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Crite
     """Return the mean annual downtime per VM, with its causes."""
     if not design.vms:
         return CriterionValue(None, msg("The design has no VM."))
-    found = downtime_of(design, typed)
-    if not found.study.structure.judge.vms:
-        return CriterionValue(None, minutes_reason(found))
+    availability = downtime_of(design, typed)
+    if not availability.study.structure.judge.vms:
+        return CriterionValue(None, minutes_reason(availability))
     return CriterionValue(
-        found.solution.minutes.total,
-        sentences(minutes_reason(found), patching_warning(found.solution.minutes)),
+        availability.solution.minutes.total,
+        sentences(minutes_reason(availability), patching_warning(availability.solution.minutes)),
     )
 
 

@@ -84,7 +84,7 @@ class Recommendation:
 
     @property
     def reasons(self) -> tuple[Message, ...]:
-        return tuple(ground.text for ground in self.grounds)
+        return tuple(reason.text for reason in self.grounds)
 
     @property
     def deciding(self) -> Message:

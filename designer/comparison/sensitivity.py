@@ -37,7 +37,7 @@ class Sensitivity:
 
 def sensitivities(project: Project, design_ids: Sequence[str]) -> tuple[Sensitivity, ...]:
     """Analyse the given designs that have a VM that can run. Raises ``UnknownElement`` for an unknown id."""
-    found = []
+    by_design = []
     for design in (project.design(design_id) for design_id in design_ids):
         known = downtime_of(design, project.reliability)
         if known.study.structure.judge.vms:
@@ -46,5 +46,5 @@ def sensitivities(project: Project, design_ids: Sequence[str]) -> tuple[Sensitiv
             widest = [swing.lever for swing in swings]
             others = [lever for lever in parameters(study, solution, len(solution.parts)) if lever not in widest]
             minutes = solution.minutes.total
-            found.append(Sensitivity(design.id, design.label, minutes, swings, (*widest, *others), study))
-    return tuple(found)
+            by_design.append(Sensitivity(design.id, design.label, minutes, swings, (*widest, *others), study))
+    return tuple(by_design)

@@ -28,11 +28,11 @@ def run(design: Design, scenario: Scenario) -> Timeline:
     simulation = _simulation(design, scenario)
     plan, start = simulation.plan, simulation.start
     steps: list[Step] = []
-    found: list[Violation] = []
+    broken: list[Violation] = []
     state = start
     for step in simulation.steps():
         _shorten_interrupted(steps, state, step)
-        found += simulation.violations(state, step)
+        broken += simulation.violations(state, step)
         steps.append(step)
         state = step.state
     rounds, sent = _memory_sent(plan, steps)
@@ -46,7 +46,7 @@ def run(design: Design, scenario: Scenario) -> Timeline:
         blackout_us=_longest_outage(state, total),
         sent_kib=sent,
         rounds=rounds,
-        violations=tuple(found),
+        violations=tuple(broken),
         tcp_tolerance_us=plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS,
         further=tuple(
             (vm_id, key, plan.resource_name(vm_id, key))

@@ -28,6 +28,6 @@ def with_failover(design: Design, scenario: Scenario) -> Scenario:
     forced = [Loss(LossKind.QUORUM, vm.node or "") for vm in moved if vm.outcome is Outcome.QT][:1]
     at_ms = failed_ms + design.cluster.timings.manual_decision_ms
     actions = (
-        Action(kind=ActionKind.REPAIR, target=str(one), at_ms=at_ms) for one in (*forced, Loss(LossKind.FAILOVER))
+        Action(kind=ActionKind.REPAIR, target=str(loss), at_ms=at_ms) for loss in (*forced, Loss(LossKind.FAILOVER))
     )
     return scenario.evolve(actions=(failure, *actions))

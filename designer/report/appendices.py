@@ -64,14 +64,14 @@ def _merged(table: Table, rows: Sequence[Cells], render: Render) -> Table | None
     names: defaultdict[Cells, list[str]] = defaultdict(list)
     for name, *cells in rows:
         names[tuple(cells)].append(render(_text(name)))
-    found = tuple(
+    merged = tuple(
         (", ".join(alike[start : start + _NAMES_IN_A_ROW]), *cells)
         for cells, alike in names.items()
         for start in range(0, len(alike), _NAMES_IN_A_ROW)
     )
-    if len(found) > min(LONG_ROWS, len(rows) // _LEAST_MERGED):
+    if len(merged) > min(LONG_ROWS, len(rows) // _LEAST_MERGED):
         return None
-    return replace(table, rows=found)
+    return replace(table, rows=merged)
 
 
 def _compact(table: Table, rows: Sequence[Cells], render: Render) -> Iterator[Block]:

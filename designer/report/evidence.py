@@ -117,13 +117,13 @@ def evidence_for(
 
     Waivers are evaluated on the document date, or on ``today`` (YYYY-MM-DD) if there is none.
     """
-    studied, on = [], subject.project.document.date or today
+    results, on = [], subject.project.document.date or today
     for number, variant in enumerate(subject.variants, start=1):
-        studied.append(analysed(variant, translator, ruler, on=on))
+        results.append(analysed(variant, translator, ruler, on=on))
         if progress is not None:
             progress((2 + number / len(subject.variants)) / 3)
-    chosen = next(result for result in studied if result.design.id == subject.design.id)
-    return Evidence(subject.project, tuple(studied), chosen, subject.comparison, translator, ruler, on)
+    chosen = next(result for result in results if result.design.id == subject.design.id)
+    return Evidence(subject.project, tuple(results), chosen, subject.comparison, translator, ruler, on)
 
 
 def analysed(assessment: Assessment, translator: Translator, ruler: TextRuler, *, on: str = "") -> AnalysedDesign:

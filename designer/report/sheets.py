@@ -70,8 +70,8 @@ def divide(view: Rect, paper: SheetSize, across: int = 1) -> Tiling:
     On a single sheet the diagram is never enlarged; a poster fills the width of ``across`` sheets.
     """
     short, tall = paper.size
-    found = [_division(view, width, height, across) for width, height in ((short, tall), (tall, short))]
-    return min(found, key=lambda tiling: (tiling.columns * tiling.rows, -tiling.scale))
+    tilings = [_division(view, width, height, across) for width, height in ((short, tall), (tall, short))]
+    return min(tilings, key=lambda tiling: (tiling.columns * tiling.rows, -tiling.scale))
 
 
 def on_paper(

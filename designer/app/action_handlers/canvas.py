@@ -104,8 +104,8 @@ class CanvasHandlers(QObject):
         design = self._controller.design
         if design is not None:
             sites = [site_of(design, element_id) for element_id in self._controller.selection]
-            found = [site_id for site_id in dict.fromkeys(sites) if site_id is not None]
-            self._controller.select(member for site in found for member in (site, *bounds.members_of(design, site)))
+            site_ids = [site_id for site_id in dict.fromkeys(sites) if site_id is not None]
+            self._controller.select(member for site in site_ids for member in (site, *bounds.members_of(design, site)))
 
     def fit_site(self) -> None:
         """Zoom to the site of the selection; without a selection, cycle through the sites."""

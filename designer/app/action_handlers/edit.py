@@ -218,12 +218,12 @@ class EditHandlers(QObject):
         design = self._controller.design
         if design is not None:
             layers = self._controller.layers.unpickable_layers
-            found = (
+            elements = (
                 element
                 for element in design.elements()
                 if bounds.has_place(element) and layer_of(element) not in layers
             )
-            self._controller.select(element.id for element in found)
+            self._controller.select(element.id for element in elements)
 
     def select_none(self) -> None:
         self._controller.select(())
@@ -241,8 +241,8 @@ class EditHandlers(QObject):
         if design is not None:
             chosen = set(self._controller.selection)
             met = [(link.id, *ends_of(design, link.id)) for link in design.links()]
-            found = [element_id for ids in met if chosen & set(ids) for element_id in ids]
-            self._controller.select((*self._controller.selection, *found))
+            connected = [element_id for ids in met if chosen & set(ids) for element_id in ids]
+            self._controller.select((*self._controller.selection, *connected))
 
     def toggle_lock(self) -> None:
         """Lock the selected symbols where they are; unlock them when all are locked."""

@@ -260,8 +260,8 @@ class PictureView(QGraphicsView):
 
     def point_at(self, position: QPoint) -> Point:
         """Map a viewport position to scene coordinates."""
-        found = self.mapToScene(position)
-        return Point(found.x(), found.y())
+        point = self.mapToScene(position)
+        return Point(point.x(), point.y())
 
     def seen(self) -> Rect:
         """Return the visible area in scene coordinates."""

@@ -120,8 +120,8 @@ class ImageExport(QObject):
         design, chosen = self._controller.design, self._controller.selection
         if design is None or not chosen:
             return None
-        found = excerpt(self._canvas.picture, design, chosen)
-        return found if found.items else None
+        scene = excerpt(self._canvas.picture, design, chosen)
+        return scene if scene.items else None
 
     def _ask_for_file(self, title: Message, of: ImageSubject) -> None:
         design = self._controller.design

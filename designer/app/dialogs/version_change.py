@@ -97,18 +97,18 @@ class VersionChangeDialog(Dialog):
         )
 
     def _show_result(self, outcome: JobOutcome[VersionChange]) -> None:
-        found = outcome.value
-        if found is None:
+        change = outcome.value
+        if change is None:
             return
-        pack, present = found.pack, pack_of(self._design)
+        pack, present = change.pack, pack_of(self._design)
         lines = []
-        if found.taken_along:
-            lines.append(msg("Also changes: {changes}.", changes=found.taken_along))
+        if change.taken_along:
+            lines.append(msg("Also changes: {changes}.", changes=change.taken_along))
         if pack is not None and pack != present:
             lines.append(msg("The rules for {pack} apply.", pack=pack.title))
         self.summary_label.setText(" ".join(self._context.text(line) for line in lines))
-        rows = [self._row(finding, comes=True) for finding in found.appear]
-        rows += [self._row(finding, comes=False) for finding in found.disappear]
+        rows = [self._row(finding, comes=True) for finding in change.appear]
+        rows += [self._row(finding, comes=False) for finding in change.disappear]
         self.table.facts.change(rows)
         self._stack.setCurrentIndex(0 if rows else 1)
         self._fit_table()

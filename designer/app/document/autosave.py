@@ -158,9 +158,9 @@ def recovery_folder() -> Path:
     return Path(place) / "recovery"
 
 
-def name_of(context: AppContext, found: Recoverable) -> str:
+def name_of(context: AppContext, work: Recoverable) -> str:
     """Return the display name of recovered work."""
-    return (found.origin.name if found.origin is not None else found.project.title) or context.text(msg("Untitled"))
+    return (work.origin.name if work.origin is not None else work.project.title) or context.text(msg("Untitled"))
 
 
 def move_to_discarded(journal: Path) -> Path | None:

@@ -66,9 +66,9 @@ class DocumentFiles(QObject):
         """Open an imported or salvaged project as unsaved."""
         self._open(LoadRequest(Wanted.MADE, project=project))
 
-    def open_recovered(self, found: Recoverable) -> None:
+    def open_recovered(self, work: Recoverable) -> None:
         """Open recovered or discarded work as unsaved."""
-        self._open(LoadRequest(Wanted.RECOVERED, found=found))
+        self._open(LoadRequest(Wanted.RECOVERED, found=work))
 
     def ask_open(self) -> None:
         self.saver.questions.ask_open_path(self.open_file)

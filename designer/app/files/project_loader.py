@@ -131,12 +131,12 @@ class ProjectLoader(QObject):
         if summary is not None:
             self._controller.notify(Notice(summary, NoticeSeverity.INFO))
 
-    def _load_recovered(self, found: Recoverable) -> None:
+    def _load_recovered(self, work: Recoverable) -> None:
         """Attach the work to its file, unless saving would overwrite later changes to that file."""
-        overtaken = found.origin if found.is_overtaken else None
-        self._controller.adopt(found.project, None if overtaken else found.origin, is_clean=False)
-        self._external.expect_if_missing(found.base)
-        self.recovered.emit(found)
+        overtaken = work.origin if work.is_overtaken else None
+        self._controller.adopt(work.project, None if overtaken else work.origin, is_clean=False)
+        self._external.expect_if_missing(work.base)
+        self.recovered.emit(work)
         if overtaken is not None:
             message = msg(
                 "{name} has changed since this work began, so the work was restored as an unsaved project.",

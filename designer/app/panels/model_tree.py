@@ -305,8 +305,8 @@ def _neighbour_ids(item: QTreeWidgetItem | None) -> tuple[str, ...]:
     head = item.parent()
     rows = [item] if head is None else [head.child(place) for place in range(head.childCount())]
     at = rows.index(item)
-    found = (*rows[at:], *reversed(rows[:at]), *(() if head is None else (head,)))
-    return tuple(str(row.data(0, _ID)) for row in found)
+    neighbours = (*rows[at:], *reversed(rows[:at]), *(() if head is None else (head,)))
+    return tuple(str(row.data(0, _ID)) for row in neighbours)
 
 
 class _Tree(QTreeWidget):

@@ -28,8 +28,8 @@ class SizingTable(FactTable):
         self._fit()
 
     def show_design(self, design: Design | None, prices: PriceList = NO_PRICES) -> None:
-        found = () if design is None else (*line_sizes(design), *purchase_sizes(design, prices))
-        self.facts.change([self._row(sized) for sized in found])
+        sizes = () if design is None else (*line_sizes(design), *purchase_sizes(design, prices))
+        self.facts.change([self._row(sized) for sized in sizes])
         self._fit()
 
     def resizeEvent(self, event: QResizeEvent) -> None:

@@ -135,8 +135,8 @@ class VoteTable(QWidget):
 
     def _show_losses(self, outcome: JobOutcome[_Failures]) -> None:
         if outcome.value is not None:
-            design, found = outcome.value
-            self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in found))
+            design, rows = outcome.value
+            self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in rows))
             self._show_reason()
 
     def _on_findings_changed(self, judgement: CheckResult) -> None:
@@ -183,13 +183,13 @@ class VoteTable(QWidget):
         )
         return tuple(rows)
 
-    def _loss(self, design: Design, event: str, found: Row) -> FactRow:
-        verdict = found.verdict
+    def _loss(self, design: Design, event: str, loss_row: Row) -> FactRow:
+        verdict = loss_row.verdict
         number = self._context.translator.number
         self._reasons[event] = verdict.reason
         return FactRow(
             (
-                FactCell(self._context.text(found.title)),
+                FactCell(self._context.text(loss_row.title)),
                 FactCell(number(verdict.quorum.gathered), right=True, bold=True),
                 FactCell(number(verdict.quorum.need), Role.DIM, right=True),
                 verdict_cell(self._context, design, verdict, event),

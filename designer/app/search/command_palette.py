@@ -61,11 +61,11 @@ def score(needle: str, hay: str) -> int | None:
         return 200
     position, gaps = 0, 0
     for letter in needle.replace(" ", ""):
-        found = hay.find(letter, position)
-        if found < 0:
+        index = hay.find(letter, position)
+        if index < 0:
             return None
-        gaps += found - position
-        position = found + 1
+        gaps += index - position
+        position = index + 1
     return _SUBSEQUENCE_SCORE + gaps if gaps < 3 * len(needle) else None
 
 
@@ -77,8 +77,8 @@ def matching(typed: str, entries: Iterable[PaletteEntry]) -> list[PaletteEntry]:
     enabled entries that match every word.
     """
     needle = folded(typed.strip())
-    found = [(rank, entry) for entry in entries if (rank := score(needle, entry.search)) is not None]
-    found.sort(
+    ranked = [(rank, entry) for entry in entries if (rank := score(needle, entry.search)) is not None]
+    ranked.sort(
         key=lambda match: (
             not _is_named(match[1], needle),
             match[0] >= _SUBSEQUENCE_SCORE,
@@ -87,7 +87,7 @@ def matching(typed: str, entries: Iterable[PaletteEntry]) -> list[PaletteEntry]:
             match[0],
         )
     )
-    return [entry for _, entry in found[:_MAX_RESULTS]]
+    return [entry for _, entry in ranked[:_MAX_RESULTS]]
 
 
 def _is_named(entry: PaletteEntry, needle: str) -> bool:
@@ -226,10 +226,10 @@ class CommandPalette(QFrame):
             self._run(row, stays=bool(held & Qt.KeyboardModifier.ControlModifier))
 
     def _search(self, typed: str) -> None:
-        found = matching(typed, self._entries)
-        self._shown = found or nearest(typed, self._entries)
+        matches = matching(typed, self._entries)
+        self._shown = matches or nearest(typed, self._entries)
         self._list.clear()
-        self._no_matches.setVisible(not found)
+        self._no_matches.setVisible(not matches)
         text = msg("No matches for “{typed}”. Closest results:", typed=typed)
         self._no_matches.setText(
             self._context.text(text if self._shown else msg("No matches for “{typed}”.", typed=typed))
@@ -247,7 +247,7 @@ class CommandPalette(QFrame):
                 item.setToolTip(0, entry.reason)
         self._select_row(0)
         rows = len(self._shown) * (self._list.sizeHintForRow(0) + 1)
-        head = 60 if found else 60 + self._no_matches.sizeHint().height()
+        head = 60 if matches else 60 + self._no_matches.sizeHint().height()
         self.resize(self.width(), min(_HEIGHT, self._window.height() - 120, rows + head))
 
     def _row(self) -> int:

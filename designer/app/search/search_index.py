@@ -81,12 +81,12 @@ class SearchIndex(QObject):
 
     def find_next(self, typed: str, *, back: bool = False) -> bool:
         """Go to the next matching element, wrapping around; return False if there is none."""
-        found = matching(typed, self._element_entries()) if typed.strip() else []
-        if not found:
+        matches = matching(typed, self._element_entries()) if typed.strip() else []
+        if not matches:
             return False
-        here = next((at for at, entry in enumerate(found) if (entry.element,) == self._controller.selection), None)
-        following = (len(found) - 1 if back else 0) if here is None else here + (-1 if back else 1)
-        found[following % len(found)].run()
+        here = next((at for at, entry in enumerate(matches) if (entry.element,) == self._controller.selection), None)
+        following = (len(matches) - 1 if back else 0) if here is None else here + (-1 if back else 1)
+        matches[following % len(matches)].run()
         return True
 
     def _action_entries(self) -> Iterator[PaletteEntry]:

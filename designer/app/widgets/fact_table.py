@@ -96,10 +96,10 @@ class FactModel(QAbstractTableModel):
             column: wrap_text(self._headings[column].text, font, room=room, most=_MAX_LINES)
             for column, room in rooms.items()
         }
-        self._wrapped_headings = {column: "\n".join(found) for column, found in lines.items()}
+        self._wrapped_headings = {column: "\n".join(words) for column, words in lines.items()}
         if before != self._wrapped_headings:
             self.headerDataChanged.emit(Qt.Orientation.Horizontal, 0, len(self._headings) - 1)
-        return max((len(found) for found in lines.values()), default=1)
+        return max((len(parts) for parts in lines.values()), default=1)
 
     @property
     def headings(self) -> tuple[FactCell, ...]:

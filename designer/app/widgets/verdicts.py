@@ -56,19 +56,19 @@ def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
 
 def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     """Return the details of a verdict as short phrases."""
-    found = [impact_of(design, verdict).text]
+    facts = [impact_of(design, verdict).text]
     outage_us = verdict.outage_us
     if outage_us is None:
-        found.append(msg("until repair"))
+        facts.append(msg("until repair"))
     elif outage_us:
-        found.append(msg("recovered after {time}", time=duration_text(outage_us)))
+        facts.append(msg("recovered after {time}", time=duration_text(outage_us)))
     if verdict.not_started:
         names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
-        found.append(msg("not enough memory to start: {vms}", vms=names))
+        facts.append(msg("not enough memory to start: {vms}", vms=names))
     for side, branch in verdict.branches:
         winner = msg("if the primary site wins") if side == "primary" else msg("if the secondary site wins")
-        found.append(msg("{winner}: {outcome}", winner=winner, outcome=impact_of(design, branch).text))
-    return tuple(found)
+        facts.append(msg("{winner}: {outcome}", winner=winner, outcome=impact_of(design, branch).text))
+    return tuple(facts)
 
 
 def data_loss_text(loss: DataLoss) -> Message:

@@ -90,18 +90,18 @@ class Workspace(QObject):
     def set_mode(self, mode: Mode) -> None:
         self.controller.set_mode(mode)
 
-    def offer_recovery(self, found: tuple[Recoverable, ...]) -> None:
+    def offer_recovery(self, unsaved: tuple[Recoverable, ...]) -> None:
         """Offer to restore the autosaved work of an earlier session."""
-        if len(found) == 1 and not self.controller.is_open:
-            self._pending_recovery = found[0]
+        if len(unsaved) == 1 and not self.controller.is_open:
+            self._pending_recovery = unsaved[0]
             self._show_recovery_banner()
-        elif found:
-            self._list_recovered(found)
+        elif unsaved:
+            self._list_recovered(unsaved)
 
     def show_recovered(self) -> None:
         """List the recovered work that awaits a decision."""
-        if found := find_unsaved_work(self._recovery_folder, frozenset()):
-            self._list_recovered(found)
+        if unsaved := find_unsaved_work(self._recovery_folder, frozenset()):
+            self._list_recovered(unsaved)
         else:
             self.controller.notify(Notice(msg("There is no unsaved work to recover."), NoticeSeverity.DONE))
 
@@ -110,18 +110,18 @@ class Workspace(QObject):
         path = self.controller.path
         if path is None:
             return
-        found = find_unsaved_work(self._recovery_folder, frozenset())
-        own = tuple(work for work in found if work.origin is not None and realpath(work.origin) == realpath(path))
+        unsaved = find_unsaved_work(self._recovery_folder, frozenset())
+        own = tuple(work for work in unsaved if work.origin is not None and realpath(work.origin) == realpath(path))
         if own:
             self._offer_later(msg("Unsaved work on {name} can be restored.", name=path.name), own)
 
-    def _list_recovered(self, found: tuple[Recoverable, ...]) -> None:
+    def _list_recovered(self, unsaved: tuple[Recoverable, ...]) -> None:
         from designer.app.dialogs.recovering.recovery import RecoveryDialog  # noqa: PLC0415 - only after a crash
 
         self._pending_recovery = None  # the list takes the place of the banner
         if not self.controller.is_open:
             self.window.pages.welcome.set_recovered("")
-        dialog = RecoveryDialog(self._context, found, self.window)
+        dialog = RecoveryDialog(self._context, unsaved, self.window)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.restored.connect(self._restore)
         dialog.discarded.connect(self._discard)
@@ -156,12 +156,12 @@ class Workspace(QObject):
             work = self._pending_recovery
             compare_with_file(self._context, work, name_of(self._context, work), self.window)
             return
-        found, self._pending_recovery = self._pending_recovery, None
+        pending, self._pending_recovery = self._pending_recovery, None
         self.window.pages.welcome.set_recovered("")
-        if found is not None and answer == "restore":
-            self._restore(found)
-        elif found is not None:
-            self._discard((found,))
+        if pending is not None and answer == "restore":
+            self._restore(pending)
+        elif pending is not None:
+            self._discard((pending,))
 
     def dispose(self) -> None:
         """Close the window without prompting and delete the workspace."""
@@ -275,13 +275,13 @@ class Workspace(QObject):
         if self._context.is_dark != self._preferences.is_dark:
             self._rebuild_soon.start(0)
 
-    def _restore(self, found: Recoverable) -> None:
-        self.window.files.open_recovered(found)
+    def _restore(self, work: Recoverable) -> None:
+        self.window.files.open_recovered(work)
 
-    def _replace_journal(self, found: Recoverable) -> None:
+    def _replace_journal(self, work: Recoverable) -> None:
         """Delete the old journal once the new one is written; the project file is not touched until the next edit."""
         if self.recovery.write_quietly():
-            discard(found.journal)
+            discard(work.journal)
             self.window.strip.prune_persistent()
 
     def _discard(self, unwanted: tuple[Recoverable, ...]) -> None:
@@ -303,11 +303,11 @@ class Workspace(QObject):
 
     def _undo_discard(self, kept: tuple[Path, ...]) -> None:
         """Undo a discard and offer the work again."""
-        found: list[Recoverable | None] = []
+        restored: list[Recoverable | None] = []
         for path in kept:
             with suppress(OSError):  # permanently deleted or restored in the meantime
-                found.append(read_journal(restore_discarded(path)))
-        self.offer_recovery(tuple(work for work in found if work is not None))
+                restored.append(read_journal(restore_discarded(path)))
+        self.offer_recovery(tuple(work for work in restored if work is not None))
         self._offer_discarded()
 
     def _welcome(self) -> None:

@@ -200,10 +200,10 @@ class AlignElements(DesignCommand):
         known, boxes = bounds.places(design), bounds.boxes(design)
         carried = {member for key in element_ids for member in _carried_members(design, key)}
         firm = [boxes[key] for key in element_ids if known[key].locked and key not in carried]
-        found = _movable_boxes(design, element_ids, least=1 if firm else 2)
-        frame = _frame(firm or found.values())
-        ways = {key: _to_edge(box, frame, self.edge) for key, box in found.items()}
-        return _uncovered(shifted(design, _spaced_out(design, found, ways, across=is_row)), found, across=is_row)
+        movable = _movable_boxes(design, element_ids, least=1 if firm else 2)
+        frame = _frame(firm or movable.values())
+        ways = {key: _to_edge(box, frame, self.edge) for key, box in movable.items()}
+        return _uncovered(shifted(design, _spaced_out(design, movable, ways, across=is_row)), movable, across=is_row)
 
 
 @record
@@ -241,10 +241,10 @@ class DistributeElements(BaseCommand):
 
     def _spread(self, project: Project, element_ids: tuple[str, ...]) -> Project:
         def distributed(design: Design) -> Design:
-            found = _movable_boxes(design, element_ids, least=3)
+            boxes = _movable_boxes(design, element_ids, least=3)
             horizontal = self.axis is LayoutAxis.HORIZONTAL
             even = _even_gaps if self.by is DistributionMode.GAPS else _even_centres
-            ways = even(found, horizontal=horizontal)
+            ways = even(boxes, horizontal=horizontal)
             return _uncovered(shifted(design, ways), (key for key in ways if any(ways[key])), across=not horizontal)
 
         for _ in range(_MAX_PASSES):
@@ -373,12 +373,12 @@ def _respects_locks(before: Design, after: Design) -> bool:
 
 def _cleared(design: Design) -> Design:
     """Move the cards that cover locked symbols to free positions in their sites."""
-    found = bounds.boxes(design)
+    boxes = bounds.boxes(design)
     locked = {place.element for place in design.layout.places if place.locked}
     sites = {site.id for site in design.sites}
-    firm = [found[key] for key in locked if key not in sites]
+    firm = [boxes[key] for key in locked if key not in sites]
     hidden = [
-        key for key, box in found.items() if key not in locked | sites and any(box.meets(other) for other in firm)
+        key for key, box in boxes.items() if key not in locked | sites and any(box.meets(other) for other in firm)
     ]
     if not hidden:
         return design
@@ -468,10 +468,10 @@ def _with_box(design: Design, element_id: str, box: Box) -> Design:
 
 def _movable_boxes(design: Design, element_ids: tuple[str, ...], *, least: int) -> dict[str, Box]:
     """Return the boxes of the selected unlocked symbols, except members of a selected site."""
-    known, found = bounds.places(design), bounds.boxes(design)
+    known, boxes = bounds.places(design), bounds.boxes(design)
     selected = [element_id for element_id in in_listing_order(design, element_ids) if element_id in known]
-    carried = {member for key in selected if key in found for member in _carried_members(design, key)}
-    kept = {key: found[key] for key in selected if key not in carried and not known[key].locked}
+    carried = {member for key in selected if key in boxes for member in _carried_members(design, key)}
+    kept = {key: boxes[key] for key in selected if key not in carried and not known[key].locked}
     if not kept and least == 1:
         raise _locked_error(design, selected)
     if len(kept) < least:
@@ -524,13 +524,13 @@ def _alignment_groups(design: Design, element_ids: tuple[str, ...], *, is_row: b
 
 
 def _spaced_out(
-    design: Design, found: dict[str, Box], ways: dict[str, tuple[int, int]], *, across: bool
+    design: Design, boxes: dict[str, Box], ways: dict[str, tuple[int, int]], *, across: bool
 ) -> dict[str, tuple[int, int]]:
     """Adjust the offsets so that cards follow each other in a row or column. Sites are pushed apart elsewhere."""
-    spans, _ = _spans(found, horizontal=across)
-    beside, _ = _spans(found, horizontal=not across)
+    spans, _ = _spans(boxes, horizontal=across)
+    beside, _ = _spans(boxes, horizontal=not across)
     cards = sorted(
-        (key for key in found if not isinstance(design.by_id[key], Site)), key=lambda key: (spans[key][0], beside[key])
+        (key for key in boxes if not isinstance(design.by_id[key], Site)), key=lambda key: (spans[key][0], beside[key])
     )
     filed, end = dict(ways), -inf
     for key in cards:
@@ -550,14 +550,14 @@ def _uncovered(design: Design, element_ids: Iterable[str], *, across: bool) -> D
     return design
 
 
-def _spans(found: dict[str, Box], *, horizontal: bool) -> tuple[dict[str, tuple[int, int]], list[str]]:
+def _spans(boxes: dict[str, Box], *, horizontal: bool) -> tuple[dict[str, tuple[int, int]], list[str]]:
     """Return each symbol's start and length along the axis, and the ids sorted by centre."""
-    spans = {key: (box.x, box.width) if horizontal else (box.y, box.height) for key, box in found.items()}
+    spans = {key: (box.x, box.width) if horizontal else (box.y, box.height) for key, box in boxes.items()}
     return spans, sorted(spans, key=lambda key: (2 * spans[key][0] + spans[key][1], key))
 
 
-def _even_centres(found: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:
-    spans, order = _spans(found, horizontal=horizontal)
+def _even_centres(boxes: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:
+    spans, order = _spans(boxes, horizontal=horizontal)
     doubled = [2 * spans[key][0] + spans[key][1] for key in order]
     offsets: dict[str, tuple[int, int]] = {}
     for index, key in enumerate(order):
@@ -567,8 +567,8 @@ def _even_centres(found: dict[str, Box], *, horizontal: bool) -> dict[str, tuple
     return offsets
 
 
-def _even_gaps(found: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:
-    spans, order = _spans(found, horizontal=horizontal)
+def _even_gaps(boxes: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:
+    spans, order = _spans(boxes, horizontal=horizontal)
     start, (last, last_size) = spans[order[0]][0], spans[order[-1]]
     room = last + last_size - start - sum(size for _, size in spans.values())
     gap, rest = divmod(room, len(order) - 1)

@@ -75,10 +75,10 @@ def _waiting_vms(context: EventContext) -> list[VirtualMachine]:
         procedure.subject for procedure in context.plan.procedures.of_kind(context.state, ProcedureKind.ISOLATION)
     }
     idle = plan.residents.unattended(state)
-    found = [
+    placed = [
         plan.vms[vm.id] for vm in idle if vm.id in plan.group_index and (vm.node not in waited or vm.id in plan.roles)
     ]
-    return in_start_order(context.plan.design, (vm for vm in found if not _is_held(context, vm)))
+    return in_start_order(context.plan.design, (vm for vm in placed if not _is_held(context, vm)))
 
 
 def _is_held(context: EventContext, vm: VirtualMachine) -> bool:
@@ -112,9 +112,9 @@ def _still_lacks_memory(context: EventContext, case: Case, vm: VirtualMachine, f
 def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> FailoverOption | None:
     """Choose where to start the VM; if it has to wait, record the reason once and return None."""
     plan = context.plan
-    found = failover_options(context, case, vm.id)
+    choices = failover_options(context, case, vm.id)
     group = context.require_group(vm.id)
-    fits = _in_order(context, case, vm, with_room(context, found, vm.id))
+    fits = _in_order(context, case, vm, with_room(context, choices, vm.id))
     if group.left_by:
         others = tuple(
             option for option in fits if option.node != group.owner and option.effort < FailoverKind.MANUAL_SWAP
@@ -141,7 +141,7 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
         return None
     fitting = fitting or next(iter(fits), None)
     if fitting is None:
-        _wait_for(context, vm, Waiting.MEMORY if found else _no_node_reason(case, vm, living), None)
+        _wait_for(context, vm, Waiting.MEMORY if choices else _no_node_reason(case, vm, living), None)
         return None
     if fitting.effort >= FailoverKind.MANUAL_SWAP:
         _wait_for(context, vm, Waiting.PERSON, fitting)

@@ -198,7 +198,7 @@ def _round_ms(context: EventContext, group: GroupState, key: str, *, is_late: bo
 def roles_of(context: EventContext, option: FailoverOption) -> Roles:
     """Return the transitions of each pair that fails over under this option."""
     down = context.down
-    found: list[tuple[str, tuple[PairTrigger, ...]]] = []
+    roles: list[tuple[str, tuple[PairTrigger, ...]]] = []
     for lun in option.changes:
         pair = context.pair(lun)
         triggers: tuple[PairTrigger, ...]
@@ -209,8 +209,8 @@ def roles_of(context: EventContext, option: FailoverOption) -> Roles:
             triggers = (PairTrigger.TAKE_BACK_BESIDE if lun in option.beside else PairTrigger.TAKE_BACK,)
         else:
             triggers = (PairTrigger.TAKE_OVER_BESIDE if lun in option.beside else PairTrigger.TAKE_OVER,)
-        found.append((lun, triggers))
-    return tuple(found)
+        roles.append((lun, triggers))
+    return tuple(roles)
 
 
 def _restart_locally(context: EventContext, group: GroupState, key: str) -> None:
@@ -331,7 +331,7 @@ def _could_work(context: EventContext, group: GroupState, key: str) -> bool:
     return bool(here) and _starts_within_timeout(context, group.vm, key, here[0].effort)
 
 
-def _starts_within_timeout(context: EventContext, vm_id: str, key: str, effort: FailoverKind) -> bool:
+def _starts_within_timeout(context: EventContext, vm_id: str, key: str, kind: FailoverKind) -> bool:
     """Whether the resource can come online automatically within its pending timeout."""
     timings, settings = context.plan.timings, context.plan.chain(vm_id).settings[key]
     roles = {
@@ -339,10 +339,10 @@ def _starts_within_timeout(context: EventContext, vm_id: str, key: str, effort: 
         FailoverKind.SWAP: timings.takeover_link_up_ms,
         FailoverKind.TAKE_OVER: timings.takeover_link_down_ms,
     }
-    if effort not in roles:
+    if kind not in roles:
         return False
     takes = attempt_ms(context.plan, vm_id, key) - settings.restart_delay_ms
-    takes += roles[effort] if key == ResourceKind.ENABLER else 0
+    takes += roles[kind] if key == ResourceKind.ENABLER else 0
     return takes * US_PER_MS <= limit_us(settings)
 
 
@@ -384,15 +384,15 @@ def move_by_hand(context: EventContext, vm_id: str) -> None:
 
 def _referenced_resources(context: EventContext, losses: tuple[Loss, ...]) -> tuple[tuple[GroupState, str], ...]:
     """Return the existing groups and resource keys that the losses refer to."""
-    found = []
+    resources = []
     for loss in losses:
         if loss.kind is LossKind.RESOURCE:
             group_id, _, name = loss.id.partition("/")
             group = next(group for group in context.state.groups if group.id == group_id)
             key = str(WORDS.get(name, name))
             if group.resource(key) is not None:
-                found.append((group, key))
-    return tuple(found)
+                resources.append((group, key))
+    return tuple(resources)
 
 
 def retry_resource(context: EventContext, group: GroupState, key: str) -> None:

@@ -130,20 +130,20 @@ class Plan:
     @cached_property
     def vms_of_lun(self) -> dict[str, tuple[str, ...]]:
         """VM ids by the id of the LUN that stores them."""
-        found: dict[str, tuple[str, ...]] = {lun.id: () for lun in self.design.luns}
+        vms: dict[str, tuple[str, ...]] = {lun.id: () for lun in self.design.luns}
         for vm in self.design.vms:
             for lun in vm.luns:
-                found[lun] = (*found[lun], vm.id)
-        return found
+                vms[lun] = (*vms[lun], vm.id)
+        return vms
 
     @cached_property
     def sets(self) -> dict[str, tuple[str, ...]]:
         """The replicated LUNs of each consistency group."""
-        found: dict[str, tuple[str, ...]] = {}
+        sets_by_id: dict[str, tuple[str, ...]] = {}
         for lun in self.design.luns:
             if lun.consistency_group is not None and lun.r2 is not None:
-                found[lun.consistency_group] = (*found.get(lun.consistency_group, ()), lun.id)
-        return found
+                sets_by_id[lun.consistency_group] = (*sets_by_id.get(lun.consistency_group, ()), lun.id)
+        return sets_by_id
 
     def together(self, lun_id: str) -> tuple[str, ...]:
         """Return the members of the LUN's consistency group, or just the LUN if it is in none."""
@@ -194,10 +194,10 @@ class Plan:
 
     def arrays_reached(self, down: Down, node_id: str) -> tuple[str, ...]:
         """Return :func:`reachable_arrays` for these arguments, memoized for the run."""
-        found = self._reached.get((down, node_id))
-        if found is None:
-            found = self._reached[down, node_id] = tuple(reachable_arrays(self.design, down, self.nodes[node_id]))
-        return found
+        arrays = self._reached.get((down, node_id))
+        if arrays is None:
+            arrays = self._reached[down, node_id] = tuple(reachable_arrays(self.design, down, self.nodes[node_id]))
+        return arrays
 
     @property
     def timings(self) -> Timings:
@@ -209,11 +209,11 @@ class Plan:
 
     def chain(self, vm_id: str) -> Chain:
         """Return the resource dependency graph of a clustered VM's group."""
-        found = self._chains.get(vm_id)
-        if found is None:
+        chain = self._chains.get(vm_id)
+        if chain is None:
             group = self.design.groups[self.group_index[vm_id]]
-            found = self._chains[vm_id] = group_chain(self.design, group)
-        return found
+            chain = self._chains[vm_id] = group_chain(self.design, group)
+        return chain
 
     @cached_property
     def with_further(self) -> frozenset[str]:

@@ -42,7 +42,7 @@ def apply_timeouts(chain: Chain, stages: Iterable[Stage]) -> tuple[Stage, ...]:
 
     Whether the remaining stages can continue without it is decided at run time.
     """
-    found: list[Stage] = []
+    timed: list[Stage] = []
     pending: _Pending | None = None
     cut_off: str | None = None
     for stage in stages:
@@ -58,12 +58,12 @@ def apply_timeouts(chain: Chain, stages: Iterable[Stage]) -> tuple[Stage, ...]:
         if pending is None or pending.passed_us + time <= (limit := limit_us(chain.settings[pending.key])):
             if pending is not None:
                 pending.passed_us += time
-            found.append(stage if time == stage.duration_us else replace(stage, duration_us=time))
+            timed.append(stage if time == stage.duration_us else replace(stage, duration_us=time))
             continue
-        found.append(replace(stage, duration_us=limit - pending.passed_us))
-        found.append(Stage(stage.phase, Act.TERMINATE, resource=pending.key, trigger=pending.trigger.value))
+        timed.append(replace(stage, duration_us=limit - pending.passed_us))
+        timed.append(Stage(stage.phase, Act.TERMINATE, resource=pending.key, trigger=pending.trigger.value))
         cut_off, pending = pending.key, None
-    return tuple(found)
+    return tuple(timed)
 
 
 def _capped_duration_us(chain: Chain, stage: Stage) -> int:

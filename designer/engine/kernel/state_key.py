@@ -169,10 +169,10 @@ class StateKeys:
         return f"{first}/{second}/{account.held}/{in_transit}"
 
     def _serialize(self, part: object) -> "_Serialized":
-        found = self._cache.get(id(part))
-        if found is None or found.part is not part:
-            found = self._cache[id(part)] = self._serialize_uncached(part)
-        return found
+        entry = self._cache.get(id(part))
+        if entry is None or entry.part is not part:
+            entry = self._cache[id(part)] = self._serialize_uncached(part)
+        return entry
 
     def _serialize_uncached(self, part: object) -> "_Serialized":
         """Serialize a part without its timestamps, which are returned separately and in order."""
@@ -194,9 +194,9 @@ class StateKeys:
         ages: list[tuple[str, int]] = []
         for name, value in named:
             if name in AGES:
-                text, found = _split_timestamps(name, value)
+                text, field_ages = _split_timestamps(name, value)
                 words.append(text)
-                ages += found
+                ages += field_ages
             elif not name or isinstance(value, tuple):
                 known = self._serialize(value)
                 words.append(known.text)
@@ -243,8 +243,8 @@ def _kind_of(kind: type) -> _Kind:
     report_only = REPORT_ONLY_FIELDS.get(kind, frozenset())
     names = tuple(field.name for field in fields(kind) if field.name not in report_only)
     plain = not any(name in AGES or "tuple" in str(kind.__annotations__[name]) for name in names)
-    found = _KINDS[kind] = _Kind(names, attrgetter(*names), plain)
-    return found
+    entry = _KINDS[kind] = _Kind(names, attrgetter(*names), plain)
+    return entry
 
 
 def _shortened(words: Iterable[str]) -> str:

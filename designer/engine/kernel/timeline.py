@@ -234,12 +234,12 @@ class Timeline:
     def moment(self, index: int, time_us: int) -> Moment:
         """The state after step ``index``, with what is in progress at ``time_us``."""
         step = self.steps[index]
-        found = tuple(
+        intervals = tuple(
             _interval(procedure, procedure.stages[procedure.index], time_us)
             for procedure in step.state.procedures
             if procedure.index >= 0
         )
-        return Moment(time_us, step, step.state, found)
+        return Moment(time_us, step, step.state, intervals)
 
 
 def _is_gone(vm: VmState) -> bool:

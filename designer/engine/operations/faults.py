@@ -116,11 +116,11 @@ def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
 
 def _clear_quarantine(context: EventContext, node_ids: frozenset[str]) -> bool:
     """End the quarantine of these running nodes manually; return whether any was quarantined."""
-    found = sorted(node_ids & quarantined_nodes(context.state))
-    for node_id in found:
+    cleared = sorted(node_ids & quarantined_nodes(context.state))
+    for node_id in cleared:
         context.drop_procedure_of(node_id)
         end_quarantine(context, node_id, by_hand=True)
-    return bool(found)
+    return bool(cleared)
 
 
 def _follow_up(context: EventContext, *, contact_changed: bool) -> None:

@@ -443,13 +443,13 @@ def _stages(context: EventContext, vm_id: str, target: str, kind: ProcedureKind,
 
 def planned_roles(plan: Plan, state: ClusterState, vm_id: str, target: str) -> Roles:
     """Return the transitions that a planned migration applies to each pair not yet writable at the target."""
-    found = []
+    roles = []
     for lun in role_changes(plan, state, vm_id, target):
         pair = state.pairs[plan.pair_index[lun]]
         returns = pair.state in R2_WRITABLE and pair.writable != pair.source
         triggers: tuple[PairTrigger, ...] = RETURN_ROLES if returns else SWAP_ROLES
-        found.append((lun, triggers))
-    return tuple(found)
+        roles.append((lun, triggers))
+    return tuple(roles)
 
 
 def _target(context: EventContext, vm_id: str) -> str:

@@ -166,15 +166,15 @@ def _reversed(plan: Plan, state: ClusterState, lun_id: str, node_id: str) -> tup
     A LUN takes along its consistency group and the other LUNs of its VMs.
     """
     case = case_of(plan, state)
-    found: set[str] = set()
+    reversed_luns: set[str] = set()
     waiting = [lun_id]
     while waiting:
         lun = waiting.pop()
-        if lun not in found and not case.reaches_volume(plan.luns[lun], node_id):
-            found.add(lun)
+        if lun not in reversed_luns and not case.reaches_volume(plan.luns[lun], node_id):
+            reversed_luns.add(lun)
             waiting += plan.together(lun)
             waiting += (other for vm_id in plan.vms_of_lun[lun] for other in plan.vms[vm_id].luns)
-    return tuple(lun.id for lun in plan.design.luns if lun.id in found)
+    return tuple(lun.id for lun in plan.design.luns if lun.id in reversed_luns)
 
 
 def _obstacle(plan: Plan, state: ClusterState, lun_id: str, node_id: str) -> Message | None:

@@ -48,7 +48,7 @@ class ReplicaFailovers:
     def follow(self) -> None:
         """Say once that a failover is needed, and once that the old copies stay off."""
         run, primary = self._run, self._run.primary
-        busy = (one for one in primary.state.procedures if one.kind is not ProcedureKind.RETRY)
+        busy = (task for task in primary.state.procedures if task.kind is not ProcedureKind.RETRY)
         if primary.running_nodes and (not primary.quorum.living or any(busy)):
             return
         down = self._down_vms()
@@ -139,7 +139,7 @@ class ReplicaFailovers:
 
     def _down_vms(self) -> list[VmState]:
         primary = self._run.primary
-        moving = {one.subject for one in primary.state.procedures if one.kind in MOVEMENTS}
+        moving = {move.subject for move in primary.state.procedures if move.kind in MOVEMENTS}
         vms = (primary.vm(vm.id) for vm in self._run.clusters.replicated if vm.id not in moving)
         leaving = VmCondition.STOPPING
         return [vm for vm in vms if vm.down_since_us is not None and not vm.is_held_off and vm.condition is not leaving]
@@ -162,23 +162,23 @@ class ReplicaFailovers:
     def _switch(self, start: ReplicaStart, stages: PlannedFailover) -> Story:
         run, primary, vm_id, name = self._run, self._run.primary, start.vm, self._run.design.name_of(start.vm)
         if vm_id in self._queued and not self._may_leave(vm_id):
-            self._leave([one for one in sorted(self._queued) if not self._may_leave(one)], narration.NOT_CURRENT)
+            self._leave([vm for vm in sorted(self._queued) if not self._may_leave(vm)], narration.NOT_CURRENT)
         if vm_id not in self._queued:
             return
         self._queued.remove(vm_id)
         with run.acting(primary) as context:
             context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
-            told, time_us = narration.explain_guest_shutdown(name), stages.shutdown_us
+            words, time_us = narration.explain_guest_shutdown(name), stages.shutdown_us
             context.record(
-                told, phase=Phase.OFFLINE, subject=vm_id, before="running", after="stopping", duration_us=time_us
+                words, phase=Phase.OFFLINE, subject=vm_id, before="running", after="stopping", duration_us=time_us
             )
         yield stages.shutdown_us
         if primary.vm(vm_id).condition is VmCondition.STOPPING:
             with run.acting(primary) as context:
                 context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
                 _hold_off(context, vm_id)
-                told, time_us = narration.explain_last_changes(name), stages.last_changes_us
-                context.record(told, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
+                words, time_us = narration.explain_last_changes(name), stages.last_changes_us
+                context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
             yield stages.last_changes_us
         if not primary.vm(vm_id).is_held_off or vm_id not in self._protection.reachable:
             self._turn_back(vm_id)
@@ -186,8 +186,8 @@ class ReplicaFailovers:
         self._protection.hand_over((vm_id,), ReplicaStatus.REVERSED)
         with run.acting(primary) as context:
             context.conclude(vm_id, RunOutcome.COMPLETED)
-            told, time_us = narration.explain_reversal(name), stages.reversal_us
-            context.record(told, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
+            words, time_us = narration.explain_reversal(name), stages.reversal_us
+            context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
         yield stages.reversal_us
         yield from self._fail_over(start)
 
@@ -233,8 +233,8 @@ class ReplicaFailovers:
                 return
             context.vm_does(vm_id, VmTrigger.BOOT)
             context.put_vm(evolve(context.vm(vm_id), restarted=True, assigned_mib=plan.vms[vm_id].memory.startup_mib))
-            told, before = explain_boot(name, node, is_vm=plan.is_vm(vm_id)), vm.condition.value
-            context.record(told, phase=phase, subject=vm_id, before=before, after="starting", duration_us=boot_us)
+            words, before = explain_boot(name, node, is_vm=plan.is_vm(vm_id)), vm.condition.value
+            context.record(words, phase=phase, subject=vm_id, before=before, after="starting", duration_us=boot_us)
         yield boot_us
         if side.vm(vm_id).condition is not VmCondition.STARTING or plan.procedures.of(side.state, vm_id) is not None:
             return
@@ -242,12 +242,12 @@ class ReplicaFailovers:
             booted = context.vm(vm_id)
             context.resources_do(vm_id, ResourceTrigger.BRING_ONLINE, ResourceTrigger.REPORT_ONLINE)
             context.vm_does(vm_id, VmTrigger.RUNNING)
-            told = explain_running(name, node, run.now_us - (booted.down_since_us or 0), kept_us=None)
+            words = explain_running(name, node, run.now_us - (booted.down_since_us or 0), kept_us=None)
             if readdress_us:
                 context.put_vm(evolve(booted, condition=VmCondition.RUNNING))
-                told = narration.explain_new_address(name, node)
+                words = narration.explain_new_address(name, node)
             context.record(
-                told, phase=phase, subject=vm_id, before="starting", after="running", duration_us=readdress_us
+                words, phase=phase, subject=vm_id, before="starting", after="running", duration_us=readdress_us
             )
             if not has_storage(plan, context.state, vm_id, vm.node):
                 context.reevaluate()
@@ -261,8 +261,8 @@ class ReplicaFailovers:
             outage_us = self._run.now_us - vm.down_since_us
             with self._run.acting(side) as context:
                 context.put_vm(evolve(vm, down_since_us=None, outage_us=max(vm.outage_us, outage_us)))
-                told = narration.explain_reachable(side.plan.name(vm_id), outage_us)
-                context.record(told, phase=Phase.RESUME, subject=vm_id)
+                words = narration.explain_reachable(side.plan.name(vm_id), outage_us)
+                context.record(words, phase=Phase.RESUME, subject=vm_id)
 
 
 def _hold_off(context: EventContext, vm_id: str) -> None:

@@ -220,20 +220,20 @@ class JoinedRun:
     @property
     def state(self) -> ClusterState:
         """The state of the whole design. Its quorum and its witness are the primary's."""
-        one, other = self.primary.state, self.standby.state
-        nodes = one.nodes, other.nodes
+        first, other = self.primary.state, self.standby.state
+        nodes = first.nodes, other.nodes
         return evolve(
-            one,
+            first,
             **{name: parts.joined() for name, parts in self._collections.items()},
             nodes=self._kept("nodes", self._nodes, *nodes),
             sites=self.sites,
             links=self.links,
-            quorum=self._kept("quorum", self._quorum, one.quorum, other.quorum, one.nodes, self.replica.lost),
-            procedures=self._kept("work", self._procedures, one.procedures, other.procedures, self.transfer, *nodes),
-            queue=one.queue + other.queue,
-            moved=one.moved + other.moved,
-            degraded=tuple(dict.fromkeys(one.degraded + other.degraded)),
-            switches_down=one.switches_down + other.switches_down,
+            quorum=self._kept("quorum", self._quorum, first.quorum, other.quorum, first.nodes, self.replica.lost),
+            procedures=self._kept("work", self._procedures, first.procedures, other.procedures, self.transfer, *nodes),
+            queue=first.queue + other.queue,
+            moved=first.moved + other.moved,
+            degraded=tuple(dict.fromkeys(first.degraded + other.degraded)),
+            switches_down=first.switches_down + other.switches_down,
             replica=self._replica(),
         )
 
@@ -276,7 +276,9 @@ def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
     groups = tuple(
         group
         if group.vm in own
-        else evolve(group, resources=tuple(ResourceState(one.kind, ResourceStatus.OFFLINE) for one in group.resources))
+        else evolve(
+            group, resources=tuple(ResourceState(part.kind, ResourceStatus.OFFLINE) for part in group.resources)
+        )
         for group in state.groups
     )
     standby = evolve(state, vms=vms, groups=groups, next_serial=_STANDBY_SERIALS)

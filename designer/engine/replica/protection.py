@@ -100,11 +100,11 @@ class Protection:
             self._freeze()
             self._publish()
         fresh = self._broken.keys() - run.replica.resync_due
-        is_restarting = any(one.kind is ProcedureKind.RESTART for one in run.primary.state.procedures)
+        is_restarting = any(task.kind is ProcedureKind.RESTART for task in run.primary.state.procedures)
         if (
             fresh
             and not is_restarting
-            and all(run.primary.vm(one).condition is not VmCondition.STARTING for one in fresh)
+            and all(run.primary.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh)
         ):
             run.replica = evolve(run.replica, resync_due=self._in_order(self._broken))
             self._publish()
@@ -136,15 +136,15 @@ class Protection:
         end_us = max(run.now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1) - since_us
         marks = sorted({mark for mark in (US_PER_H, limit_us, end_us) if run.now_us - since_us < mark <= end_us})
         filling, passed_us = filling_text(run.design, map(run.design.vm, self._logging)), run.now_us - since_us
-        told = narration.explain_backlog_begins(len(self._logging), limit_us, filling)
+        words = narration.explain_backlog_begins(len(self._logging), limit_us, filling)
         for mark_us in marks:
             before_gb, after_gb = (load.backlog_gb(seconds(min(at, limit_us))) for at in (passed_us, mark_us))
-            yield self._tell(told, mark_us - passed_us, before_gb, after_gb)
+            yield self._tell(words, mark_us - passed_us, before_gb, after_gb)
             passed_us = mark_us
-            told = narration.explain_backlog(mark_us, after_gb)
+            words = narration.explain_backlog(mark_us, after_gb)
             if mark_us >= limit_us:
-                told = narration.explain_log_limit(mark_us, after_gb, filling)
-        self._tell(told, 0, after_gb, after_gb)
+                words = narration.explain_log_limit(mark_us, after_gb, filling)
+        self._tell(words, 0, after_gb, after_gb)
 
     def _catch_up(self) -> Story:
         run, load = self._run, self._logged_load()
@@ -164,14 +164,14 @@ class Protection:
         disks = disks_gib(self._run.design)
         return evolve(self._load, data_gb=sum(disks[vm_id] for vm_id in self._logging) * GB_PER_GIB)
 
-    def _tell(self, told: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
+    def _tell(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""
         run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         transfer = Procedure(0, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
         run.transfer = (transfer,) if time_us else ()
         run.replica = evolve(run.replica, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB)))
         self._publish()
-        run.tell(told, Phase.REPLICATION, duration_us=time_us)
+        run.tell(words, Phase.REPLICATION, duration_us=time_us)
         return time_us
 
     def _publish(self) -> None:

@@ -40,7 +40,7 @@ class TwoClusters:
         self._followed = self._outline()
 
     def steps(self) -> Iterator[Step]:
-        run, told = self._run, 0
+        run, yielded = self._run, 0
         while run.next_n <= self._step_limit:
             if run.agenda.next_us != run.now_us and (outline := self._outline()) != self._followed:
                 self._followed = outline
@@ -56,8 +56,8 @@ class TwoClusters:
             elif next_us is not None:
                 run.now_us = next_us
                 self._handle(run.agenda.take())
-            for step in run.steps[told:]:
-                told += 1
+            for step in run.steps[yielded:]:
+                yielded += 1
                 self._watch(step)
                 yield step
             if is_over:
@@ -119,8 +119,8 @@ class TwoClusters:
         own = {side: self._concerning(side, losses) for side in run.sides}
         for loss in losses:
             if not any(loss in its for its in own.values()):
-                told = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
-                run.tell(told, Phase.DETECT, subject=loss.element or loss.kind.value)
+                words = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
+                run.tell(words, Phase.DETECT, subject=loss.element or loss.kind.value)
         for side, its in own.items():
             if its:
                 self._react(side, entry, Fail(its) if fails else Repair(its))
@@ -152,7 +152,7 @@ class TwoClusters:
         with run.acting(side) as context:
             context.conclude(subject, RunOutcome.REFUSED)
             reason = narration.other_cluster(run.design.name_of(movement.to))
-            told = explain_refusal(
+            words = explain_refusal(
                 side.plan.name(subject), reason, is_vm=subject in side.plan.vms.keys() - side.plan.roles
             )
-            context.record(told, phase=Phase.PRE_CHECK, subject=subject)
+            context.record(words, phase=Phase.PRE_CHECK, subject=subject)

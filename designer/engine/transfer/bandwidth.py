@@ -111,14 +111,14 @@ def current_shares(plan: Plan, state: ClusterState, now_us: int) -> dict[int, in
             continue
         pair_id = _copied_pair(procedure)
         if pair_id is None:
-            found = _migration_flow(plan, down, degraded, procedure, capacity=capacity)
+            flow = _migration_flow(plan, down, degraded, procedure, capacity=capacity)
         else:
             pair = state.pairs[plan.pair_index[pair_id]]
             if (ends := ends_of(pair)) not in routes:
                 routes[ends] = _copy_flow(plan, state, down, procedure.serial, pair, capacity)
-            found = (route := routes[ends]) and Flow(procedure.serial, route.parts, route.limit_bps)
-        if found is not None:
-            flows.append(found)
+            flow = (route := routes[ends]) and Flow(procedure.serial, route.parts, route.limit_bps)
+        if flow is not None:
+            flows.append(flow)
     if not flows:
         return {}
     _reserve_replication_bandwidth(plan, state, down, capacity)

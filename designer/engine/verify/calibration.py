@@ -287,8 +287,8 @@ def _dirty_mib_s(row: Measurement) -> float | None:
     """
     if row.dirty_mib_s is not None or row.sent_gib is not None:
         return row.dirty_mib_s
-    if found := _STREAM.search(row.workload):
-        each = float(found[1]) * _STREAM_UNITS[found[2]] * 8 / BITS_PER_MIB
+    if stream := _STREAM.search(row.workload):
+        each = float(stream[1]) * _STREAM_UNITS[stream[2]] * 8 / BITS_PER_MIB
         return each * row.vms
     return None
 
@@ -318,8 +318,8 @@ def _is_tunnelled(row: Measurement) -> bool:
 
 def _era(hypervisor: str) -> Era:
     """Return the Windows Server version in the text; by default the oldest with live migration."""
-    found = re.search(r"20(?:08|12|16|19|22|25)(?: ?R2)?", hypervisor, re.IGNORECASE)
-    name = "2008r2" if found is None else found[0].replace(" ", "").lower()
+    release = re.search(r"20(?:08|12|16|19|22|25)(?: ?R2)?", hypervisor, re.IGNORECASE)
+    name = "2008r2" if release is None else release[0].replace(" ", "").lower()
     return next((era for era in Era if era.value == name), Era.W2008R2)
 
 

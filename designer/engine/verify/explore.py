@@ -175,23 +175,23 @@ def explore(design: Design, *, faults: int = 1, mapper: Mapper = map) -> Finding
 
     ``mapper`` is ``map`` or an executor's; the result does not depend on which.
     """
-    found = Findings()
+    findings = Findings()
     for part in mapper(explore_task, tasks(design, faults=faults)):
-        found = found.plus(part)
-    return found
+        findings = findings.plus(part)
+    return findings
 
 
 def tasks(design: Design, *, faults: int = 1) -> tuple[Task, ...]:
     """Split an exploration into tasks, the longest first."""
-    found: list[Task] = []
+    queue: list[Task] = []
     for movement in (None, *_movements(design)):
-        found.append(Task(design, movement, ()))
+        queue.append(Task(design, movement, ()))
         if faults == 1:
-            found += [Task(design, movement, (fault,)) for fault in single_faults(design)]
+            queue += [Task(design, movement, (fault,)) for fault in single_faults(design)]
         elif faults > 1:
             small = design if movement is None else with_first_vms(design, MOST_VMS_OF_PAIRS)
-            found += [Task(small, movement, *two) for two in _blocks(single_faults(small))]
-    return tuple(sorted(found, key=lambda task: -task.weight))
+            queue += [Task(small, movement, *two) for two in _blocks(single_faults(small))]
+    return tuple(sorted(queue, key=lambda task: -task.weight))
 
 
 def _blocks(targets: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], tuple[str, ...]]]:
@@ -407,9 +407,9 @@ def _instants(walk: _Search, branch: _Branch) -> Iterator[_Instant]:
 def _check(walk: _Search, before: ClusterState, states: Iterable[ClusterState], path: tuple[_Injection, ...]) -> None:
     for state in states:
         if state is not before:
-            found = violations(walk.plan, before, state, 0)
+            broken = violations(walk.plan, before, state, 0)
             walk.violations += [
-                f"{violation.promise} {violation.subject}: {_replay(walk, path)}" for violation in found
+                f"{violation.promise} {violation.subject}: {_replay(walk, path)}" for violation in broken
             ]
             before = state
 

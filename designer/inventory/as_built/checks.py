@@ -60,33 +60,33 @@ class ElementChecker:
     topic: CheckTopic
     name: str
 
-    def value(self, item: Text, designed: T, found: T | None, show: Callable[[T], Text] = str) -> Check:
-        return self.judged(item, show(designed), None if found is None else show(found), is_equal=designed == found)
+    def value(self, item: Text, designed: T, built: T | None, show: Callable[[T], Text] = str) -> Check:
+        return self.judged(item, show(designed), None if built is None else show(built), is_equal=designed == built)
 
-    def judged(self, item: Text, designed: Text, found: Text | None, *, is_equal: bool) -> Check:
-        return Check(self.topic, self.name, item, designed, found, is_equal and found is not None)
+    def judged(self, item: Text, designed: Text, built: Text | None, *, is_equal: bool) -> Check:
+        return Check(self.topic, self.name, item, designed, built, is_equal and built is not None)
 
-    def flag(self, item: Text, *, designed: bool, found: bool | None) -> Check:
-        return self.value(item, designed, found, lambda value: msg("yes") if value else msg("no"))
+    def flag(self, item: Text, *, designed: bool, built: bool | None) -> Check:
+        return self.value(item, designed, built, lambda value: msg("yes") if value else msg("no"))
 
-    def exists(self, *, designed: bool = True, found: bool | None) -> Check:
-        return self.flag(msg("Exists"), designed=designed, found=found)
+    def exists(self, *, designed: bool = True, built: bool | None) -> Check:
+        return self.flag(msg("Exists"), designed=designed, built=built)
 
-    def word(self, item: Text, designed: str, found: str | None) -> Check:
+    def word(self, item: Text, designed: str, built: str | None) -> Check:
         """Compare names as Windows does, ignoring case."""
-        return self.names(item, filter(None, (designed,)), None if found is None else filter(None, (found,)))
+        return self.names(item, filter(None, (designed,)), None if built is None else filter(None, (built,)))
 
     def names(
-        self, item: Text, designed: Iterable[str], found: Iterable[str] | None, *, ordered: bool = False
+        self, item: Text, designed: Iterable[str], built: Iterable[str] | None, *, ordered: bool = False
     ) -> Check:
-        lists = tuple(designed), tuple(found or ())
+        lists = tuple(designed), tuple(built or ())
         keys = [[name.casefold() for name in names] for names in lists]
         wanted, seen = (", ".join(names) or msg("none") for names in lists)
         is_equal = keys[0] == keys[1] if ordered else set(keys[0]) == set(keys[1])
-        return self.judged(item, wanted, None if found is None else seen, is_equal=is_equal)
+        return self.judged(item, wanted, None if built is None else seen, is_equal=is_equal)
 
-    def time(self, item: Text, designed: int, found: int | None, *, unit_ms: int = 1) -> Check:
-        return self.value(item, designed, found, lambda value: exact_duration_text(value * unit_ms * US_PER_MS))
+    def time(self, item: Text, designed: int, built: int | None, *, unit_ms: int = 1) -> Check:
+        return self.value(item, designed, built, lambda value: exact_duration_text(value * unit_ms * US_PER_MS))
 
     def capacity(self, item: Text, designed_mib: int, found_mib: int | None) -> Check:
         """Compare the size of hardware or of a volume with its nominal size."""

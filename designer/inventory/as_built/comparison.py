@@ -67,12 +67,12 @@ def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         "HostRecordTTL", point.host_record_ttl_s, collected.access_point.number("HostRecordTTL"), unit_ms=1000
     )
     registers = collected.access_point.flag("RegisterAllProvidersIP")
-    yield of.flag("RegisterAllProvidersIP", designed=point.register_all_addresses, found=registers)
+    yield of.flag("RegisterAllProvidersIP", designed=point.register_all_addresses, built=registers)
     yield of.value(msg("Quorum"), cluster.quorum.mode, _quorum_mode(collected.quorum), name_of_choice)
     if cluster.quorum.mode is not QuorumMode.NODE_MAJORITY:
         yield of.word(msg("Witness"), "Online", collected.quorum.text("WitnessState"))
     if _is_since(design, Era.W2012):
-        yield of.flag(field_label("dynamic"), designed=cluster.quorum.dynamic, found=seen.flag("DynamicQuorum"))
+        yield of.flag(field_label("dynamic"), designed=cluster.quorum.dynamic, built=seen.flag("DynamicQuorum"))
     beats = {
         "SameSubnet": (beat.same_subnet_delay_ms, beat.same_subnet_threshold),
         "CrossSubnet": (beat.cross_subnet_delay_ms, beat.cross_subnet_threshold),
@@ -120,7 +120,7 @@ def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         of, key = ElementChecker(CheckTopic.NODES, node.name), short_name(node.name)
         member = members.pop(key, None)
         if member is None:
-            yield of.exists(found=None if collected.nodes is None else False)
+            yield of.exists(built=None if collected.nodes is None else False)
             continue
         yield of.word(msg("State"), "Up", member.text("State"))
         yield of.value(field_label("votes"), node.votes, member.number("NodeWeight"))
@@ -129,7 +129,7 @@ def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             yield of.word(msg("Site"), design.name_of(node.site), parent)
         yield from _host(design, node, of, hosts.get(key, CollectedProperties()))
     yield from (
-        ElementChecker(CheckTopic.NODES, extra.name).exists(designed=False, found=True) for extra in members.values()
+        ElementChecker(CheckTopic.NODES, extra.name).exists(designed=False, built=True) for extra in members.values()
     )
 
 
@@ -168,7 +168,7 @@ def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         parts = [part for part in left if _subnet(part) in subnets or part.name.casefold() == network.name.casefold()]
         left = [part for part in left if part not in parts]
         if not parts:
-            yield of.exists(found=None if collected.networks is None else False)
+            yield of.exists(built=None if collected.networks is None else False)
         elif subnets and all(map(_subnet, parts)):
             yield of.names(field_label("subnet"), map(str, subnets), (str(_subnet(part)) for part in parts))
         use = cluster_role(network)
@@ -176,9 +176,9 @@ def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             yield of.value(msg("Cluster use"), use, part.number("Role"), lambda use: _NETWORK_USES.get(use, str(use)))
             if chooses:
                 migrates = network in migration_order(design, None)
-                yield of.flag(msg("Live migration"), designed=migrates, found=part.flag("LiveMigration"))
+                yield of.flag(msg("Live migration"), designed=migrates, built=part.flag("LiveMigration"))
     unplanned = (part for part in left if part.number("Role"))
-    yield from (ElementChecker(CheckTopic.NETWORKS, part.name).exists(designed=False, found=True) for part in unplanned)
+    yield from (ElementChecker(CheckTopic.NETWORKS, part.name).exists(designed=False, built=True) for part in unplanned)
 
 
 def _volume_named(name: str, volumes: Iterable[CollectedProperties] | None) -> CollectedProperties | None:
@@ -197,11 +197,11 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         of, shared = ElementChecker(CheckTopic.STORAGE, lun.name), _volume_named(lun.name, left)
         disk = shared or _volume_named(lun.name, collected.disks)
         if disk is None:
-            yield of.exists(found=None if collected.disks is None or collected.shared_volumes is None else False)
+            yield of.exists(built=None if collected.disks is None or collected.shared_volumes is None else False)
             continue
         if lun.csv or lun.id in used:
             yield of.word(msg("State"), "Online", disk.text("State"))
-        yield of.flag(field_label("csv"), designed=kind_of(design, lun).is_csv(lun), found=shared is not None)
+        yield of.flag(field_label("csv"), designed=kind_of(design, lun).is_csv(lun), built=shared is not None)
         if shared is not None:
             left.remove(shared)
             yield of.capacity(msg("Size"), lun.r1.size_gib * 1024, shared.size_mib("Size"))
@@ -209,7 +209,7 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     # Storage Spaces Direct creates a volume of its own for performance history.
     unplanned = (volume for volume in left if "ClusterPerformanceHistory" not in volume.name)
     yield from (
-        ElementChecker(CheckTopic.STORAGE, volume.name).exists(designed=False, found=True) for volume in unplanned
+        ElementChecker(CheckTopic.STORAGE, volume.name).exists(designed=False, built=True) for volume in unplanned
     )
 
 

@@ -30,7 +30,7 @@ def host_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             yield from _adapter(node, adapter, by_name.get(adapter.alias.casefold()))
         designed = {adapter.alias.casefold() for adapter in host.adapters}
         for extra in (seen for name, seen in by_name.items() if seen.flag("IsVirtual") and name not in designed):
-            yield ElementChecker(CheckTopic.NETWORKS, f"{node.name}: {extra.name}").exists(designed=False, found=True)
+            yield ElementChecker(CheckTopic.NETWORKS, f"{node.name}: {extra.name}").exists(designed=False, built=True)
         if roce_ports(design, node):
             yield from _qos(design, of, _on(node, collected.priorities))
 
@@ -51,7 +51,7 @@ def _ports(design: Design, host: HostNetwork, adapters: dict[str, CollectedPrope
             adapters.get(port.name.casefold()),
         )
         if seen is None:
-            yield of.exists(found=False)
+            yield of.exists(built=False)
             continue
         if port.switch is not None:
             yield of.value(msg("Link speed"), port.rate_mbit, seen.number("Mbit"), rate_text)
@@ -60,7 +60,7 @@ def _ports(design: Design, host: HostNetwork, adapters: dict[str, CollectedPrope
             size = seen.number("JumboPacket")
             yield of.judged("MTU", str(mtu), None if size is None else str(size), is_equal=(size or 0) >= mtu)
         if port in lossless:
-            yield of.flag("QoS", designed=True, found=seen.flag("Qos"))
+            yield of.flag("QoS", designed=True, built=seen.flag("Qos"))
 
 
 def _team(host: HostNetwork, of: ElementChecker, teams: list[CollectedProperties]) -> Iterator[Check]:
@@ -75,7 +75,7 @@ def _team(host: HostNetwork, of: ElementChecker, teams: list[CollectedProperties
 def _adapter(node: Node, adapter: HostAdapter, seen: CollectedProperties | None) -> Iterator[Check]:
     of, network = ElementChecker(CheckTopic.NETWORKS, f"{node.name}: {adapter.network.name}"), adapter.network
     if seen is None:
-        yield of.exists(found=False)
+        yield of.exists(built=False)
         return
     yield of.value("VLAN", network.vlan or 0, seen.number("VlanId"), show_vlan)
     yield of.value("MTU", network.mtu, seen.number("Mtu"))
@@ -85,10 +85,10 @@ def _adapter(node: Node, adapter: HostAdapter, seen: CollectedProperties | None)
         own = [address for address in addresses or () if address == adapter.interface]
         yield of.names(msg("IP address"), (adapter.interface,), own or addresses)
         yield of.names(msg("Routes"), map(str, adapter.routes), seen.names("Routes"))
-    yield of.flag(msg("DNS registration"), designed=adapter.registers_in_dns, found=seen.flag("RegistersInDns"))
+    yield of.flag(msg("DNS registration"), designed=adapter.registers_in_dns, built=seen.flag("RegistersInDns"))
     # Windows enables RDMA by default on a port that supports it, so only its absence is a difference.
     if adapter.has_rdma:
-        yield of.flag("RDMA", designed=True, found=seen.flag("Rdma"))
+        yield of.flag("RDMA", designed=True, built=seen.flag("Rdma"))
     if adapter.is_virtual and adapter.port:
         yield of.word(msg("Team mapping"), adapter.port, seen.text("MappedTo"))
 
@@ -96,10 +96,10 @@ def _adapter(node: Node, adapter: HostAdapter, seen: CollectedProperties | None)
 def _qos(design: Design, of: ElementChecker, priorities: list[CollectedProperties]) -> Iterator[Check]:
     for kind in traffic_classes(design):
         seen = next((it for it in priorities if it.number("Priority") == kind.priority), CollectedProperties())
-        yield of.flag(msg("PFC for priority {n}", n=kind.priority), designed=kind.pfc, found=seen.flag("FlowControl"))
+        yield of.flag(msg("PFC for priority {n}", n=kind.priority), designed=kind.pfc, built=seen.flag("FlowControl"))
         if kind.traffic is not Traffic.DEFAULT:
             share = seen.number("BandwidthPercentage")
             yield of.value(msg("Bandwidth for priority {n}", n=kind.priority), kind.percent, share, percent_text)
             yield of.flag(
-                msg("QoS policy for priority {n}", n=kind.priority), designed=True, found=seen.flag("HasPolicy")
+                msg("QoS policy for priority {n}", n=kind.priority), designed=True, built=seen.flag("HasPolicy")
             )

@@ -31,7 +31,7 @@ def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Che
         of, group, machine = ElementChecker(CheckTopic.VMS, vm.name), design.group_of(vm.id), CollectedProperties()
         if vm.is_vm:
             if not machines.get(vm.name.casefold()):
-                yield of.exists(found=None if collected.vms is None else False)
+                yield of.exists(built=None if collected.vms is None else False)
                 continue
             machine = machines[vm.name.casefold()].pop(0)
             yield from _machine(design, vm, of, machine)
@@ -39,12 +39,12 @@ def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Che
         role = next((groups[key.casefold()] for key in keys if key.casefold() in groups), None)
         if role is None or group is None:
             is_clustered = None if collected.groups is None else role is not None
-            yield of.flag(msg("Clustered role"), designed=group is not None, found=is_clustered)
+            yield of.flag(msg("Clustered role"), designed=group is not None, built=is_clustered)
         else:
             yield from _group(design, group, of, role)
     for namesakes in machines.values():
         yield from (
-            ElementChecker(CheckTopic.VMS, extra.name).exists(designed=False, found=True) for extra in namesakes
+            ElementChecker(CheckTopic.VMS, extra.name).exists(designed=False, built=True) for extra in namesakes
         )
 
 
@@ -56,9 +56,9 @@ def _machine(design: Design, vm: VirtualMachine, of: ElementChecker, seen: Colle
         vlan = seen.number("VlanId")
         yield of.value("VLAN", vlan if vlan and vlan in vlans else vlans[0], vlan, show_vlan)
     compatible = seen.flag("CompatibilityForMigrationEnabled")
-    yield of.flag(field_label("processor_compatibility"), designed=node.processor_compatibility, found=compatible)
+    yield of.flag(field_label("processor_compatibility"), designed=node.processor_compatibility, built=compatible)
     yield of.value(field_label("startup_mib"), memory.startup_mib, seen.size_mib("MemoryStartup"), memory_text)
-    yield of.flag(msg("Dynamic Memory"), designed=memory.is_dynamic, found=seen.flag("DynamicMemoryEnabled"))
+    yield of.flag(msg("Dynamic Memory"), designed=memory.is_dynamic, built=seen.flag("DynamicMemoryEnabled"))
     if memory.is_dynamic and seen.flag("DynamicMemoryEnabled"):
         least_mib = memory.minimum_mib or memory.startup_mib
         yield of.value(field_label("minimum_mib"), least_mib, seen.size_mib("MemoryMinimum"), memory_text)
@@ -74,7 +74,7 @@ def _group(design: Design, group: ResourceGroup, of: ElementChecker, seen: Colle
     yield of.names(field_label("preferred_owners"), preferred, seen.names("PreferredOwners"), ordered=True)
     possible = map(design.name_of, group.hosts_among(node.id for node in design.nodes))
     yield of.names(field_label("possible_owners"), possible, seen.names("PossibleOwners"))
-    yield of.flag(field_label("auto_failback"), designed=group.auto_failback, found=seen.flag("AutoFailbackType"))
+    yield of.flag(field_label("auto_failback"), designed=group.auto_failback, built=seen.flag("AutoFailbackType"))
     if group.auto_failback:
         hours = group.failback_start_h, group.failback_end_h
         start, end = (None, None) if None in hours or hours[0] == hours[1] else hours

@@ -53,11 +53,11 @@ def _declare(root: Element, owner: str, listed: Iterable[Facts]) -> None:
     for facts in listed:
         for name, text in facts:
             texts.setdefault(name, []).append(text)
-    for name, found in texts.items():
+    for name, values in texts.items():
         kind = "string"
-        if all(text.isdecimal() and text.isascii() and len(text) <= _MOST_DIGITS for text in found):
+        if all(text.isdecimal() and text.isascii() and len(text) <= _MOST_DIGITS for text in values):
             kind = "int"
-        elif set(found) <= {"true", "false"}:
+        elif set(values) <= {"true", "false"}:
             kind = "boolean"
         SubElement(root, "key", {"id": f"{owner}-{name}", "for": owner, "attr.name": name, "attr.type": kind})
 

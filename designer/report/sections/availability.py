@@ -66,33 +66,33 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
 
     ``with_figures`` adds the MTBF/MTTR table and the Monte Carlo cross-check.
     """
-    found = downtime_of(evidence.chosen.design, evidence.project.reliability)
-    if not found.study.structure.judge.vms:
+    availability = downtime_of(evidence.chosen.design, evidence.project.reliability)
+    if not availability.study.structure.judge.vms:
         return None
-    spread = uncertainty(found.study)
-    left_out = left_out_text(found)
-    blocks: list[Block] = [Paragraph(_intro(evidence, found, spread))]
+    spread = uncertainty(availability.study)
+    left_out = left_out_text(availability)
+    blocks: list[Block] = [Paragraph(_intro(evidence, availability, spread))]
     if caveat := error_caveat(evidence):
         blocks.append(Callout(msg("Caveat"), caveat, Tone.CAUTION))
-    if with_figures and is_tractable(found.study):
-        course = solve_markov(found.study, evidence.chosen.design)
-        checked = markov_check_text(found.solution.minutes, course.minutes)
+    if with_figures and is_tractable(availability.study):
+        course = solve_markov(availability.study, evidence.chosen.design)
+        checked = markov_check_text(availability.solution.minutes, course.minutes)
         blocks.append(Paragraph(sentences(checked, markov_bound_text(course.high - course.low))))
     blocks.append(_downtime_table(evidence))
     if left_out is not None:
         blocks.append(Paragraph(left_out))
-    warning = patching_warning(found.solution.minutes)
+    warning = patching_warning(availability.solution.minutes)
     if warning is not None:
         blocks.append(Paragraph(warning))
-    blocks += [*_causes(found), _components_table(found), *_tornado(evidence, found)]
-    blocks += [Paragraph(msg("Assumptions:")), Bullets(assumption_texts(found))]
+    blocks += [*_causes(availability), _components_table(availability), *_tornado(evidence, availability)]
+    blocks += [Paragraph(msg("Assumptions:")), Bullets(assumption_texts(availability))]
     if with_figures:
-        blocks += [*_cross_check(found), _reliability_table(found)]
+        blocks += [*_cross_check(availability), _reliability_table(availability)]
     return Section(msg("Availability"), tuple(blocks))
 
 
-def _intro(evidence: Evidence, found: Availability, spread: Range) -> Message:
-    minutes = found.solution.minutes
+def _intro(evidence: Evidence, availability: Availability, spread: Range) -> Message:
+    minutes = availability.solution.minutes
     check = evidence.chosen.assessment.target("availability")
     judged = None
     if check is not None and (target := check.target) is not None:
@@ -114,15 +114,15 @@ def _intro(evidence: Evidence, found: Availability, spread: Range) -> Message:
             low=minutes_text(min(spread.low_minutes, minutes.total)),
             high=minutes_text(max(spread.high_minutes, minutes.total)),
         ),
-        *approximation_texts(found),
+        *approximation_texts(availability),
     )
 
 
 def _downtime_table(evidence: Evidence) -> Table:
     """One row per cause of downtime, one column per variant."""
     known = [downtime_of(variant.design, evidence.project.reliability) for variant in evidence.designs]
-    studied = [result for result in known if result.study.structure.judge.vms]
-    yearly = [result.solution.minutes for result in studied]
+    with_vms = [result for result in known if result.study.structure.judge.vms]
+    yearly = [result.solution.minutes for result in with_vms]
     rows: list[Row] = [
         (Cell(title, capital=True), *(_minutes_cell(getattr(minutes, name)) for minutes in yearly))
         for name, title in CLASSES.items()
@@ -133,7 +133,7 @@ def _downtime_table(evidence: Evidence) -> Table:
         msg("Annual downtime per VM"),
         (
             Column(msg("Cause"), share=2),
-            *(Column(result.study.structure.judge.design.label, Align.RIGHT) for result in studied),
+            *(Column(result.study.structure.judge.design.label, Align.RIGHT) for result in with_vms),
         ),
         tuple(rows),
         note=msg("Averages over all VMs of a variant. Failover times are taken from the failure mode analysis."),
@@ -150,9 +150,9 @@ def _total_cell(minutes: Minutes) -> Cell:
     return Cell(minutes_text(minutes.total), strong=True)
 
 
-def _causes(found: Availability) -> Iterator[Block]:
+def _causes(availability: Availability) -> Iterator[Block]:
     """The single points of failure. Double failures are in the table of the risks that remain."""
-    if not found.single_points:
+    if not availability.single_points:
         yield Paragraph(msg("No single failure causes an outage that requires a repair or manual intervention."))
         return
     yield Table(
@@ -161,7 +161,7 @@ def _causes(found: Availability) -> Iterator[Block]:
             Column(msg("Failure"), share=3),
             Column(msg("Outcome"), share=4),
         ),
-        tuple(map(_cause, found.single_points)),
+        tuple(map(_cause, availability.single_points)),
     )
 
 
@@ -172,7 +172,7 @@ def _cause(cause: OutageCutSet) -> Row:
     )
 
 
-def _components_table(found: Availability) -> Table:
+def _components_table(availability: Availability) -> Table:
     rows: tuple[Row, ...] = tuple(
         (
             Cell(entry.part.title, capital=True, strong=True),
@@ -181,7 +181,7 @@ def _components_table(found: Availability) -> Table:
             Cell(origin_text(entry.part)),
             _minutes_cell(entry.minutes_per_year),
         )
-        for entry in costly_parts(found)[:_MOST_PARTS]
+        for entry in costly_parts(availability)[:_MOST_PARTS]
     )
     return Table(
         msg("Components that contribute most downtime"),
@@ -196,15 +196,15 @@ def _components_table(found: Availability) -> Table:
     )
 
 
-def _tornado(evidence: Evidence, found: Availability) -> tuple[Block, ...]:
+def _tornado(evidence: Evidence, availability: Availability) -> tuple[Block, ...]:
     """A tornado chart of how annual downtime varies over the range of each input."""
     if len(evidence.chosen.design.nodes) > _MOST_NODES:
         return ()
-    swings = tornado(trial_study(evidence.chosen.design, evidence.project.reliability), found.solution)
+    swings = tornado(trial_study(evidence.chosen.design, evidence.project.reliability), availability.solution)
     if not swings:
         return ()
     lettering = Lettering(evidence.ruler, evidence.translator)
-    bars = tornado_bars(lettering, Tornado(swings, found.solution.minutes.total), BARS_WIDTH)
+    bars = tornado_bars(lettering, Tornado(swings, availability.solution.minutes.total), BARS_WIDTH)
     alt = msg(
         "Most influential inputs, to be confirmed first: {figures}.",
         figures=tuple(swing.lever.title for swing in swings[:3]),
@@ -212,9 +212,9 @@ def _tornado(evidence: Evidence, found: Availability) -> tuple[Block, ...]:
     return (Figure(bars, msg("Sensitivity of annual downtime"), alt, BARS_SCALE),)
 
 
-def _cross_check(found: Availability) -> list[Block]:
+def _cross_check(availability: Availability) -> list[Block]:
     """Compare the exact BDD result with the Monte Carlo estimate."""
-    (exact, _), simulated = found.study.exact(), estimate(found.study)
+    (exact, _), simulated = availability.study.exact(), estimate(availability.study)
     return [
         Paragraph(exact_meaning()),
         Facts(
@@ -235,10 +235,10 @@ def _cross_check(found: Availability) -> list[Block]:
     ]
 
 
-def _reliability_table(found: Availability) -> Table:
-    kinds = dict.fromkeys(part.kind for part in found.study.wiring.parts)
-    known = found.study.reliability
-    design = found.study.structure.judge.design
+def _reliability_table(availability: Availability) -> Table:
+    kinds = dict.fromkeys(part.kind for part in availability.study.wiring.parts)
+    known = availability.study.reliability
+    design = availability.study.structure.judge.design
     rows = [_reliability_row(PARTS[kind], graded_for(design, known.of(kind))) for kind in PARTS if kind in kinds]
     rows += [
         _reliability_row(msg("{part}: {element}", part=PARTS[figures.kind], element=design.name_of(element)), figures)

@@ -62,8 +62,8 @@ def _criteria(comparison: Comparison) -> Table:
 
 def _downtime_chart(evidence: Evidence) -> tuple[Block, ...]:
     """A bar chart of annual downtime by cause; nothing if fewer than two variants have a result."""
-    found = [yearly(variant.design, variant.reliability) for variant in evidence.compared.assessments]
-    known = [(result.design, result.label, result.minutes) for result in found if result.minutes is not None]
+    downtimes = [yearly(variant.design, variant.reliability) for variant in evidence.compared.assessments]
+    known = [(result.design, result.label, result.minutes) for result in downtimes if result.minutes is not None]
     if len(known) < 2:
         return ()
     lettering = Lettering(evidence.ruler, evidence.translator)
@@ -123,7 +123,7 @@ def _weights(evidence: Evidence, comparison: Comparison) -> list[Block]:
     priorities = evidence.project.priorities
     if not priorities.weights or len(comparison.columns) < 2:
         return []
-    found = weigh(comparison, priorities.by_criterion)
+    ranking = weigh(comparison, priorities.by_criterion)
     labels = {column.design.id: column.design.label for column in comparison.columns}
     rows = tuple(
         (
@@ -131,14 +131,14 @@ def _weights(evidence: Evidence, comparison: Comparison) -> list[Block]:
             Cell(msg("{points}", points=round(entry.weight))),
             range_text(entry, labels),
         )
-        for entry in found.criteria
+        for entry in ranking.criteria
     )
     columns = (
         Column(msg("Criterion"), share=3),
         Column(msg("Weight"), Align.RIGHT),
         Column(msg("Effect on the ranking"), share=4),
     )
-    order = msg("Ranking by the architect's criteria weights: {order}", order=order_text(found, labels))
+    order = msg("Ranking by the architect's criteria weights: {order}", order=order_text(ranking, labels))
     return [Paragraph(order), Table(msg("Criteria weights, 0 to 10"), columns, rows)]
 
 

@@ -57,13 +57,13 @@ def failures_section(
     return Landscape((Section(msg("Failure modes and effects"), (*opening, intro, _failures_table(studied))),))
 
 
-def recovery_section(studied: AnalysedDesign, *, opening: tuple[Block, ...] = ()) -> Section:
+def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()) -> Section:
     """The failures that stop VMs or lose data, with the procedure that an administrator follows."""
-    design = studied.design
+    design = variant.design
     rows: list[Row] = []
-    for group, row, effect in _effects(studied):
+    for group, row, effect in _effects(variant):
         if effect.rto_s or effect.is_harmful:
-            rows.append((*_row(studied, group, row, leaves_off=False)[:-1], _procedure(design, row.verdict, effect)))
+            rows.append((*_row(variant, group, row, leaves_off=False)[:-1], _procedure(design, row.verdict, effect)))
     columns = (
         Column(msg("Failure"), share=3),
         Column(msg("Outcome"), share=3, least=100),
@@ -80,12 +80,12 @@ def recovery_section(studied: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     return Section(msg("Failure modes and effects"), (*opening, Paragraph(intro), table))
 
 
-def failure_list(studied: AnalysedDesign) -> Table:
+def failure_list(variant: AnalysedDesign) -> Table:
     """Every failure, with the outage in seconds and the number of VMs that stay off."""
-    design = studied.design
+    design = variant.design
     rows: list[Row] = []
-    for group, row, effect in _effects(studied):
-        title, outcome, _, _, explanation = _row(studied, group, row, leaves_off=False)
+    for group, row, effect in _effects(variant):
+        title, outcome, _, _, explanation = _row(variant, group, row, leaves_off=False)
         seconds = msg("{value}\u00a0s", value=Decimal(effect.outage_s, 1))
         outage = replace(_outage(design, effect), text=outage_text(None) if effect.outage_us is None else seconds)
         lost, left_off = _data_lost(design, row, effect), str(len(effect.not_started))
@@ -106,11 +106,11 @@ def failure_list(studied: AnalysedDesign) -> Table:
     return Table("", columns, tuple(rows), caveats_note(design, Result.RECOVERY) or "")
 
 
-def _effects(studied: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow, Effect]]:
+def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow, Effect]]:
     """Leave out the loss of a fabric together with replication, unless replication is cabled to the fabrics."""
-    design = studied.design
+    design = variant.design
     shares_fabrics = any(runs_on_host_fabrics(design, link) for link in design.replication_links)
-    for group in failure_groups([(design, studied.failures)]):
+    for group in failure_groups([(design, variant.failures)]):
         if (row := group.rows[0]) is not None:
             instants = parse_target(row.event, design)
             if shares_fabrics or instants[0][0].kind is not LossKind.FABRIC_SHARED:
@@ -126,11 +126,11 @@ def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
     return FORCE_STORAGE if worse_ending(verdict).quorum.winners else FORCE_QUORUM
 
 
-def _failures_table(studied: AnalysedDesign) -> Table:
+def _failures_table(variant: AnalysedDesign) -> Table:
     """Every failure with its outcome and explanation."""
-    leaves_off = any(worse_ending(row.verdict).not_started for row in studied.failures)
+    leaves_off = any(worse_ending(row.verdict).not_started for row in variant.failures)
     return Table(
-        msg("Failure modes of variant {label}", label=studied.design.label),
+        msg("Failure modes of variant {label}", label=variant.design.label),
         (
             Column(msg("Failure"), share=2),
             Column(msg("Outcome"), share=2, least=100),
@@ -140,8 +140,8 @@ def _failures_table(studied: AnalysedDesign) -> Table:
             Column(msg("Explanation"), share=5),
         ),
         tuple(
-            _row(studied, group, row, leaves_off=leaves_off)
-            for group in failure_groups([(studied.design, studied.failures)])
+            _row(variant, group, row, leaves_off=leaves_off)
+            for group in failure_groups([(variant.design, variant.failures)])
             if (row := group.rows[0]) is not None
         ),
     )
@@ -158,8 +158,8 @@ def single_points_section(evidence: Evidence) -> Section:
     return Section(msg("Single points of failure"), (Paragraph(text),))
 
 
-def _resiliency_wait(studied: AnalysedDesign) -> Message | None:
-    held_us = max((row.verdict.held_us for row in studied.failures), default=0)
+def _resiliency_wait(variant: AnalysedDesign) -> Message | None:
+    held_us = max((row.verdict.held_us for row in variant.failures), default=0)
     if not held_us:
         return None
     return msg(
@@ -168,17 +168,17 @@ def _resiliency_wait(studied: AnalysedDesign) -> Message | None:
     )
 
 
-def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> tuple[Cell | Text, ...]:
+def _row(variant: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> tuple[Cell | Text, ...]:
     verdict = row.verdict
-    instants = parse_target(row.event, studied.design)
-    effect = effect_of(studied.design, instants, verdict)
-    left_off, explanation = effect.not_started, _explanation(studied.design, verdict)
+    instants = parse_target(row.event, variant.design)
+    effect = effect_of(variant.design, instants, verdict)
+    left_off, explanation = effect.not_started, _explanation(variant.design, verdict)
     return (
-        Cell(_title(studied.design, group, instants[0][0]), capital=True, strong=True),
-        outcome_cell(verdict, studied.design, with_notes=True),
-        _outage(studied.design, effect),
-        _data_lost(studied.design, row, effect),
-        *((msg("{vms}", vms=named(studied.design, left_off)),) if leaves_off else ()),
+        Cell(_title(variant.design, group, instants[0][0]), capital=True, strong=True),
+        outcome_cell(verdict, variant.design, with_notes=True),
+        _outage(variant.design, effect),
+        _data_lost(variant.design, row, effect),
+        *((msg("{vms}", vms=named(variant.design, left_off)),) if leaves_off else ()),
         explanation
         if len(group.events) == 1
         else msg("For example {event}: {reason}", event=row.title, reason=explanation),

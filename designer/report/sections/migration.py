@@ -102,19 +102,19 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
 
     ``briefly`` gives the storyboard of one page instead.
     """
-    studied = evidence.chosen
-    timeline = studied.migration
+    variant = evidence.chosen
+    timeline = variant.migration
     title = msg("Live migration to the other site")
     if timeline is None:
-        why = studied.migration_refused or msg("The design has no VM to migrate.")
+        why = variant.migration_refused or msg("The design has no VM to migrate.")
         return Section(title, (Callout(msg("No migration to show"), why, Tone.CAUTION),))
     spans = phases_of(timeline)
-    notes = (saving_note(studied.design), figures_note(studied.design), caveats_note(studied.design, Result.MIGRATION))
+    notes = (saving_note(variant.design), figures_note(variant.design), caveats_note(variant.design, Result.MIGRATION))
     if briefly and spans and timeline.outcome is RunOutcome.COMPLETED:
         times_us = {span.phase: sum(same.duration_us for same in spans if same.phase is span.phase) for span in spans}
-        story = storyboard_blocks(studied.design, timeline, times_us, Lettering(evidence.ruler, evidence.translator))
+        story = storyboard_blocks(variant.design, timeline, times_us, Lettering(evidence.ruler, evidence.translator))
         return Section(title, (*story, *([Paragraph(sentences(*notes), Look.NOTE)] if any(notes) else [])))
-    blocks: list[Block] = [Paragraph(sentences(_intro(studied, timeline), *notes))]
+    blocks: list[Block] = [Paragraph(sentences(_intro(variant, timeline), *notes))]
     if timeline.outcome is not RunOutcome.COMPLETED:
         why = timeline.steps[-1].text if timeline.steps else msg("The run has no steps.")
         blocks.append(Callout(msg("The migration does not complete"), why, Tone.BAD))
@@ -122,7 +122,7 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
             return Section(title, (blocks[-1],))
     if spans:
         blocks += _chart(evidence, timeline, spans)
-        blocks += (timing_table(studied.design, timeline, spans), Landscape((_storyboard(evidence, timeline, spans),)))
+        blocks += (timing_table(variant.design, timeline, spans), Landscape((_storyboard(evidence, timeline, spans),)))
     return Section(title, tuple(blocks))
 
 
@@ -161,8 +161,8 @@ def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...
     return Table(msg("Live migration timing"), columns, rows)
 
 
-def _intro(studied: AnalysedDesign, timeline: Timeline) -> Message:
-    design = studied.design
+def _intro(variant: AnalysedDesign, timeline: Timeline) -> Message:
+    design = variant.design
     scenario = typical_migration(design)
     movement = scenario.movement if scenario is not None else None
     vm = design.name_of(movement.vm or "") if movement is not None else "–"

@@ -53,11 +53,11 @@ def common_scale(designs: tuple[AnalysedDesign, ...], *, brief: bool = False) ->
     """Return the largest scale at which every diagram fits a landscape page with its full or brief text."""
 
     def largest(least_text: float) -> Rect:
-        boxes = [studied.diagram(least_text).bounds for studied in designs]
+        boxes = [variant.diagram(least_text).bounds for variant in designs]
         return Rect(0, 0, max(box.width for box in boxes), max(box.height for box in boxes))
 
     lines = min(
-        _MOST_LINES, max(-(-max(1, len(studied.design.description)) // _CHARACTERS_PER_LINE) for studied in designs)
+        _MOST_LINES, max(-(-max(1, len(variant.design.description)) // _CHARACTERS_PER_LINE) for variant in designs)
     )
     room = LANDSCAPE.room_height - (_BRIEF_ROOM if brief else _TEXT_ROOM) - lines * _LINE
     least = least_text_in(largest, LANDSCAPE.room_width, room, PAPER_TEXT)
@@ -70,8 +70,8 @@ def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
     return scale * _USUAL_TEXT < SMALLEST_TEXT and common_scale(designs, brief=True) > _WORTHWHILE * scale
 
 
-def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
-    design = studied.design
+def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
+    design = variant.design
     parts: list[Block] = []
     if design.description:
         parts.append(Paragraph(design.description))
@@ -79,10 +79,10 @@ def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
         parts.append(Paragraph(layout_sentences(design)))
     if not brief:
         parts.append(KeyFigures(_figures(design)))
-    if studied.scene.items:
-        scene = studied.diagram(least_text_at(scale, PAPER_TEXT))
+    if variant.scene.items:
+        scene = variant.diagram(least_text_at(scale, PAPER_TEXT))
         parts.append(Figure(scene, caption_of(design), alt_text(design), scale))
-    behaviour = () if brief or not studied.failures else _behaviour(studied)
+    behaviour = () if brief or not variant.failures else _behaviour(variant)
     if behaviour:
         parts.append(Facts(behaviour))
     return tuple(parts)
@@ -99,9 +99,9 @@ def caption_of(design: Design) -> Message:
     return caption
 
 
-def _behaviour(studied: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
+def _behaviour(variant: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
     """The worst failure of a node, of a site and of a link between the sites."""
-    worst = map(studied.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
+    worst = map(variant.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
     return tuple((msg("Failure: {event}", event=effect.title), _effect(effect)) for effect in worst if effect)
 
 

@@ -259,12 +259,12 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     """A tinted box with a bar at its left."""
     content = [setter.paragraph(block.title, CALLOUT_TITLE), setter.paragraph(block.text, CALLOUT_TEXT)]
     made = PdfTable([[content]], colWidths=[width], hAlign="LEFT", spaceBefore=6, spaceAfter=12, splitInRow=1)
-    ground = GROUNDS.get(block.tone, Role.SECONDARY_TINT if block.tone is Tone.GOOD else Role.PRIMARY_TINT)
+    tint = GROUNDS.get(block.tone, Role.SECONDARY_TINT if block.tone is Tone.GOOD else Role.PRIMARY_TINT)
     made.setStyle(
         TableStyle(
             [
                 ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),
-                ("BACKGROUND", (0, 0), (-1, -1), colour(ground)),
+                ("BACKGROUND", (0, 0), (-1, -1), colour(tint)),
                 ("LINEBEFORE", (0, 0), (0, -1), 3, colour(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
                 ("LEFTPADDING", (0, 0), (-1, -1), 14),
                 ("RIGHTPADDING", (0, 0), (-1, -1), 12),

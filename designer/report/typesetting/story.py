@@ -108,13 +108,13 @@ class Story:
         return story
 
     def _convert_blocks(self, blocks: tuple[Block, ...], level: int) -> list[Flowable]:
-        found: list[Flowable] = []
+        story: list[Flowable] = []
         for number, block in enumerate(blocks):
             made = self._convert_block(block, level)
             if number and isinstance(blocks[number - 1], Paragraph) and isinstance(block, Bullets):
-                made[0] = keep_with_next(found.pop(), made[0])
-            found += made
-        return found
+                made[0] = keep_with_next(story.pop(), made[0])
+            story += made
+        return story
 
     def _convert_block(self, block: Block, level: int) -> list[Flowable]:  # noqa: C901, PLR0911, PLR0912 - one case a kind
         setter, width = self._setter, self._sheet.room_width
@@ -281,16 +281,16 @@ def _points(items: list[ListItem], first: int, *, numbered: bool) -> Flowable:
 
 def _merge_breaks(story: list[Flowable]) -> list[Flowable]:
     """Remove redundant page breaks: merge adjacent landscape parts and collapse double breaks."""
-    found: list[Flowable] = []
+    merged: list[Flowable] = []
     for flowable in story:
-        found.append(flowable)
-        if _names_of(found[-4:]) == [UPRIGHT, "break", TURNED, "break"]:
-            del found[-4:]
-        elif _names_of(found[-3:]) in (["break", TURNED, "break"], ["break", UPRIGHT, "break"]):
-            del found[-3]
-        elif _names_of(found[-2:]) == ["break", "break"]:
-            del found[-1]
-    return found
+        merged.append(flowable)
+        if _names_of(merged[-4:]) == [UPRIGHT, "break", TURNED, "break"]:
+            del merged[-4:]
+        elif _names_of(merged[-3:]) in (["break", TURNED, "break"], ["break", UPRIGHT, "break"]):
+            del merged[-3]
+        elif _names_of(merged[-2:]) == ["break", "break"]:
+            del merged[-1]
+    return merged
 
 
 def _names_of(flowables: list[Flowable]) -> list[str]:
@@ -339,11 +339,11 @@ def _keep_heading(heading: Flowable, rest: list[Flowable]) -> list[Flowable]:
 
 def _leveled(blocks: tuple[Block, ...], level: int) -> "list[tuple[Section, int]]":
     """Return every section with its level, in reading order."""
-    found: list[tuple[Section, int]] = []
+    sections: list[tuple[Section, int]] = []
     for block in blocks:
         if isinstance(block, Section):
-            found.append((block, level))
-            found += _leveled(block.blocks, level + 1)
+            sections.append((block, level))
+            sections += _leveled(block.blocks, level + 1)
         elif isinstance(block, Landscape):
-            found += _leveled(block.blocks, level)
-    return found
+            sections += _leveled(block.blocks, level)
+    return sections

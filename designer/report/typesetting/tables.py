@@ -252,7 +252,7 @@ def _fact_value(value: Cell | Text, setter: Typesetter) -> Flowable:
 
 
 def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]]]:
-    found: list[list[tuple[float, float]]] = []
+    widths: list[list[tuple[float, float]]] = []
     close = _after_figures(table)
     for at, column in enumerate(table.columns):
         hangs = _has_mark(table, at)
@@ -264,8 +264,8 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
                 mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
                 texts.append(_extent(cell.text, _style_of(cell, column.align), setter, mark))
         more = _AFTER_FIGURES if at in close else 0.0
-        found.append([(word + more, line + more) for word, line in texts])
-    return found
+        widths.append([(word + more, line + more) for word, line in texts])
+    return widths
 
 
 def _extent(text: Text, style: ParagraphStyle, setter: Typesetter, mark: str = "") -> tuple[float, float]:

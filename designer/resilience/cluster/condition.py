@@ -231,9 +231,9 @@ class Case:
 def case_of_loss(design: Design, before: Condition, down: Down) -> Case:
     """Build the case for these failures, with a ``ground`` if only nodes fail and the storage is unaffected."""
     if replace(down, nodes=before.down.nodes) == before.down and _keeps_pool(design, before.down, down):
-        ground = before.as_case(design)
-        case = Case(design, before, down, ground=ground)
-        if all(case.replicates(lun) is ground.replicates(lun) for lun in _replicated_by_nodes(ground)):
+        intact = before.as_case(design)
+        case = Case(design, before, down, ground=intact)
+        if all(case.replicates(lun) is intact.replicates(lun) for lun in _replicated_by_nodes(intact)):
             return case
     return Case(design, before, down)
 

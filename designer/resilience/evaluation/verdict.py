@@ -169,10 +169,10 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     recovery = keep_running(_with_resyncs(case, quorum) if has_csv else case, quorum)
     if has_csv:
         continue_paused(recovery)
-    found = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
+    by_vm = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
     stopped = recovery.undecided()
     failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
-    return found | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}
+    return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:

@@ -23,10 +23,10 @@ class RepeatedFailover:
 
 def keeps_down(case: Case, vm: VirtualMachine) -> str | None:
     """Return the name of the faulty resource that keeps the VM offline, or None."""
-    found = _broken(case, vm)
-    if found is None:
+    breakage = _broken(case, vm)
+    if breakage is None:
         return None
-    chain, broken = found
+    chain, broken = breakage
     if VM in chain.left_standing(frozenset(chain.keys) - set(broken)):
         return None
     key = next(key for key in chain.upwards if key in broken)
@@ -39,12 +39,12 @@ def repeated_failover(case: Case, vm: VirtualMachine, ways: tuple[FailoverOption
     ``ways`` are the group's options from its current node, including that node. Untried nodes come first. Once the
     failover threshold is reached, the resource is left failed.
     """
-    found = _broken(case, vm)
+    breakage = _broken(case, vm)
     group = case.design.group_of(vm.id)
     home = case.before.node_of(vm.id)
-    if found is None or group is None or home is None:
+    if breakage is None or group is None or home is None:
         return None
-    chain, broken = found
+    chain, broken = breakage
     key = next(key for key in chain.upwards if key in broken)
     open_ways = tuple(way for way in ways if way.effort < FailoverKind.MANUAL_SWAP)
     if chain.settings[key].restart_action is not RestartAction.FAIL_OVER:

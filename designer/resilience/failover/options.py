@@ -51,7 +51,7 @@ class Choices:
         nodes: dict[FailoverKind, list[str]] = {}
         for node_id, option in self.by_node.items():
             nodes.setdefault(option.effort, []).append(node_id)
-        return [(nodes[effort], frozenset(nodes[effort]) - self.preferable) for effort in sorted(nodes)]
+        return [(nodes[kind], frozenset(nodes[kind]) - self.preferable) for kind in sorted(nodes)]
 
 
 def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[FailoverOption, ...]:
@@ -89,15 +89,15 @@ def _choices_among(case: Case, vm: VirtualMachine, group: ResourceGroup, node_id
     if case.down.enablers and has_enabler(design, group):
         unusable |= case.down.enablers
     direct = _option_by_node(case.base, vm, group, case.outside(node_ids))
-    found = {owner: direct[owner] for owner in owners if owner in direct and owner not in unusable}
+    ways = {owner: direct[owner] for owner in owners if owner in direct and owner not in unusable}
     if leaves_volumes_behind(design, vm.luns):
-        found = {owner: way for owner, way in found.items() if not way.changes or case.carrier_of(vm, owner) is None}
+        ways = {owner: way for owner, way in ways.items() if not way.changes or case.carrier_of(vm, owner) is None}
     if on_shared_volumes(design, vm) and not has_halted_lun(case, vm):
-        found |= _redirected(case, vm, found, [owner for owner in owners if owner not in found and owner in node_ids])
+        ways |= _redirected(case, vm, ways, [owner for owner in owners if owner not in ways and owner in node_ids])
     if _delays_failback(case, vm, group):
-        return Choices(found)
+        return Choices(ways)
     manual = FailoverKind.MANUAL_SWAP
-    return Choices(found, frozenset([owner for owner, option in found.items() if option.effort < manual]))
+    return Choices(ways, frozenset([owner for owner, option in ways.items() if option.effort < manual]))
 
 
 def has_lossy_option(case: Case, node_ids: tuple[str, ...]) -> bool:
@@ -112,14 +112,14 @@ def _redirected(
     case: Case, vm: VirtualMachine, direct: Mapping[str, FailoverOption], others: list[str]
 ) -> dict[str, FailoverOption]:
     """Return those of the ``others`` that get CSV redirected access, at once or after an active-active resync."""
-    found = {
+    helped = {
         owner: FailoverOption(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
         for owner in others
         if case.carrier_of(vm, owner) is not None
     }
-    late = [owner for owner in others if owner not in found and owner not in case.down.nodes]
+    late = [owner for owner in others if owner not in helped and owner not in case.down.nodes]
     waiting = [way for way in direct.values() if way.effort is FailoverKind.LOCAL and way.changes] if late else []
-    return found | {
+    return helped | {
         owner: waiting[0].on(owner) for owner in late if any(carries(case.design, way.node, owner) for way in waiting)
     }
 
@@ -134,21 +134,21 @@ def _option_by_node(
     case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]
 ) -> dict[str, FailoverOption]:
     """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
-    found: dict[str, FailoverOption] = {}
+    by_node: dict[str, FailoverOption] = {}
     for (_, policy), node_ids in _nodes_by_access(case, group).items():
         option = storage_plan(case, vm, policy, node_ids[0], outside)
         if option is not None:
-            found |= {node_id: option.on(node_id) for node_id in node_ids if node_id not in outside}
-    return found
+            by_node |= {node_id: option.on(node_id) for node_id in node_ids if node_id not in outside}
+    return by_node
 
 
 @memoize(lambda _, group: _policy_key(group))
 def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, ...], FailoverPolicy], list[str]]:
     """Group the nodes by the arrays that they reach and the policy in effect on them."""
-    found: dict[tuple[tuple[str, ...], FailoverPolicy], list[str]] = {}
+    nodes: dict[tuple[tuple[str, ...], FailoverPolicy], list[str]] = {}
     for node in case.design.nodes:
-        found.setdefault((case.arrays_at_paths(node.id), policy_at(case.design, group, node.id)), []).append(node.id)
-    return found
+        nodes.setdefault((case.arrays_at_paths(node.id), policy_at(case.design, group, node.id)), []).append(node.id)
+    return nodes
 
 
 def _delays_failback(case: Case, vm: VirtualMachine, group: ResourceGroup) -> bool:
@@ -162,10 +162,10 @@ def _delays_failback(case: Case, vm: VirtualMachine, group: ResourceGroup) -> bo
 def as_manual(option: FailoverOption) -> FailoverOption:
     """Turn an option into a manual start, for a group that has reached its failover threshold."""
     alone = option.effort in {FailoverKind.TAKE_OVER, FailoverKind.MANUAL_TAKE_OVER}
-    effort = FailoverKind.MANUAL_TAKE_OVER if alone else FailoverKind.MANUAL_SWAP
+    kind = FailoverKind.MANUAL_TAKE_OVER if alone else FailoverKind.MANUAL_SWAP
     over_limit = option.effort < FailoverKind.MANUAL_SWAP
     return FailoverOption(
-        option.node, effort, option.data_loss, option.decision, option.changes, option.beside, over_limit
+        option.node, kind, option.data_loss, option.decision, option.changes, option.beside, over_limit
     )
 
 

@@ -116,7 +116,7 @@ class Prospect:
 def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]) -> Prospect:
     turns = tuple(map(tuple, tiers))
     efforts = {option.effort for turn in turns for option in turn}
-    in_vain = frozenset(effort for effort in efforts if not comes_online(case, quorum, vm, effort))
+    in_vain = frozenset(kind for kind in efforts if not comes_online(case, quorum, vm, kind))
     return Prospect(None, turns, in_vain, is_missed=any(turns) and vm.id not in case.before.idle)
 
 

@@ -76,17 +76,17 @@ def _effort(kind: StorageKind, decision: RoleDecision) -> FailoverKind:
 
 
 def _worse(
-    best: FailoverOption, lun_id: str, decision: RoleDecision, effort: FailoverKind, *, beside: bool
+    best: FailoverOption, lun_id: str, decision: RoleDecision, kind: FailoverKind, *, beside: bool
 ) -> FailoverOption:
     loss = DataLoss.SECONDS if beside and decision.data_loss is DataLoss.NONE else decision.data_loss
     # A resync of any one LUN keeps the whole group waiting.
     waits, waited = (
         candidate is not None and candidate.action is RoleAction.WAIT for candidate in (decision, best.decision)
     )
-    is_worse = (effort, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
+    is_worse = (kind, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
     return FailoverOption(
         node=best.node,
-        effort=max(effort, best.effort),
+        effort=max(kind, best.effort),
         data_loss=max(loss, best.data_loss, key=LOSS_RANK.__getitem__),
         decision=decision if best.decision is None or is_worse else best.decision,
         changes=best.changes if decision.action is RoleAction.NONE else (*best.changes, lun_id),

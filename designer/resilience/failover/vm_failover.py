@@ -25,9 +25,9 @@ class Failover:
     """The options of the representative ``vm``. They hold for the VMs like it, each in its own order of preference."""
 
     def __init__(self, case: Case, quorum: Quorum, vm: VirtualMachine, nodes: tuple[str, ...]) -> None:
-        home, found = case.before.node_of(vm.id), choices(case, vm, nodes)
+        home, offered = case.before.node_of(vm.id), choices(case, vm, nodes)
         self.vm = vm
-        self.choices = found.without(home) if is_passed_on(case, vm) else found
+        self.choices = offered.without(home) if is_passed_on(case, vm) else offered
         self.stays_failed = quorum.lives(home) and not fails_over(case, vm)
         """Whether the restart action of its resources leaves the group on its running node."""
         self._only = confined_to(case, vm, quorum.living) if quorum.winners else None
@@ -47,14 +47,14 @@ class Failover:
         """Return the VM's options :meth:`in_tiers`."""
         return self.in_tiers(self.options(vm))
 
-    def in_tiers(self, found: Iterable[FailoverOption]) -> tuple[Iterable[FailoverOption], ...]:
+    def in_tiers(self, ways: Iterable[FailoverOption]) -> tuple[Iterable[FailoverOption], ...]:
         """Divide ordered options: automatic ones first, then manual ones in case none of those has enough memory."""
         if self.stays_failed:
-            return ((replace(as_manual(option), over_limit=False) for option in found),)
+            return ((replace(as_manual(option), over_limit=False) for option in ways),)
         if (only := self._only) is None:
-            return (found,)
+            return (ways,)
         automatic = [self.choices.by_node[only]] if only in self.choices.by_node else []
-        return automatic, (as_manual(option) for option in found if option.node != only)
+        return automatic, (as_manual(option) for option in ways if option.node != only)
 
 
 class Failovers:
@@ -66,7 +66,7 @@ class Failovers:
 
     def of(self, vms: Iterable[VirtualMachine]) -> dict[str, Failover]:
         """Return the failovers by VM id."""
-        case, quorum, found = self._case, self._quorum, {}
+        case, quorum, failovers = self._case, self._quorum, {}
         class_of = vm_classes(case).of
         for vm in vms:
             key: Hashable = class_of[vm.id]
@@ -75,8 +75,8 @@ class Failovers:
             if key not in self._known:
                 like = vm if self._claims.binds(vm.id) else with_luns_of_class(case, vm)
                 self._known[key] = Failover(case, quorum, like, self._nodes)
-            found[vm.id] = self._known[key]
-        return found
+            failovers[vm.id] = self._known[key]
+        return failovers
 
     def _first_try(self, vm: VirtualMachine, home: str) -> Hashable:
         """Return what the preferred owners decide on a running node, whose group first tries a neighbour."""

@@ -51,11 +51,11 @@ class HostsPage(QWidget):
         self._places: dict[str, HostAssignment] = {}
         self.setLayout(column(self._build()))
 
-    def applied_to(self, wishes: ImportOptions) -> ImportOptions:
+    def applied_to(self, options: ImportOptions) -> ImportOptions:
         """Return the options with this page's assignments."""
         assignments = self._places.items()
         assigned = replace(
-            wishes,
+            options,
             places=tuple((name, place.value) for name, place in assignments if place is not HostAssignment.VM),
             guests=tuple(escape(name) for name, place in assignments if place is HostAssignment.VM),
         )

@@ -50,23 +50,23 @@ def read_source(path: Path, choices: ColumnChoices) -> ImportSource:
     name = shortened_name(path.name)
     contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large))
     try:
-        found, reading = read(contents, None, choices)
+        file_format, reading = read(contents, None, choices)
     except DesignerError as refusal:
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise
         return ImportSource(mapping, refusal=refusal)
     shapes = reading.doubtful_shapes() if isinstance(reading, DrawnReading) else ()
-    return ImportSource(mapping_of(reading), found.product, reading, shapes=shapes)
+    return ImportSource(mapping_of(reading), file_format.product, reading, shapes=shapes)
 
 
-def propose_variants(reading: Reading, wishes: ImportOptions) -> Proposal:
+def propose_variants(reading: Reading, options: ImportOptions) -> Proposal:
     """Draft the sized variants. Raises ``DesignerError`` if they cannot be built."""
-    return Proposal(reading.drafted(wishes))
+    return Proposal(reading.drafted(options))
 
 
-def propose_hosts(reading: Reading, wishes: ImportOptions, lettering: Lettering) -> Proposal:
+def propose_hosts(reading: Reading, choices: ImportOptions, lettering: Lettering) -> Proposal:
     """Draft and draw a design of the existing hosts. Raises ``DesignerError`` if none can be built."""
-    draft = reading.drafted(wishes)
+    draft = reading.drafted(choices)
     options = PictureOptions(legend=False)
     return Proposal(draft, compose(draft.design, lettering.ruler, lettering.translator, options=options))

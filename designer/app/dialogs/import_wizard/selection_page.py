@@ -96,11 +96,11 @@ class SelectionPage(QWidget):
         self.clusters.show_rows(rows, self._left_clusters)
         self._refresh()
 
-    def applied_to(self, wishes: ImportOptions) -> ImportOptions:
+    def applied_to(self, options: ImportOptions) -> ImportOptions:
         """Return the options with this page's choices."""
         clusters = tuple(name for name in self._names if name not in self._left_clusters)
         return replace(
-            wishes,
+            options,
             clusters=clusters if self._left_clusters else (),
             excluded=tuple(sorted(self._left_vms)),
             switched_off=self.switched_off.isChecked(),

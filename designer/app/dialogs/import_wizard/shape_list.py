@@ -48,11 +48,11 @@ class ShapeList(QWidget):
         self._fill()
         self.rows.setCurrentIndex(self.rows.model().index(0, 0))
 
-    def applied_to(self, wishes: ImportOptions) -> ImportOptions:
+    def applied_to(self, options: ImportOptions) -> ImportOptions:
         """Add the ticked shapes to the options."""
         hosts = tuple(key for key, subject in self._taken.items() if subject is Subject.HOST)
         guests = tuple(key for key, subject in self._taken.items() if subject is Subject.VM)
-        return replace(wishes, hosts=hosts, guests=(*wishes.guests, *guests))
+        return replace(options, hosts=hosts, guests=(*options.guests, *guests))
 
     def _fill(self) -> None:
         self.rows.show_rows(list(map(self._row, self._shapes.values())), self._shapes.keys() - self._taken.keys())

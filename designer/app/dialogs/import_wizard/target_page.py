@@ -111,19 +111,19 @@ class TargetPage(QWidget):
         self._offer_what_applies()
         form.changed.connect(self._on_form_changed)
 
-    def propose(self, estate: Inventory, wishes: ImportOptions) -> Target:
+    def propose(self, estate: Inventory, options: ImportOptions) -> Target:
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""
         target = self._target()
         typed = parse_counts(self.counts.text()) if self.counts.text().strip() else ()
         try:
             try:
-                smallest = _counts(preview(estate, replace(wishes, target=target)))
+                smallest = _counts(preview(estate, replace(options, target=target)))
             except DesignerError:
                 if not typed:
                     raise
                 smallest = ()
             nodes = tuple(dict.fromkeys((*smallest, *typed)))
-            self._sizes = preview(estate, replace(wishes, target=replace(target, nodes=nodes)))
+            self._sizes = preview(estate, replace(options, target=replace(target, nodes=nodes)))
         except DesignerError:
             self._sizes = ()
             raise

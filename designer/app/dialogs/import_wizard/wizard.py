@@ -189,18 +189,18 @@ class ImportWizard(Wizard):
     def _propose(self, source: ImportSource) -> None:
         assert source.reading is not None
         context = self._context
-        wishes = self.selection.applied_to(
+        options = self.selection.applied_to(
             ImportOptions(
                 known=known_in(self._designs), pseudonyms=self.without_names.isChecked(), wording=context.wording
             )
         )
         if self.sized.isChecked() and source.estate is not None:
-            wishes = replace(wishes, target=self.target.propose(source.estate, wishes))
-            job = partial(propose_variants, source.reading, wishes)
+            options = replace(options, target=self.target.propose(source.estate, options))
+            job = partial(propose_variants, source.reading, options)
         else:
-            job = partial(propose_hosts, source.reading, self.existing.applied_to(wishes), context.lettering)
+            job = partial(propose_hosts, source.reading, self.existing.applied_to(options), context.lettering)
         self._busy = msg("Preparing the design")
-        context.tasks.submit(PROPOSING, job, self._on_proposal, name=self._busy, heavy=wishes.target is not None)
+        context.tasks.submit(PROPOSING, job, self._on_proposal, name=self._busy, heavy=options.target is not None)
 
     def _on_proposal(self, outcome: JobOutcome[Proposal]) -> None:
         proposal, self._busy = outcome.value, None

@@ -69,20 +69,20 @@ class RecommendationCard(QWidget):
 
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
-        found = self._recommendation = comparison.recommendation
+        recommendation = self._recommendation = comparison.recommendation
         clear(self._texts)
-        if found is None:
+        if recommendation is None:
             self._show_name(self._context.text(msg("No recommendation")))
             self._add(msg("No variant has nodes at both sites yet."), Role.DIM)
         else:
             choice = architects_choice(self._controller.project, comparison)
-            self._label = self._label_of(found.design)
+            self._label = self._label_of(recommendation.design)
             self._show_name(self._label, is_overruled=choice is not None)
-            self._show_case(comparison, found)
+            self._show_case(comparison, recommendation)
             if choice is not None:
                 self._show_choice(choice)
-            self._show_advice(comparison, found)
-            self._show_risks(found, is_overruled=choice is not None)
+            self._show_advice(comparison, recommendation)
+            self._show_risks(recommendation, is_overruled=choice is not None)
         self._texts.addStretch(1)
         self._show_buttons()
 
@@ -119,7 +119,7 @@ class RecommendationCard(QWidget):
         self.name.setFont(interface_font(18.0 if len(name) <= _SHORT_LABEL else 12.0, Face.SEMIBOLD))
         self.name.setText(name)
 
-    def _show_case(self, comparison: Comparison, found: Recommendation) -> None:
+    def _show_case(self, comparison: Comparison, recommendation: Recommendation) -> None:
         designs = [column.design for column in comparison.columns]
         if unequal_vms_note(designs) is not None:
             self._add(msg("The variants do not run the same VMs, so this ranking is not fair."), Role.FAILED)
@@ -130,14 +130,16 @@ class RecommendationCard(QWidget):
                 )
                 apply.clicked.connect(lambda _checked: self._controller.run(ApplyWorkloadToAll(source.id)))
                 self._texts.addWidget(apply, 0, Qt.AlignmentFlag.AlignLeft)
-        self._add(found.deciding)
-        if found.gives_up:
+        self._add(recommendation.deciding)
+        if recommendation.gives_up:
             self._add_head(msg("What you give up"))
-            self._add(sentences(*found.gives_up))
-        if found.price_request is not None:
-            self._add(found.price_request, Role.PENDING)
+            self._add(sentences(*recommendation.gives_up))
+        if recommendation.price_request is not None:
+            self._add(recommendation.price_request, Role.PENDING)
         priorities = self._controller.project.priorities
-        if priorities.weights and found.design not in (first := weigh(comparison, priorities.by_criterion).order[0]):
+        if priorities.weights and recommendation.design not in (
+            first := weigh(comparison, priorities.by_criterion).order[0]
+        ):
             self._add(msg("With your weights, {labels} ranks first.", labels=self._labels(first)), Role.PENDING)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
@@ -147,13 +149,13 @@ class RecommendationCard(QWidget):
         self._add(choice.reason or msg("No reason is given yet."), Role.TEXT if choice.reason else Role.DIM)
         self._add(choice.paragraph, Role.DIM)
 
-    def _show_advice(self, comparison: Comparison, found: Recommendation) -> None:
+    def _show_advice(self, comparison: Comparison, recommendation: Recommendation) -> None:
         if (suggestion := comparison.suggestion) is not None:
             head = msg("A small change meets every target")
             self._add_offer(head, suggestion.sentence, suggestion.label, self.add_suggestion)
-        elif (takeover := found.takeover) is not None:
+        elif (takeover := recommendation.takeover) is not None:
             label = takeover_label(self._label, takeover)
-            command = AddShape(found.design, takeover.shape, self._context.text(label))
+            command = AddShape(recommendation.design, takeover.shape, self._context.text(label))
             self._add_offer(msg("Automatic failover"), takeover.sentence, label, partial(self._add_variant, command))
 
     def _add_offer(self, title: Message, sentence: Message, label: Message | str, add: Callable[[], None]) -> None:
@@ -170,26 +172,28 @@ class RecommendationCard(QWidget):
         self._texts.addSpacing(2 * UNIT)
         self._add_widget(box)
 
-    def _show_risks(self, found: Recommendation, *, is_overruled: bool) -> None:
+    def _show_risks(self, recommendation: Recommendation, *, is_overruled: bool) -> None:
         """List the risks behind a link that unfolds them."""
-        if not found.risks:
+        if not recommendation.risks:
             return
-        text = msg("Risks that remain ({count})", count=len(found.risks))
+        text = msg("Risks that remain ({count})", count=len(recommendation.risks))
         if is_overruled:
             text = msg(
-                "Risks that remain in {label} ({count})", label=self._elided(self._label), count=len(found.risks)
+                "Risks that remain in {label} ({count})",
+                label=self._elided(self._label),
+                count=len(recommendation.risks),
             )
         link, risks = self._link(text, "risks"), QWidget()
         link.setCheckable(True)
         link.toggled.connect(risks.setVisible)
         layout = column()
         risks.setLayout(layout)
-        for risk in found.risks:
+        for risk in recommendation.risks:
             layout.addWidget(self._paragraph(risk.sentence))
             if risk.effect is not None:
                 play = self._link(msg("Play this failure"), "playRisk")
                 play.setAccessibleDescription(self._context.text(risk.cause))
-                play.clicked.connect(partial(self._play, found.design, risk.effect.event))
+                play.clicked.connect(partial(self._play, recommendation.design, risk.effect.event))
                 layout.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
         extend(self._texts, gap(UNIT), aligned(link, LEFT), risks)
         risks.hide()
@@ -230,13 +234,13 @@ class RecommendationCard(QWidget):
 
     def _show_buttons(self) -> None:
         """Offer to recommend the first variant and, once the project has a choice, to record the decision."""
-        found, recommended = self._recommendation, self._controller.project.recommended
+        advice, recommended = self._recommendation, self._controller.project.recommended
         label = self.fontMetrics().elidedText(self._label, Qt.TextElideMode.ElideMiddle, _BUTTON_TEXT_WIDTH)
         self.adopt.setText(self._context.text(msg("Recommend {label}", label=label.replace("&", "&&"))))
-        self._adopted.setVisible(found is not None and recommended == found.design)
+        self._adopted.setVisible(advice is not None and recommended == advice.design)
         had_focus = self.adopt.hasFocus()
-        self.record.setVisible(found is not None and recommended is not None)
-        self.adopt.setVisible(found is not None and recommended != found.design)
+        self.record.setVisible(advice is not None and recommended is not None)
+        self.adopt.setVisible(advice is not None and recommended != advice.design)
         if had_focus and self.adopt.isHidden():
             self.record.setFocus()
 

@@ -148,7 +148,9 @@ class SimulatePage(QWidget):
         """Return the listed scenarios but the plain failback, which has nothing to do in a healthy cluster."""
         listed = (offer.scenario for offer in self.scenarios.offers)
         return [
-            one for one in listed if one.actions or (one.movement and one.movement.kind is not MovementKind.FAILBACK)
+            scenario
+            for scenario in listed
+            if scenario.actions or (scenario.movement and scenario.movement.kind is not MovementKind.FAILBACK)
         ]
 
     def copy_state_from(self, former: "SimulatePage") -> None:

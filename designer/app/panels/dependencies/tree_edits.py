@@ -57,24 +57,24 @@ class TreeEdits:
 
     def alternatives(self, resource: ResourceBox) -> tuple[MenuChoice, ...]:
         """For each clause that can take an alternative, the providers that can be added with OR."""
-        found = []
+        choices = []
         for index, clause in enumerate(resource.dependencies):
             part = DependencyItem("or", resource.id, index)
             providers = tuple(self._providers(part, set(clause.providers)))
             if providers and (not clause.is_built_in or self._clause(part) == (ROLE_ADDRESS,)):
-                found.append(MenuChoice(msg("{clause} or", clause=self.tree.clause_text(clause)), choices=providers))
-        return tuple(found)
+                choices.append(MenuChoice(msg("{clause} or", clause=self.tree.clause_text(clause)), choices=providers))
+        return tuple(choices)
 
     def removals(self, resource: ResourceBox) -> tuple[MenuChoice, ...]:
         """One entry for each line to a provider."""
-        found = []
+        choices = []
         for index, clause in enumerate(resource.dependencies):
             for provider in clause.providers:
                 text: Message | str = self.tree.name_of(provider)
                 if len(clause.providers) > 1:
                     text = msg("{name} in {clause}", name=text, clause=self.tree.clause_text(clause))
-                found.append(MenuChoice(text, self.unlink(DependencyItem("line", resource.id, index, provider))))
-        return tuple(found)
+                choices.append(MenuChoice(text, self.unlink(DependencyItem("line", resource.id, index, provider))))
+        return tuple(choices)
 
     def _providers(self, part: DependencyItem, without: set[str]) -> Iterator[MenuChoice]:
         for other in self.tree.resources:
@@ -82,8 +82,8 @@ class TreeEdits:
                 yield MenuChoice(other.name, self.link(part, other.id))
 
     def _word(self, resource_id: str) -> str:
-        found = self.tree.find(resource_id)
-        return resource_id if found is None else found.word
+        resource = self.tree.find(resource_id)
+        return resource_id if resource is None else resource.word
 
     def _clause(self, part: DependencyItem) -> Clause:
         resource = self.tree.find(part.resource)

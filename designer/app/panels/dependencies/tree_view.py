@@ -58,11 +58,11 @@ class DependencyTreeView(QWidget):
         """Return the box or junction under the point, or else the nearest line within reach."""
         point = self._in_scene(spot)
         items = [item for item in self.figure.scene.items if item.key in self.figure.parts]
-        found = next((item for item in items if not item.is_line and item.bounds.holds(point)), None)
-        if found is None:
+        hit = next((item for item in items if not item.is_line and item.bounds.holds(point)), None)
+        if hit is None:
             near = [item for item in items if item.is_line and _distance(item, point) <= _LINE_REACH]
-            found = min(near, key=lambda item: _distance(item, point), default=None)
-        return None if found is None else self.figure.parts[found.key]
+            hit = min(near, key=lambda item: _distance(item, point), default=None)
+        return None if hit is None else self.figure.parts[hit.key]
 
     def sizeHint(self) -> QSize:
         return self._size_at(1.0)

@@ -71,21 +71,21 @@ def _grouped(
     groups: dict[int | str, list[ProblemRow]] = {}
     for row in rows:
         groups.setdefault(rank(row), []).append(row)
-    found: list[ProblemRow] = []
+    grouped: list[ProblemRow] = []
     for members in (groups[key] for key in sorted(groups)):
         heading = msg("{name} ({n})", name=name(members[0]), n=len(members))
-        found += [ProblemRow(members[0].design, None, heading), *members]
-    return tuple(found)
+        grouped += [ProblemRow(members[0].design, None, heading), *members]
+    return tuple(grouped)
 
 
 def _site_rank(row: ProblemRow) -> int:
     """Return the sort key: the site's index, then findings that span sites, then cluster-wide ones."""
     design, finding = row.design, row.finding
     sites = [site.id for site in design.sites]
-    found = {site for subject in (finding.subjects if finding else ()) for site in _sites_of(design, subject)}
-    if not found:
+    touched = {site for subject in (finding.subjects if finding else ()) for site in _sites_of(design, subject)}
+    if not touched:
         return len(sites) + 1
-    return sites.index(found.pop()) if len(found) == 1 else len(sites)
+    return sites.index(touched.pop()) if len(touched) == 1 else len(sites)
 
 
 def _site_name(row: ProblemRow) -> Message | str:

@@ -209,15 +209,15 @@ class ProblemsPanel(QWidget):
         if judgement.is_stale and judgement.findings:
             return
         judged = self._findings_by_design()
-        found = any(findings for _, findings in judged)
+        has_findings = any(findings for _, findings in judged)
         self._rows = rows_of([(design, self._filtered(design, some)) for design, some in judged], self.bar.grouping)
-        self.bar.setVisible(found or self._shows_all)
+        self.bar.setVisible(has_findings or self._shows_all)
         self._fill()
         if self._controller.design is None:
             self._stack.setCurrentWidget(self._nothing)
         elif self._rows or judgement.is_stale or (self._shows_all and self._variants.is_looking):
             self._stack.setCurrentWidget(self.table)
-        elif found:
+        elif has_findings:
             self._empty.set_text(self._context, msg("No problems match the filter"), None)
             self._stack.setCurrentWidget(self._empty)
         else:
@@ -243,10 +243,10 @@ class ProblemsPanel(QWidget):
         judgement = self._controller.judgement
         if not self._shows_all:
             return ((design, judgement.findings),)
-        found = self._variants.of(self._controller.project.designs)
+        judged = self._variants.of(self._controller.project.designs)
         if judgement.is_stale:
-            return found
-        return tuple((variant, judgement.findings if variant is design else findings) for variant, findings in found)
+            return judged
+        return tuple((variant, judgement.findings if variant is design else findings) for variant, findings in judged)
 
     def _filtered(self, design: Design, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
         ordered = sorted(findings, key=lambda finding: finding.waived)

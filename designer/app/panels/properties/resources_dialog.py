@@ -169,11 +169,11 @@ class ResourcesDialog(Dialog):
 
     def _choices(self) -> dict[Message, tuple[MenuChoice, ...]]:
         edits, resource = self._edits(), self._resource()
-        found = {_ADD: edits.new_resources(self._context.text)}
+        additions = {_ADD: edits.new_resources(self._context.text)}
         if resource is None:
-            return found
+            return additions
         links = {_AND: edits.requirements(resource), _OR: edits.alternatives(resource)}
-        return links | {_UNLINK: edits.removals(resource)} | found
+        return links | {_UNLINK: edits.removals(resource)} | additions
 
     def _menu(self, choices: tuple[MenuChoice, ...]) -> QMenu:
         menu = QMenu(self)
@@ -259,8 +259,8 @@ class ResourcesDialog(Dialog):
 
     def _group(self) -> ResourceGroup | None:
         design = self._controller.design
-        found = None if design is None else design.find(self._group_id)
-        return found if isinstance(found, ResourceGroup) else None
+        group = None if design is None else design.find(self._group_id)
+        return group if isinstance(group, ResourceGroup) else None
 
     def _resource(self) -> ResourceBox | None:
         return None if self.canvas.selected is None else self.canvas.tree.find(self.canvas.selected.resource)

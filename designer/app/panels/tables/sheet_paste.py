@@ -436,12 +436,12 @@ def _is_unclear(cells: Sequence[Sequence[str]], columns: Columns, errors: Sequen
 
 def letters(column: int) -> str:
     """Convert a zero-based column index to spreadsheet letters: A, B, …, Z, AA."""
-    found = ""
+    name = ""
     column += 1
     while column:
         column, rest = divmod(column - 1, 26)
-        found = chr(ord("A") + rest) + found
-    return found
+        name = chr(ord("A") + rest) + name
+    return name
 
 
 def _tile(cells: Sequence[Sequence[str]], onto: Area) -> Sequence[Sequence[str]]:

@@ -30,9 +30,9 @@ class StateMachine(Generic[State, Trigger]):
 
     def after(self, state: State, trigger: Trigger) -> State:
         """The state after ``trigger``; the same one where the trigger is ignored. Raises ImpossibleTransition."""
-        found = self.moves.get((state, trigger))
-        if found is not None:
-            return found
+        target = self.moves.get((state, trigger))
+        if target is not None:
+            return target
         if (state, trigger) in self.ignored:
             return state
         raise ImpossibleTransition(f"{self.name}: {trigger} in {state}")

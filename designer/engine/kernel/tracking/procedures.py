@@ -44,8 +44,8 @@ class ProcedureIndex:
     def of(self, state: ClusterState, subject: str) -> Procedure | None:
         """Return the subject's procedure; the oldest if it has several."""
         self._follow(state)
-        found = self._by_subject.get(subject)
-        return found[min(found)] if found else None
+        by_serial = self._by_subject.get(subject)
+        return by_serial[min(by_serial)] if by_serial else None
 
     def of_kind(self, state: ClusterState, *kinds: ProcedureKind) -> list[Procedure]:
         """Return the procedures of these kinds, in order."""

@@ -77,8 +77,8 @@ class StorageAnswers:
         known = self._answers.setdefault(place, {})
         if question not in known:
             known[question] = answer()
-        found: _Answer = known[question]
-        return found
+        cached: _Answer = known[question]
+        return cached
 
     def survey(
         self, state: ClusterState, question: Hashable, ask: Callable[[VmState], _Answer | None]
@@ -87,15 +87,15 @@ class StorageAnswers:
         self._follow(state)
         if question not in self._surveys:
             self._surveys[question] = (set(range(len(state.vms))), {})
-        stale, found = self._surveys[question]
+        stale, answers = self._surveys[question]
         for place in stale:
             answer = ask(state.vms[place])
             if answer is None:
-                found.pop(place, None)
+                answers.pop(place, None)
             else:
-                found[place] = answer
+                answers[place] = answer
         stale.clear()
-        return {state.vms[place].id: found[place] for place in sorted(found)}
+        return {state.vms[place].id: answers[place] for place in sorted(answers)}
 
     def _follow(self, state: ClusterState) -> None:
         """Forget the answers that this state may change."""

@@ -58,14 +58,14 @@ class BodyWriter:
 
     def spans(self, spans: Spans) -> str:
         """The runs of styled text, with its links."""
-        found = []
+        runs = []
         for span in spans:
             style = "Hyperlink" if span.link else "Code" if span.code else _SPAN_STYLES.get((span.bold, span.italic))
             text = span.text if span.code else with_no_break_spaces(span.text, self.translator.language)
             made = run(text, self.styles[style] if style else "")
             address = span.link.replace("\\", "%5C").replace('"', "%22")
-            found.append(field_start(f'HYPERLINK "{address}"') + made + FIELD_END if span.link else made)
-        return "".join(found)
+            runs.append(field_start(f'HYPERLINK "{address}"') + made + FIELD_END if span.link else made)
+        return "".join(runs)
 
     def add_text(self, style: str, text: Text, *, label: Text = "", properties: str = "") -> None:
         """Add a paragraph, preceded by ``label`` in bold."""

@@ -105,7 +105,7 @@ def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list
 def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[WordStyle]:
     dim, line = palette[Role.DIM], palette[Role.LINE]
     unnumbered = '<w:numPr><w:numId w:val="0"/></w:numPr>'
-    found = [
+    styles = [
         WordStyle("Lead", "Body Text", 11, 10, 6, 15),
         WordStyle("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
         WordStyle("Summary Text", "Body Text", 9.5, 0, 7, 12.5),
@@ -133,30 +133,30 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[Wo
     ]
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
         tabs = _tabs(width, leader="none")
-        found.append(
+        styles.append(
             WordStyle(
                 f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", accent or line, bottom=4) + tabs
             )
         )
-        found.append(
+        styles.append(
             WordStyle(f"Footer {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs)
         )
-    for name, bar, ground in (
+    for name, bar, fill in (
         ("Callout", Role.PRIMARY, Role.PRIMARY_TINT),
         ("Callout Good", Role.ONLINE, Role.SECONDARY_TINT),
         ("Callout Caution", Role.REPLICATION, Role.REPLICATION_TINT),
         ("Callout Bad", Role.FAILED, Role.FAILED_TINT),
     ):
-        box = _box(palette[bar], palette[ground])
-        found.append(
+        box = _box(palette[bar], palette[fill])
+        styles.append(
             WordStyle(name, "Body Text", 9.5, 10, 14, 12.5, flow=box, place='<w:ind w:left="220" w:right="120"/>')
         )
-    return found
+    return styles
 
 
 def _cells(palette: Palette) -> list[WordStyle]:
     dim = palette[Role.DIM]
-    found = [
+    styles = [
         WordStyle("Table Text", "Normal", 8.5, 0, 0, 10.5, place=_FLUSH_LEFT),
         WordStyle("Table Head", "Table Text", 8, bold=True, colour=dim, flow="<w:keepNext/>"),
         WordStyle("Table Group", "Table Text", before=3, bold=True, flow="<w:keepNext/>"),
@@ -170,14 +170,14 @@ def _cells(palette: Palette) -> list[WordStyle]:
         WordStyle("Frame Picture", "Table Text", before=4, after=4),
     ]
     for base in ("Table Text", "Table Head"):
-        found.append(WordStyle(f"{base} Inset", base, place=_indent(INSET)))
-        found.append(WordStyle(f"{base} Right", base, place='<w:jc w:val="right"/>'))
-        found.append(WordStyle(f"{base} Centre", base, place='<w:jc w:val="center"/>'))
-    return found
+        styles.append(WordStyle(f"{base} Inset", base, place=_indent(INSET)))
+        styles.append(WordStyle(f"{base} Right", base, place='<w:jc w:val="right"/>'))
+        styles.append(WordStyle(f"{base} Centre", base, place='<w:jc w:val="center"/>'))
+    return styles
 
 
 def _characters(palette: Palette) -> list[WordStyle]:
-    found = (
+    styles = (
         WordStyle("Code", mono=True),
         WordStyle("Table Code", size=7.5, mono=True),
         WordStyle("Key Figure Mark", size=11),
@@ -187,7 +187,7 @@ def _characters(palette: Palette) -> list[WordStyle]:
         WordStyle("Status Caution", colour=palette[Role.PENDING]),
         WordStyle("Status Bad", colour=palette[Role.FAILED]),
     )
-    return [replace(style, base="", kind="character") for style in found]
+    return [replace(style, base="", kind="character") for style in styles]
 
 
 def _tables(palette: Palette) -> list[WordStyle]:
@@ -223,14 +223,14 @@ def _border(tag: str, colour: str, **eighths: int) -> str:
     return f"<w:{tag}>{''.join(edges)}</w:{tag}>"
 
 
-def _box(bar: str, ground: str) -> str:
+def _box(bar: str, fill: str) -> str:
     """A tinted box with a bar at its left; the other borders are its padding."""
-    edges = (("top", 4, 6, ground), ("left", 24, 8, bar), ("bottom", 4, 6, ground), ("right", 4, 6, ground))
+    edges = (("top", 4, 6, fill), ("left", 24, 8, bar), ("bottom", 4, 6, fill), ("right", 4, 6, fill))
     borders = "".join(
         f'<w:{edge} w:val="single" w:sz="{size}" w:space="{space}" w:color="{colour}"/>'
         for edge, size, space, colour in edges
     )
-    return f"<w:keepLines/><w:pBdr>{borders}</w:pBdr>{shading(ground)}"
+    return f"<w:keepLines/><w:pBdr>{borders}</w:pBdr>{shading(fill)}"
 
 
 def shading(colour: str) -> str:

@@ -42,8 +42,8 @@ class Stylesheet:
         }
         for name, style in catalogue.items():
             names = (name.casefold(), *_LOCAL_NAMES.get(name.casefold(), ()))
-            found = [present[style.kind, known] for known in names if (style.kind, known) in present]
-            self._elements[name] = found[0] if found else self._add(style)
+            existing = [present[style.kind, known] for known in names if (style.kind, known) in present]
+            self._elements[name] = existing[0] if existing else self._add(style)
         self._ids = {name: str(element.get(_ID)) for name, element in self._elements.items()}
         self._number_headings()
         self._bullets = self._list_style("List Bullet", "bullet", "–")

@@ -129,7 +129,7 @@ def add_grid(  # noqa: PLR0913 - the table and its options
     is_short = fsum(heights) <= whole_up_to
     grid = "".join(f'<w:gridCol w:w="{twips(width)}"/>' for width in widths)
     caption = f"<w:tblCaption w:val={attribute(title[:250])}/>" if title else ""
-    found = [
+    xml = [
         (
             f"<w:tbl><w:tblPr><w:tblStyle w:val={attribute(flow.styles[style])}/>"
             f'<w:tblW w:w="{sum(map(twips, widths))}" w:type="dxa"/><w:tblLayout w:type="fixed"/>'
@@ -144,9 +144,9 @@ def add_grid(  # noqa: PLR0913 - the table and its options
         keep = is_figure or ((is_short or is_at_an_end) and height < _HIGH_ROW if left else bool(note))
         whole = "<w:cantSplit/>" if height < flow.room[1] * 0.6 else ""
         cells = _cells(flow, row, widths, KEEP_WITH_NEXT if keep else "")
-        found.append(f"<w:tr><w:trPr>{whole}{'<w:tblHeader/>' if is_head else ''}</w:trPr>{cells}</w:tr>")
+        xml.append(f"<w:tr><w:trPr>{whole}{'<w:tblHeader/>' if is_head else ''}</w:trPr>{cells}</w:tr>")
         flow.advance(height, keep=keep or is_head or len(row) < len(widths), repeated=heights[0] if head else 0.0)
-    flow.parts.append("".join(found) + "</w:tbl>")
+    flow.parts.append("".join(xml) + "</w:tbl>")
     if not is_figure:
         flow.add("Table Note" if note else "Table Gap", run(note), note)
 

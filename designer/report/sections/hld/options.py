@@ -33,7 +33,7 @@ def options_chapter(evidence: Evidence) -> Block | None:
 
 
 def _diagrams(evidence: Evidence) -> Storyboard:
-    designs = [studied.design for studied in evidence.designs]
+    designs = [variant.design for variant in evidence.designs]
     lettering = Lettering(evidence.ruler, evidence.translator)
     differ = len({product_names(design) for design in designs}) > 1
     frames = tuple(

@@ -30,7 +30,9 @@ def purchase_section(assessment: Assessment) -> Section | None:
     items = _Items()
     for title, price, count in _items(assessment):
         items[title, price] += count
-    licensing = (msg("{title}: {value}", title=one.product, value=one.reason) for one in assessment.hardware.windows)
+    licensing = (
+        msg("{title}: {value}", title=licence.product, value=licence.reason) for licence in assessment.hardware.windows
+    )
     note = sentences(*licensing, bill_note(design, assessment.cost))
     columns = (Column(msg("Item"), share=6), Column(msg("Count"), Align.RIGHT))
     if assessment.cost is None:

@@ -238,11 +238,11 @@ class SweepDialog(Dialog):
         self._draw()
 
     def _draw(self) -> None:
-        found, chosen = self._sweep, self._chosen
-        front = ", ".join(self._context.text(summary(found.points[at])) for at in found.front)
+        sweep, chosen = self._sweep, self._chosen
+        front = ", ".join(self._context.text(summary(sweep.points[at])) for at in sweep.front)
 
         def build_scene(width: float, height: float) -> Scene:
-            return sweep_chart(self._context.lettering, found, chosen, self._own, width=width, height=height)
+            return sweep_chart(self._context.lettering, sweep, chosen, self._own, width=width, height=height)
 
         self.chart.show_chart(build_scene, self._context.text(msg("Pareto-optimal: {points}", points=front or "–")))
 

@@ -23,17 +23,17 @@ _WIDE_SPAN = 20.0
 _OUTCOMES = ("node-loss", "site-loss", "lan-cut")
 
 
-def varies_storage(found: Sweep) -> bool:
-    return any(point.shape.storage for point in found.points[:1] + found.points[-1:])
+def varies_storage(sweep: Sweep) -> bool:
+    return any(point.shape.storage for point in sweep.points[:1] + sweep.points[-1:])
 
 
-def headings(context: AppContext, found: Sweep) -> list[FactCell]:
+def headings(context: AppContext, sweep: Sweep) -> list[FactCell]:
     texts = (
         (msg("Variant"), False),
-        *([(msg("Storage"), False)] if varies_storage(found) else []),
+        *([(msg("Storage"), False)] if varies_storage(sweep) else []),
         (msg("Witness"), False),
         (msg("No vote"), False),
-        (msg("Cost") if found.price == COST else msg("Nodes"), True),
+        (msg("Cost") if sweep.price == COST else msg("Nodes"), True),
         (msg_in("column", "Downtime per year"), True),
         (msg("Node failure"), False),
         (msg("Site failure"), False),
@@ -43,16 +43,16 @@ def headings(context: AppContext, found: Sweep) -> list[FactCell]:
     return [FactCell(context.text(text), right=right, hint=context.text(text)) for text, right in texts]
 
 
-def rows_of(context: AppContext, found: Sweep, *, only_front: bool) -> list[FactRow]:
+def rows_of(context: AppContext, sweep: Sweep, *, only_front: bool) -> list[FactRow]:
     """Return rows keyed by point index: Pareto-optimal points first, then by downtime."""
-    front = set(found.front)
-    order = sorted(range(len(found.points)), key=lambda at: (at not in front, *_sort_key(found, at)))
-    return [_row(context, found, at, in_front=at in front) for at in order if at in front or not only_front]
+    front = set(sweep.front)
+    order = sorted(range(len(sweep.points)), key=lambda at: (at not in front, *_sort_key(sweep, at)))
+    return [_row(context, sweep, at, in_front=at in front) for at in order if at in front or not only_front]
 
 
 def sweep_chart(
     lettering: Lettering,
-    found: Sweep,
+    sweep: Sweep,
     chosen: int | None,
     own: Sequence[VariantPoint] = (),
     *,
@@ -60,21 +60,21 @@ def sweep_chart(
     height: float,
 ) -> Scene:
     """Plot downtime against cost, or against node count if cost is unknown; ``own`` are the project's variants."""
-    front = set(found.front)
+    front = set(sweep.front)
     dots = []
-    for at, point in enumerate(found.points):
-        price, minutes = point.value(found.price), point.value(DOWNTIME)
+    for at, point in enumerate(sweep.points):
+        price, minutes = point.value(sweep.price), point.value(DOWNTIME)
         if isinstance(price, int | float) and isinstance(minutes, int | float):
             hint = summary(point)
             in_front = at in front
             dots.append(Dot(str(at), price, minutes, point.shape.label, hint, in_front, is_chosen=at == chosen))
     dots.sort(key=lambda dot: (dot.in_front, dot.is_chosen))
     for variant in own:
-        cost, length = variant.price(found.price), variant.minutes
+        cost, length = variant.price(sweep.price), variant.minutes
         if dots and cost is not None and length is not None:
             tooltip = msg("Variant {label}: {minutes} per year", label=variant.label, minutes=minutes_text(length))
             dots.append(Dot(f"{OWN}{variant.design}", cost, length, variant.label, tooltip, is_own=True))
-    return scatter(lettering, dots, downtime_axes(dots, found.price), width, height)
+    return scatter(lettering, dots, downtime_axes(dots, sweep.price), width, height)
 
 
 def downtime_axes(dots: Sequence[Dot], price: str) -> PlotAxes:
@@ -110,15 +110,15 @@ def _product_label(point: SweepPoint) -> str:
     return product_named(point.shape.storage).label if point.shape.storage else ""
 
 
-def _sort_key(found: Sweep, at: int) -> tuple[float, float]:
-    point = found.points[at]
-    values = (point.value(DOWNTIME), point.value(found.price))
+def _sort_key(sweep: Sweep, at: int) -> tuple[float, float]:
+    point = sweep.points[at]
+    values = (point.value(DOWNTIME), point.value(sweep.price))
     minutes, price = (float(value) if isinstance(value, int | float) else float("inf") for value in values)
     return minutes, price
 
 
-def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> FactRow:
-    point, key = found.points[at], str(at)
+def _row(context: AppContext, sweep: Sweep, at: int, *, in_front: bool) -> FactRow:
+    point, key = sweep.points[at], str(at)
     front = context.text(msg("Pareto-optimal for downtime and cost."))
     name = FactCell(point.shape.label, key=key)
     if in_front:
@@ -126,10 +126,10 @@ def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> FactR
     witness = context.text(WITNESS_PLACE[point.shape.witness])
     cells = [
         name,
-        *([FactCell(_product_label(point), hint=_product_label(point))] if varies_storage(found) else []),
+        *([FactCell(_product_label(point), hint=_product_label(point))] if varies_storage(sweep) else []),
         FactCell(witness, Role.DIM, hint=witness, wraps=True),
         _votes_cell(context, point),
-        _number(context, point, found.price),
+        _number(context, point, sweep.price),
         _number(context, point, DOWNTIME),
     ]
     for measure in _OUTCOMES:

@@ -54,10 +54,12 @@ class CostPanel(QWidget):
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
-        labels = [FactCell(found.design.label, right=True, hint=found.design.label) for found in assessments]
+        labels = [FactCell(variant.design.label, right=True, hint=variant.design.label) for variant in assessments]
         self.table.show_rows([FactCell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
-        is_priced = all(found.cost is not None and found.cost.is_complete for found in assessments)
-        self.empty.set_text(self._context, *(_SOME_PRICES if any(found.cost for found in assessments) else _NO_PRICES))
+        is_priced = all(variant.cost is not None and variant.cost.is_complete for variant in assessments)
+        self.empty.set_text(
+            self._context, *(_SOME_PRICES if any(variant.cost for variant in assessments) else _NO_PRICES)
+        )
         self.empty.setVisible(not is_priced)
         self._charted.setVisible(is_priced)
         if is_priced:
@@ -71,9 +73,9 @@ class CostPanel(QWidget):
         )
 
     def _rows(self, assessments: Sequence[Assessment]) -> Iterator[FactRow]:
-        yield self._row(msg("Hardware"), [found.hardware.size_text for found in assessments])
-        yield self._row(msg("Windows Server"), [found.hardware.quantity_text for found in assessments])
-        figures = [found.cost for found in assessments]
+        yield self._row(msg("Hardware"), [variant.hardware.size_text for variant in assessments])
+        yield self._row(msg("Windows Server"), [variant.hardware.quantity_text for variant in assessments])
+        figures = [variant.cost for variant in assessments]
         priced = [figure for figure in figures if figure is not None]
         for what in dict.fromkeys(line.what for figure in priced for line in figure.lines):
             yield self._row(what, [_amount(figure, what) for figure in figures])

@@ -172,14 +172,14 @@ class DifferencePanel(QWidget):
         if pair is None:
             return
         self.baselines.show_side(next((side for side in pair if side.baseline), None))
-        found = difference(pair[0].design, pair[1].design)
+        diff = difference(pair[0].design, pair[1].design)
         basis = pair[0].design, pair[1].design, self._controller.project.reliability
         if basis != self._basis:  # the same diff can have a different impact once both sides have changed
             self._basis, self._impact = basis, None
             self._context.tasks.forget(CHANNEL)
-        self._difference = found
-        self._fill(pair, found)
-        if self._impact is None and not found.is_empty and self.isVisible():
+        self._difference = diff
+        self._fill(pair, diff)
+        if self._impact is None and not diff.is_empty and self.isVisible():
             job = partial(consequences, self._controller.project, pair[0].design, pair[1].design)
             self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"))
         self._emit_markers()
@@ -190,23 +190,23 @@ class DifferencePanel(QWidget):
             self._impact = outcome.value
             self._fill(pair, self._difference)
 
-    def _fill(self, pair: tuple[DiffSide, DiffSide], found: Difference) -> None:
+    def _fill(self, pair: tuple[DiffSide, DiffSide], diff: Difference) -> None:
         text = self._context.text
         designs = pair[0].design, pair[1].design
-        rows = rows_of(self._context, found, *designs)
+        rows = rows_of(self._context, diff, *designs)
         if self._impact is not None:
             after = consequence_rows(self._context, self._impact, *designs)
             head = msg("Impact") if after else msg("No change in figures, outcomes or findings.")
             blank = FactCell("")
             rows += [FactRow((FactCell(text(head), bold=True, wraps=True), blank, blank, blank)), *after]
-        self._stack.setCurrentIndex(int(found.is_empty))
+        self._stack.setCurrentIndex(int(diff.is_empty))
         kept = self.table.key_at(self.table.currentIndex())
         self.table.facts.show(headings(self._context, pair[0].label, pair[1].label), rows)
         keys = [row.key for row in rows]
         if kept and kept in keys:
             self.table.setCurrentIndex(self.table.facts.index(keys.index(kept), 0))
-        self.summary_label.setVisible(not found.is_empty)
-        self.summary_label.setText(text(_summary(found)))
+        self.summary_label.setVisible(not diff.is_empty)
+        self.summary_label.setText(text(_summary(diff)))
         self._fit()
 
     def _fit(self) -> None:
@@ -221,26 +221,26 @@ class DifferencePanel(QWidget):
         self._emit_markers()
 
     def _emit_markers(self) -> None:
-        pair, found = self._pair(), self._difference
-        if pair is None or found is None or not self.isVisible():
+        pair, diff = self._pair(), self._difference
+        if pair is None or diff is None or not self.isVisible():
             return
-        both = dict.fromkeys(found.changed, Sign.ALTERED)
+        both = dict.fromkeys(diff.changed, Sign.ALTERED)
         signs: dict[str, dict[str, Sign]] = {}
         missing: dict[str, tuple[Missing, ...]] = {}
         before, after = pair
         if not before.baseline:
-            signs[before.key] = both | dict.fromkeys(found.removed, Sign.REMOVED)
+            signs[before.key] = both | dict.fromkeys(diff.removed, Sign.REMOVED)
         if not after.baseline:
-            signs[after.key] = both | dict.fromkeys(found.added, Sign.ADDED)
+            signs[after.key] = both | dict.fromkeys(diff.added, Sign.ADDED)
             if before.baseline:
-                names = {element_id: before.design.name_of(element_id) for element_id in found.removed}
+                names = {element_id: before.design.name_of(element_id) for element_id in diff.removed}
                 missing[after.key] = missing_from(scene_of(self._context, before.design), names)
         self.signs_changed.emit(signs, self.table.key_at(self.table.currentIndex()), missing)
 
 
-def _summary(found: Difference) -> Message:
+def _summary(diff: Difference) -> Message:
     """Summarise the number of differences, omitting zero counts."""
-    alone, other = len(found.removed) + len(found.added), len(found.altered)
+    alone, other = len(diff.removed) + len(diff.added), len(diff.altered)
     things = msg_n("{n} element in only one variant", "{n} elements in only one variant", alone)
     properties = msg_n("{n} differing property", "{n} differing properties", other)
     if alone and other:

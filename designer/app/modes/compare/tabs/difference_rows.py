@@ -20,25 +20,25 @@ def headings(context: AppContext, before: str, after: str) -> list[FactCell]:
     return [FactCell(text, hint=text) for text in texts]
 
 
-def rows_of(context: AppContext, found: Difference, before: Design, after: Design) -> list[FactRow]:
+def rows_of(context: AppContext, diff: Difference, before: Design, after: Design) -> list[FactRow]:
     """Return a row for each added or removed element, then one for each changed property."""
-    rows = [_one_sided_row(context, before, element, is_first=True) for element in found.removed]
-    rows += [_one_sided_row(context, after, element, is_first=False) for element in found.added]
-    rows += [_changed_row(context, change, before, after) for change in found.altered]
+    rows = [_one_sided_row(context, before, element, is_first=True) for element in diff.removed]
+    rows += [_one_sided_row(context, after, element, is_first=False) for element in diff.added]
+    rows += [_changed_row(context, change, before, after) for change in diff.altered]
     return rows
 
 
-def consequence_rows(context: AppContext, found: Consequences, before: Design, after: Design) -> list[FactRow]:
+def consequence_rows(context: AppContext, follows: Consequences, before: Design, after: Design) -> list[FactRow]:
     """Return rows for the impact: changed criteria and outcomes, and resolved and new findings."""
     text = context.text
     rows = []
-    for criterion in found.criteria:
+    for criterion in follows.criteria:
         title = text(criterion.title)
         cells = [criterion_cell(context, criterion, place, "") for place in (0, 1)]
         rows.append(
             FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Criterion")), Role.DIM), *cells))
         )
-    for line in found.failures:
+    for line in follows.failures:
         title = text(line.title)
         cells = [
             verdict_cell(context, design, verdict, "")
@@ -47,7 +47,7 @@ def consequence_rows(context: AppContext, found: Consequences, before: Design, a
         rows.append(
             FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Outcome")), Role.DIM), *cells))
         )
-    for findings, is_first in ((found.gone, True), (found.new, False)):
+    for findings, is_first in ((follows.gone, True), (follows.new, False)):
         for finding in findings:
             message = text(finding.message)
             rows.append(

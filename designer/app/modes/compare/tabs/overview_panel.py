@@ -65,8 +65,8 @@ class OverviewPanel(QWidget):
             suggested = suggestion.design.model_copy(update={"id": "", "label": self._context.text(suggestion.label)})
         self._show_heads(designs, suggested, key_caveats(comparison))
         self.show_rows(key_rows(comparison, with_suggestion=True))
-        if (found := comparison.recommendation) is not None:
-            place = [design.id for design in designs].index(found.design)
+        if (recommendation := comparison.recommendation) is not None:
+            place = [design.id for design in designs].index(recommendation.design)
             self.table.heads.marked_column = 1 + place if len(designs) > 1 else -1
             self._show_targets(designs[place])
 

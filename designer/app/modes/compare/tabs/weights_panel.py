@@ -48,11 +48,11 @@ class WeightsPanel(QScrollArea):
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
         self._titles = {criterion.id: criterion.title for criterion in comparison.criteria}
-        found = weigh(comparison, self._controller.project.priorities.by_criterion)
-        names = [weighed.criterion for weighed in found.criteria]
+        ranking = weigh(comparison, self._controller.project.priorities.by_criterion)
+        names = [weighed.criterion for weighed in ranking.criteria]
         if names != list(self.spins):
             self._build_rows(names)
-        self._show(found)
+        self._show(ranking)
 
     def _build_rows(self, names: list[str]) -> None:
         clear(self._grid)
@@ -89,26 +89,26 @@ class WeightsPanel(QScrollArea):
         if self._comparison is not None:
             self._show(weigh(self._comparison, self._controller.project.priorities.by_criterion))
 
-    def _show(self, found: WeightedRanking) -> None:
+    def _show(self, ranking: WeightedRanking) -> None:
         text = self._context.text
-        self.reset.setEnabled(any(weighed.weight != DEFAULT_WEIGHT for weighed in found.criteria))
-        labels = {design: self._label(design) for group in found.order for design in group}
-        self.order.setText(text(order_text(found, labels)))
-        why = self._why_text(found)
+        self.reset.setEnabled(any(weighed.weight != DEFAULT_WEIGHT for weighed in ranking.criteria))
+        labels = {design: self._label(design) for group in ranking.order for design in group}
+        self.order.setText(text(order_text(ranking, labels)))
+        why = self._why_text(ranking)
         self.why.setVisible(why is not None)
         self.why.setText("" if why is None else text(why))
-        for weighed in found.criteria:
+        for weighed in ranking.criteria:
             self.ranges[weighed.criterion].setText(text(range_text(weighed, labels)))
-        silent = tuple(self._titles[name] for name in found.silent)
+        silent = tuple(self._titles[name] for name in ranking.silent)
         self.silent.setVisible(bool(silent))
         self.silent.setText(text(msg("Equal in all variants or not available: {criteria}.", criteria=silent or ("–",))))
 
-    def _why_text(self, found: WeightedRanking) -> Message | None:
+    def _why_text(self, ranking: WeightedRanking) -> Message | None:
         parts = []
-        if found.speak_for:
-            parts.append(msg("Pros: {criteria}.", criteria=tuple(self._titles[name] for name in found.speak_for)))
-        if found.speak_against:
-            against = tuple(self._titles[name] for name in found.speak_against)
+        if ranking.speak_for:
+            parts.append(msg("Pros: {criteria}.", criteria=tuple(self._titles[name] for name in ranking.speak_for)))
+        if ranking.speak_against:
+            against = tuple(self._titles[name] for name in ranking.speak_against)
             parts.append(msg("Cons: {criteria}.", criteria=against))
         return sentences(*parts) if parts else None
 

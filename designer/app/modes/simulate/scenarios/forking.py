@@ -91,7 +91,7 @@ def events_for_element(
     migration for the VM that is migrated.
     """
     active = _active_failures(design, scenario, at_ms)
-    found = [
+    events = [
         single_event(design, kind, sort, loss)
         for sort, loss in losses_of(design)
         if _concerns(design, loss, element_id) and (not has_quorum or loss.kind not in _WITHOUT_QUORUM)
@@ -99,8 +99,8 @@ def events_for_element(
     ]
     moved = scenario.movement
     if moved is not None and moved.vm == element_id:
-        found += [cancel for cancel in injectable_events(design, ActionKind.CANCEL) if cancel.target == element_id]
-    return tuple(found)
+        events += [cancel for cancel in injectable_events(design, ActionKind.CANCEL) if cancel.target == element_id]
+    return tuple(events)
 
 
 def failed_by(design: Design, scenario: Scenario, at_ms: int) -> frozenset[str]:

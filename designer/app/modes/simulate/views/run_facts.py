@@ -93,8 +93,8 @@ class RunFacts:
 
     def _clusters(self, state: ClusterState) -> Iterator[tuple[str, Design, QuorumState]]:
         """Yield the subject, the design and the quorum of each cluster. With Hyper-V Replica, a host is none."""
-        found = zip((CLUSTER, STANDBY_CLUSTER), each_cluster(self.design), state.quorums, strict=False)
-        return (one for one in found if state.replica is None or not is_single_host(one[1]))
+        clusters = zip((CLUSTER, STANDBY_CLUSTER), each_cluster(self.design), state.quorums, strict=False)
+        return (part for part in clusters if state.replica is None or not is_single_host(part[1]))
 
     def sent_kib(self, place: int, moment: Moment) -> int:
         """KiB sent over the migration network up to the moment."""
