@@ -1,9 +1,10 @@
 """Only the catalogue names storage products, and few modules name their kinds."""
 
 import ast
-import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
+
+import pytest
 
 from designer.model.array import ReplicationTechnology
 from designer.model.storage import catalogue
@@ -70,12 +71,68 @@ def test_the_runbook_has_commands_only_for_known_products() -> None:
     assert {*ARRAY_COMMANDS, *TOOLS} <= IDS
 
 
-def test_few_modules_know_the_kind_of_storage() -> None:
-    asks = re.compile(
-        r"\bSwitching\.|\bswitching_of\b|\bis_active_active\b|\bis_pooled\b|design\.pool\b|storage\.kinds\."
-    )
-    sources = {path.relative_to(PACKAGE).as_posix(): path.read_text("utf-8") for path in PACKAGE.rglob("*.py")}
-    found = sorted(name for name, source in sources.items() if not name.startswith("compat/") and asks.search(source))
+def traits() -> set[str]:
+    """Return the boolean attributes that a kind of storage declares."""
+    nodes = ast.walk(ast.parse((PACKAGE / "storage/kind.py").read_text("utf-8")))
+    members = [member for node in nodes if isinstance(node, ast.ClassDef) for member in node.body]
+    fields = [member for member in members if isinstance(member, ast.AnnAssign)]
+    return {ast.unparse(field.target) for field in fields if "bool" in ast.unparse(field.annotation)}
 
-    assert "storage/lookup.py" in found
-    assert len(found) <= 25, "\n".join(found)
+
+RACKS = {"spans_racks", "has_racks"}
+ATTRIBUTES = traits() | {"pool", "pools", "HYPER_V_REPLICA"}
+NAMES = RACKS | {"Switching", "switching_of", "is_active_active", "is_pooled", "uses_arrays"}
+
+
+def asks_for_kind(node: ast.AST) -> bool:
+    match node:
+        case ast.Name(id=name):
+            return name in NAMES
+        case ast.Attribute(attr=name):
+            return name in NAMES or name in ATTRIBUTES
+        case ast.ImportFrom(module=str(module)):
+            return module.startswith("designer.storage.kinds")
+    return False
+
+
+def asks_for_racks(node: ast.AST) -> bool:
+    return isinstance(node, ast.Name | ast.Attribute) and ast.unparse(node).rpartition(".")[2] in RACKS
+
+
+def modules_with(asks: Callable[[ast.AST], bool]) -> list[str]:
+    paths = {path.relative_to(PACKAGE).as_posix(): path for path in PACKAGE.rglob("*.py")}
+    return sorted(
+        name
+        for name, path in paths.items()
+        if not name.startswith("compat/") and any(map(asks, ast.walk(ast.parse(path.read_text("utf-8")))))
+    )
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "kind.is_pooled",
+        "design.pools",
+        "uses_arrays(design)",
+        "design.has_racks",
+        "Switching.MANUAL",
+        "from designer.storage.kinds.active_active import ActiveActive",
+        *(f"kind.{trait}" for trait in sorted(traits())),
+    ],
+)
+def test_the_search_finds_each_way_to_ask_for_the_kind(source: str) -> None:
+    assert any(map(asks_for_kind, ast.walk(ast.parse(source))))
+
+
+def test_few_modules_know_the_kind_of_storage() -> None:
+    modules = modules_with(asks_for_kind)
+
+    assert traits()
+    assert "storage/lookup.py" in modules
+    assert len(modules) <= 151, "\n".join(modules)
+
+
+def test_few_modules_ask_about_racks() -> None:
+    modules = modules_with(asks_for_racks)
+
+    assert 0 < len(modules) <= 15, "\n".join(modules)
