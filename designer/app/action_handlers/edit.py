@@ -3,7 +3,7 @@
 from dataclasses import replace
 from functools import partial
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
 
 from designer.app.canvas.clicked_part import ClickedPart
@@ -117,9 +117,7 @@ class EditHandlers(QObject):
             message = msg("{role} is not clustered, so it has no resource group.", role=design.name_of(chosen[0]))
             self._controller.notify(Notice(message))
             return
-        dialog = ResourcesDialog(self._controller, self._context, group.id, self._canvas.window())
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        ResourcesDialog(self._controller, self._context, group.id, self._canvas.window()).open_once()
 
     def copy(self) -> None:
         """Put the selection on the clipboard as text."""

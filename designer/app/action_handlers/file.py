@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.screenshots import ImageExport, ImageSubject
@@ -81,9 +81,8 @@ class FileHandlers(QObject):
         from designer.app.dialogs.recovering.versions import VersionsDialog  # noqa: PLC0415 - loads the comparison package
 
         dialog = VersionsDialog(self._context, self._controller.project, self._controller.path, self._window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.opened.connect(self._files.open_made)
-        dialog.open()
+        dialog.open_once()
 
     def export_animation(self) -> None:
         """Export the run shown in Simulate."""

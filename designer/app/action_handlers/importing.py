@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QFileDialog, QWidget
 
 from designer.app.commands.actions import ActionSet
@@ -99,12 +99,11 @@ class ImportHandlers(QObject):
         dialog = ImportWizard(self._context, Path(path), project, self._window)
         if self._controller.is_sample:
             dialog.as_project.setChecked(True)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.accepted.connect(partial(self._import, dialog))
         if then:
             dialog.accepted.connect(partial(self._import_next, then))
             dialog.rejected.connect(partial(self._offer_rest, then))
-        dialog.open()
+        dialog.open_once()
 
     def _import_next(self, paths: Sequence[str]) -> None:
         self.in_front().show_file(paths[0], then=paths[1:])

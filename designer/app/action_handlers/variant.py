@@ -77,18 +77,15 @@ class VariantHandlers(QObject):
         except DesignerError:
             self.ask_blueprints()
             return
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.wizard_asked.connect(self.ask_blueprints)
-        dialog.open()
+        dialog.open_once()
 
     def change_storage(self) -> None:
         """Open the dialog that changes the storage product of the shown variant."""
         from designer.app.dialogs.variants.storage_dialog import StorageDialog  # noqa: PLC0415 - loads the analysis
 
         if (design := self._controller.design) is not None:
-            dialog = StorageDialog(self._controller, self._context, design, self._window)
-            dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-            dialog.open()
+            StorageDialog(self._controller, self._context, design, self._window).open_once()
 
     def apply_workload(self) -> None:
         """Give all other variants the VMs of the shown one, and report how many changed."""
@@ -221,8 +218,7 @@ class VariantHandlers(QObject):
         dialog = ReasonDialog(
             self._controller, self._context, chosen=chosen, favoured=outcome.value.label, parent=self._window
         )
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        dialog.open_once()
 
     def remove(self) -> None:
         self._controller.run(RemoveDesign(self._controller.design_id))

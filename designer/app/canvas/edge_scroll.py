@@ -18,8 +18,7 @@ class EdgeScroll(QObject):
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
         self._speed = QPoint()
-        self._timer = QTimer(self)
-        self._timer.setInterval(_INTERVAL_MS)
+        self._timer = QTimer(self, interval=_INTERVAL_MS)
         self._timer.timeout.connect(self._step)
 
     def follow(self, pointer: QPoint, view: QRect) -> None:

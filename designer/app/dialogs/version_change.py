@@ -2,7 +2,6 @@
 
 from functools import partial
 
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QComboBox, QWidget
 
@@ -137,6 +136,4 @@ def show_version_change(controller: DocumentController, context: AppContext, win
     design = controller.design
     if design is None or not design.nodes:
         return
-    dialog = VersionChangeDialog(controller, context, design, window)
-    dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    dialog.open()
+    VersionChangeDialog(controller, context, design, window).open_once()

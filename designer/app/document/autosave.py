@@ -41,8 +41,7 @@ class Autosave(QObject):
         self._failure_reported = False
         self._unwritten = QElapsedTimer()
         self._journal: Journal | None = None
-        self._timer = QTimer(self)
-        self._timer.setInterval(_POLL_MS)
+        self._timer = QTimer(self, interval=_POLL_MS)
         self._timer.timeout.connect(self._autosave_if_due)
         controller.document_changed.connect(self._count)
         controller.document_opened.connect(self._start_journal)

@@ -40,8 +40,7 @@ class FileWatch(QObject):
         self._stamp: _Stamp | None = None
         self._digest = ""
         self._is_changed = False
-        self._timer = QTimer(self)
-        self._timer.setInterval(_POLL_MS)
+        self._timer = QTimer(self, interval=_POLL_MS)
         self._timer.timeout.connect(self.look)
         controller.path_changed.connect(self._follow)
 

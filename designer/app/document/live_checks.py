@@ -27,8 +27,7 @@ class LiveChecks(QObject):
         super().__init__(parent)
         self._controller = controller
         self._tasks = tasks
-        self._delay = QTimer(self)
-        self._delay.setSingleShot(True)
+        self._delay = QTimer(self, singleShot=True)
         self._delay.timeout.connect(self.check_now)
         controller.document_changed.connect(self._follow)
         controller.design_shown.connect(self._restart)

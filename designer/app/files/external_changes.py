@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -91,6 +91,4 @@ class ExternalChanges(QObject):
             self._controller.notify(notice_of(refusal))
             return
         head = msg("Changes in {name} compared with the open project:", name=path.name)
-        dialog = ChangeListDialog(self._context, head, differences(self._controller.project, on_disk), self._window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        ChangeListDialog(self._context, head, differences(self._controller.project, on_disk), self._window).open_once()

@@ -7,7 +7,7 @@ from enum import Enum
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -163,12 +163,11 @@ class ProjectLoader(QObject):
             salvaged = salvage(path.read_bytes(), path.name)
         backups = tuple(backup for backup in backup_paths(path) if backup.is_file())
         dialog = SalvageDialog(self._context, path, salvaged, backups=backups, parent=self._window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         if salvaged is not None:
             named = salvaged.project.evolve(title=salvaged.project.title or plain_stem(path.stem))
             dialog.accepted.connect(partial(self._open_salvaged, named))
         dialog.backup_chosen.connect(self._open_backup)
-        dialog.open()
+        dialog.open_once()
 
     def _open_backup(self, path: str) -> None:
         try:

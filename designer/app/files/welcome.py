@@ -347,9 +347,8 @@ class WelcomePage(QWidget):
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
         dialog = NewClusterDialog(self._context, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.accepted.connect(partial(self._accept_wizard, dialog))
-        dialog.open()
+        dialog.open_once()
 
     def _accept_wizard(self, dialog: "NewClusterDialog") -> None:
         self.new_requested.emit(dialog.project())

@@ -29,8 +29,7 @@ class PrintJob(QObject):
         self._numbers = chosen_pages(printer, len(self._pages.sizes), current)
         self._index = 0
         self._painter = QPainter()
-        self._next = QTimer(self)
-        self._next.setInterval(0)
+        self._next = QTimer(self, interval=0)
         self._next.timeout.connect(self._print_next)
 
     def start(self) -> None:

@@ -31,8 +31,7 @@ class Tour(QObject):
         self._ring: Ring | None = None
         self._index = 0
         self._is_ticked = False
-        self._timer = QTimer(self)
-        self._timer.setInterval(_POLL_MS)
+        self._timer = QTimer(self, interval=_POLL_MS)
         self._timer.timeout.connect(self.look)
         self._next = QTimer(self, singleShot=True, interval=_TICK_MS)
         self._next.timeout.connect(self._advance)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import TypeGuard
 
-from PySide6.QtCore import QSize
+from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -44,6 +44,11 @@ class Dialog(QDialog):
         self.resize(self.size().boundedTo(available_geometry(self).size() - _FRAME))
         assign_mnemonics(self)
         super().showEvent(event)
+
+    def open_once(self) -> None:
+        """Open the dialog, and delete it when it is closed."""
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.open()
 
     def lay_out(self, *parts: QWidget, acting: Sequence[QPushButton], ending: Sequence[QPushButton]) -> None:
         """Stack the parts above a button row, with ``acting`` on the left and ``ending`` on the right."""

@@ -357,10 +357,9 @@ class Shell(QObject):
                 for workspace in unsaved
             )
             self._question = UnsavedDialog(self._shown.context, entries, self._shown.window)
-            self._question.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
             self._question.decided.connect(partial(self._close_all, unsaved))
             self._question.rejected.connect(self._cancel_quit)
-            self._question.open()
+            self._question.open_once()
 
     def _close_all(self, unsaved: list[Workspace], chosen: tuple[int, ...]) -> None:
         """Save the chosen projects and discard the rest."""

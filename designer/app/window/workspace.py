@@ -6,7 +6,7 @@ from functools import partial
 from os.path import realpath
 from pathlib import Path
 
-from PySide6.QtCore import QLocale, QObject, Qt, QTimer, Signal
+from PySide6.QtCore import QLocale, QObject, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication, QDialog
 
@@ -61,8 +61,7 @@ class Workspace(QObject):
         self.recovery.base = self.watch.base
         self._context = self._apply_appearance()
         self.window = self._build_window()
-        self._rebuild_soon = QTimer(self)
-        self._rebuild_soon.setSingleShot(True)
+        self._rebuild_soon = QTimer(self, singleShot=True)
         self._rebuild_soon.timeout.connect(self._on_appearance_changed)
         self.watch.changed_outside.connect(self._on_changed_outside)
         self.watch.gone.connect(self._on_file_gone)
@@ -122,11 +121,10 @@ class Workspace(QObject):
         if not self.controller.is_open:
             self.window.pages.welcome.set_recovered("")
         dialog = RecoveryDialog(self._context, unsaved, self.window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.restored.connect(self._restore)
         dialog.discarded.connect(self._discard)
         dialog.postponed.connect(self._postpone)
-        dialog.open()
+        dialog.open_once()
 
     def _postpone(self, waiting: tuple[Recoverable, ...]) -> None:
         self._offer_later(msg("You can restore the unsaved work later from File, Recovered work."), waiting)
@@ -140,10 +138,9 @@ class Workspace(QObject):
         from designer.app.dialogs.recovering.discarded import DiscardedDialog  # noqa: PLC0415 - loads the comparison package
 
         dialog = DiscardedDialog(self._context, self._recovery_folder, self.window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.restored.connect(self._restore)
         dialog.finished.connect(self._offer_discarded)
-        dialog.open()
+        dialog.open_once()
 
     def _show_recovery_banner(self) -> None:
         if self._pending_recovery is not None:

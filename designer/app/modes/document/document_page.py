@@ -76,8 +76,7 @@ class DocumentPage(QWidget):
         self._after_decision: Callable[[], None] | None = None
         self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._debounce.timeout.connect(self.refresh)
-        self._progress_timer = QTimer(self)
-        self._progress_timer.setInterval(_POLL_MS)
+        self._progress_timer = QTimer(self, interval=_POLL_MS)
         self._progress_timer.timeout.connect(self._show_progress)
         self._build()
         controller.document_changed.connect(self._on_document_changed)

@@ -97,21 +97,15 @@ class DocumentSettings(QWidget):
         self._show_order()
 
     def open_template(self) -> None:
-        dialog = TemplateDialog(self._controller, self._context, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        TemplateDialog(self._controller, self._context, self).open_once()
 
     def open_registers(self) -> None:
-        dialog = RegistersDialog(self._controller, self._context, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        RegistersDialog(self._controller, self._context, self).open_once()
 
     def open_translations(self) -> None:
         """Open the translations of the user's texts into the document's language."""
         language = self.order().language
-        dialog = TranslationsDialog(self._controller, self._context, language, LANGUAGE_NAMES[language], self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        TranslationsDialog(self._controller, self._context, language, LANGUAGE_NAMES[language], self).open_once()
 
     def show_exported(self, texts: tuple[Message, ...], path: Path) -> None:
         """Show the export confirmation and any warnings, and offer to open the file."""
@@ -312,9 +306,8 @@ class DocumentSettings(QWidget):
             self._decide_status(is_final=points is not None)
             return
         dialog = FinalDialog(self._context, points, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.finished.connect(self._on_answered)
-        dialog.open()
+        dialog.open_once()
 
     def _on_answered(self, result: int) -> None:
         self._decide_status(is_final=result == FinalDialog.DialogCode.Accepted)

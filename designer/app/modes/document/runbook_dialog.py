@@ -207,6 +207,4 @@ def show_runbook(controller: DocumentController, context: AppContext, window: QW
     design = controller.design
     if design is None:
         return
-    dialog = RunbookDialog(controller, context, design, window)
-    dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    dialog.open()
+    RunbookDialog(controller, context, design, window).open_once()

@@ -31,8 +31,7 @@ class AnimationExport(QObject):
         self._view = view
         self._parent = parent
         self.progress: QProgressDialog | None = None
-        self._poll = QTimer(self)
-        self._poll.setInterval(_POLL_MS)
+        self._poll = QTimer(self, interval=_POLL_MS)
         self._poll.timeout.connect(self._show_progress)
 
     def ask(self) -> None:

@@ -158,9 +158,8 @@ class Playback(QObject):
         self._wall = QElapsedTimer()
         self._wall.start()
         self._seconds = seconds or self._wall_seconds
-        self._timer = QTimer(self)
+        self._timer = QTimer(self, interval=FRAME_MS)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
-        self._timer.setInterval(FRAME_MS)
         self._timer.timeout.connect(self.tick)
         self._last_tick_s = 0.0
         self._axis_position = 0.0

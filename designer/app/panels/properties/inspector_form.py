@@ -337,9 +337,7 @@ class InspectorForm(QScrollArea):
     def _show_resources(self, group_id: str) -> None:
         from designer.app.panels.properties.resources_dialog import ResourcesDialog  # noqa: PLC0415 - loaded on demand
 
-        dialog = ResourcesDialog(self._controller, self._context, group_id, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
+        ResourcesDialog(self._controller, self._context, group_id, self).open_once()
 
     def _select_luns(self, array_id: str) -> None:
         if (design := self._controller.design) is not None:

@@ -148,9 +148,8 @@ class TableEditor(QWidget):
         plan = plan_paste(project, self._controller.design_id, self.model.rows, text, onto=area, language=language)
         if plan.is_unclear:
             question = ColumnChoice(self._context, self.model.rows, read_cells(text), self)
-            question.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
             question.chosen.connect(lambda sheet: self._paste_sheet(replace(sheet, first=area.row)))
-            question.open()
+            question.open_once()
         else:
             self._apply_plan(plan)
 
