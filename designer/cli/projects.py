@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from designer.base.errors import DesignerError, ProjectUnwritable, UnknownElement
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.cli.usage import Options
 from designer.model.array import LunPair
 from designer.model.design import Design, Element
@@ -49,46 +49,26 @@ def find_design(project: Project, text: str) -> Design:
 
 def find_vm(design: Design, text: str) -> VirtualMachine:
     """Find a VM by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    element = named(text, design.vms)
-    if element is None:
-        known = _listed([vm.id for vm in design.vms])
-        message = (
-            msg("The design {design} has no VM “{id}”. Available: {known}.", design=design.label, id=text, known=known)
-            if known
-            else msg("The design {design} has no VM.", design=design.label)
-        )
-        raise UnknownElement("vm-unknown", message, subjects=(text,))
-    return element
+    facts = {"design": design.label, "id": text, "known": _listed(design.vms)}
+    unknown = msg("The design {design} has no VM “{id}”. Available: {known}.", **facts)
+    none = msg("The design {design} has no VM.", design=design.label)
+    return _required(text, design.vms, "vm-unknown", unknown if design.vms else none)
 
 
 def find_node(design: Design, text: str) -> Node:
     """Find a node by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    element = named(text, design.nodes)
-    if element is None:
-        known = _listed([node.id for node in design.nodes])
-        message = (
-            msg(
-                "The design {design} has no node “{id}”. Available: {known}.", design=design.label, id=text, known=known
-            )
-            if known
-            else msg("The design {design} has no node.", design=design.label)
-        )
-        raise UnknownElement("node-unknown", message, subjects=(text,))
-    return element
+    facts = {"design": design.label, "id": text, "known": _listed(design.nodes)}
+    unknown = msg("The design {design} has no node “{id}”. Available: {known}.", **facts)
+    none = msg("The design {design} has no node.", design=design.label)
+    return _required(text, design.nodes, "node-unknown", unknown if design.nodes else none)
 
 
 def find_lun(design: Design, text: str) -> LunPair:
     """Find a LUN by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    element = named(text, design.luns)
-    if element is None:
-        known = _listed([lun.id for lun in design.luns])
-        message = (
-            msg("The design {design} has no LUN “{id}”. Available: {known}.", design=design.label, id=text, known=known)
-            if known
-            else msg("The design {design} has no LUN.", design=design.label)
-        )
-        raise UnknownElement("lun-unknown", message, subjects=(text,))
-    return element
+    facts = {"design": design.label, "id": text, "known": _listed(design.luns)}
+    unknown = msg("The design {design} has no LUN “{id}”. Available: {known}.", **facts)
+    none = msg("The design {design} has no LUN.", design=design.label)
+    return _required(text, design.luns, "lun-unknown", unknown if design.luns else none)
 
 
 _Named = TypeVar("_Named", bound=Element)
@@ -107,12 +87,19 @@ def named(text: str, among: Iterable[_Named]) -> _Named | None:
     return _single_match(text, matches) if matches else None
 
 
+def _required(text: str, among: Iterable[_Named], code: str, missing: Message) -> _Named:
+    element = named(text, among)
+    if element is None:
+        raise UnknownElement(code, missing, subjects=(text,))
+    return element
+
+
 _Choice = TypeVar("_Choice", bound=Element | Design)
 
 
 def _single_match(text: str, matches: Sequence[_Choice]) -> _Choice:
     if len(matches) > 1:
-        ids = _listed([match.id for match in matches])
+        ids = _listed(matches)
         message = msg("The name “{name}” is ambiguous: {ids}. Use the id instead.", name=text, ids=ids)
         raise UnknownElement("name-ambiguous", message, subjects=ids)
     return matches[0]
@@ -180,5 +167,6 @@ def _is_same(path: Path, other: Path) -> bool:
         return os.path.realpath(path) == os.path.realpath(other)
 
 
-def _listed(ids: list[str]) -> tuple[str, ...]:
-    return tuple(ids) if len(ids) <= _MAX_LISTED else (*ids[:_MAX_LISTED], "…")
+def _listed(choices: Sequence[Element | Design]) -> tuple[str, ...]:
+    ids = tuple(choice.id for choice in choices)
+    return ids if len(ids) <= _MAX_LISTED else (*ids[:_MAX_LISTED], "…")

@@ -33,22 +33,22 @@ def add_scenario_options(options: Options) -> None:
     options.once("--move-volume", metavar="LUN", about=about_volume)
     options.once("--to", metavar="NODE", about=msg("destination node"))
     options.once("--drain", metavar="NODE", about=msg("drain all VMs from a node"))
-    options.option("--failback", action="store_true", about=msg("fail VMs back to their preferred nodes"))
+    options.flag("--failback", about=msg("fail VMs back to their preferred nodes"))
     about_planned = msg("Hyper-V Replica: shut the VMs down, send the last changes, reverse replication and boot")
-    options.option("--planned-failover", action="store_true", about=about_planned)
+    options.flag("--planned-failover", about=about_planned)
     about_fail = msg(
         "what fails or degrades (link:ID~loss=2,latency=50), and after how many seconds; repeatable; “then” separates "
         "consecutive events; pair:LUN suspends a pair manually, split:LUN splits it, swap:LUN makes its R1/R2 swap "
         "fail, race:SITE lets that site win the race for the witness"
     )
-    options.option("--fail", metavar="TARGET[@SECONDS]", action="append", default=[], about=about_fail)
+    options.repeatable("--fail", metavar="TARGET[@SECONDS]", about=about_fail)
     about_repair = msg(
         "what is repaired; repeatable; pair:LUN resumes replication, promote:LUN/ARRAY promotes the copy on that "
         "array, update:LUN updates R1, quorum:NODE forces quorum, failover starts the Hyper-V replicas"
     )
-    options.option("--repair", metavar="TARGET[@SECONDS]", action="append", default=[], about=about_repair)
+    options.repeatable("--repair", metavar="TARGET[@SECONDS]", about=about_repair)
     about_cancel = msg("cancel the migration of a VM, or all migrations; repeatable")
-    options.option("--cancel", metavar="[VM]@SECONDS", action="append", default=[], about=about_cancel)
+    options.repeatable("--cancel", metavar="[VM]@SECONDS", about=about_cancel)
     options.once("--scenario", metavar="NAME", about=msg("run a scenario saved in the project"))
     options.option(
         "--clock",

@@ -2,7 +2,7 @@
 
 import argparse
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import NoReturn
 
 from designer.base.errors import DesignerError
@@ -37,6 +37,33 @@ class Options(argparse.ArgumentParser):
         if "action" not in more or more["action"] == "append":
             self._takes_value.update(name for name in names if name.startswith("-"))
         self.add_argument(*names, help=self.translator.render(about).replace("%", "%%"), **more)  # type: ignore[arg-type]  # argparse's own names
+
+    def flag(self, name: str, *, about: Message) -> None:
+        """Add an option that takes no value."""
+        self.option(name, action="store_true", about=about)
+
+    def json_flag(self) -> None:
+        self.flag("--json", about=msg("print the result as JSON"))
+
+    def choice(self, name: str, known: Collection[str], *, about: Message, default: str | None = None) -> None:
+        """Add an option whose value is one of ``known``, which the help lists."""
+        self.option(name, metavar="|".join(known), default=default, read=one_of(name, *known), about=about)
+
+    def whole(
+        self, name: str, least: int, most: int, *, metavar: str, about: Message, default: int | None = None
+    ) -> None:
+        """Add an option whose value is an integer in an inclusive range."""
+        self.option(name, metavar=metavar, default=default, read=whole(name, least, most), about=about)
+
+    def number(self, name: str, least: float, most: float, *, metavar: str, about: Message) -> None:
+        """Add an option whose value is a decimal number in an inclusive range."""
+        self.option(name, metavar=metavar, read=number(name, least, most), about=about)
+
+    def repeatable(
+        self, name: str, *, about: Message, read: Callable[[str], object] | None = None, **more: object
+    ) -> None:
+        """Add an option whose values are collected in a list."""
+        self.option(name, action="append", default=[], read=read, about=about, **more)
 
     def once(self, name: str, *, metavar: str, about: Message) -> None:
         """Add a scenario option that is an error if repeated (argparse would keep the last value)."""

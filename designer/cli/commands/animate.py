@@ -21,10 +21,8 @@ def add_options(options: Options) -> None:
     add_project_options(options)
     options.option("-o", "--output", metavar="OUT.html|.gif|.mp4", required=True, about=msg("output file"))
     add_theme_option(options)
-    options.option(
-        "--reproducible",
-        action="store_true",
-        about=msg("produce a byte-identical MP4 for the same input; HTML and GIF always are"),
+    options.flag(
+        "--reproducible", about=msg("produce a byte-identical MP4 for the same input; HTML and GIF always are")
     )
     add_scenario_options(options)
 

@@ -42,7 +42,7 @@ _MAX_PAIRS = 6
 def add_options(options: Options) -> None:
     add_project_options(options)
     options.option("--open-psa", metavar="OUT.xml", about=msg("export the fault tree in the Open-PSA exchange format"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -35,7 +35,7 @@ class MeasurementsUnreadable(DesignerError):
 
 def add_options(options: Options) -> None:
     options.option("file", metavar="CSV", about=msg("file of measured migrations"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -32,8 +32,8 @@ def add_options(options: Options) -> None:
         read=one_of("--if-era", *(era.value for era in Era)),
         about=msg("also show which findings would appear or disappear on this Windows version"),
     )
-    options.option("--figures", action="store_true", about=msg("also show memory, links, CPUs, licences and costs"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.flag("--figures", about=msg("also show memory, links, CPUs, licences and costs"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

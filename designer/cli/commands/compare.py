@@ -33,8 +33,8 @@ def add_options(options: Options) -> None:
     add_project_options(options, design=False)
     options.option("--designs", metavar="ID,ID,...", about=msg("designs to compare, in this order (default: all)"))
     options.option("--since", metavar="BASELINE", about=msg("show changes since this baseline (id or name)"))
-    options.option("--full", action="store_true", about=msg("also print every criterion and the failure matrix"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.flag("--full", about=msg("also print every criterion and the failure matrix"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -7,7 +7,7 @@ from designer.analysis.sources import titled
 from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, named_place, open_design, refuse_onto_input
-from designer.cli.usage import Options, one_of
+from designer.cli.usage import Options
 from designer.enabler.configure import ConfigureEnabler
 from designer.enabler.discovery import Discovery, NodeView, discover
 from designer.enabler.obstacles import STAGE_LABELS, Obstacle
@@ -24,16 +24,13 @@ FORMAT = "geocluster/configure/1"
 
 def add_options(options: Options) -> None:
     add_project_options(options)
-    add = options.option
-    add("-o", "--output", metavar="OUT", required=True, about=msg("project file to create"))
-    policies = tuple(FailoverPolicy)
-    add(
+    options.option("-o", "--output", metavar="OUT", required=True, about=msg("project file to create"))
+    options.choice(
         "--policy",
-        metavar="|".join(policies),
-        read=one_of("--policy", *policies),
+        FailoverPolicy,
         about=msg("Cluster Enabler failover policy for all groups (default: as in the design)"),
     )
-    add("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

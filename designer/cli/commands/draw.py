@@ -10,7 +10,7 @@ from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
 from designer.cli.projects import add_project_options, open_design, refuse_onto_input, write_output
 from designer.cli.scenario import add_scenario_options, has_scenario_options, scenario_from
-from designer.cli.usage import Options, UsageError, number, one_of, whole
+from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
@@ -31,21 +31,14 @@ def add_options(options: Options) -> None:
     options.option(
         "-o", "--output", metavar="OUT.svg|.png|.pdf|.drawio|.graphml", required=True, about=msg("output file")
     )
-    options.option(
-        "--view",
-        metavar="|".join(View),
-        default=View.OVERVIEW,
-        read=one_of("--view", *View),
-        about=msg("view to draw (default: overview)"),
-    )
+    options.choice("--view", View, default=View.OVERVIEW, about=msg("view to draw (default: overview)"))
     add_theme_option(options)
-    options.option(
-        "--at", metavar="SECONDS", read=number("--at", 0, _LATEST_S), about=msg("time in the scenario to draw")
-    )
-    options.option(
+    options.number("--at", 0, _LATEST_S, metavar="SECONDS", about=msg("time in the scenario to draw"))
+    options.whole(
         "--step",
+        1,
+        _LAST_STEP,
         metavar="N",
-        read=whole("--step", 1, _LAST_STEP),
         about=msg("draw the animation's frame at the end of this step, numbered as by simulate"),
     )
     add_scenario_options(options)

@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.executors import add_executor_option, parallel_map
 from designer.cli.projects import add_project_options, open_design
-from designer.cli.usage import Options, whole
+from designer.cli.usage import Options
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.verify.explore import MOST_VMS, Findings, explore_task, tasks, with_first_vms
 from designer.model.design import Design
@@ -18,15 +18,9 @@ FORMAT = "geocluster/exploration/1"
 
 def add_options(options: Options) -> None:
     add_project_options(options)
-    options.option(
-        "--faults",
-        metavar="1|2",
-        default=1,
-        read=whole("--faults", 1, 2),
-        about=msg("number of faults per run (default: 1)"),
-    )
+    options.whole("--faults", 1, 2, metavar="1|2", default=1, about=msg("number of faults per run (default: 1)"))
     add_executor_option(options)
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -27,7 +27,7 @@ FORMAT = "geocluster/failures/1"
 
 def add_options(options: Options) -> None:
     add_project_options(options)
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -15,16 +15,15 @@ _MAX_SHOWN = 12
 
 
 def add_column_options(options: Options) -> None:
-    add = options.option
     about = msg("what a column of a list holds, as in “Guest=name” or “Size=ignore”; repeatable")
-    add("--column", metavar="HEADING=FIELD", action="append", default=[], about=about)
+    options.repeatable("--column", metavar="HEADING=FIELD", about=about)
     about = msg("unit of a list's sizes, as in “memory=GiB” or “disk=MiB”; repeatable")
-    add("--unit", metavar="FIELD=UNIT", action="append", default=[], about=about)
-    add("--sheet", metavar="NAME", action="append", default=[], about=msg("read only this sheet; repeatable"))
+    options.repeatable("--unit", metavar="FIELD=UNIT", about=about)
+    options.repeatable("--sheet", metavar="NAME", about=msg("read only this sheet; repeatable"))
     about = msg("what to do with a row of a list, as in “5=skip”, “Praha:5=take” or “several=expand”; repeatable")
-    add("--row", metavar="ROW=take|skip|expand", action="append", default=[], about=about)
+    options.repeatable("--row", metavar="ROW=take|skip|expand", about=about)
     about = msg("what a state in a list means, as in “Stored=off”; repeatable")
-    add("--state", metavar="TEXT=on|off", action="append", default=[], about=about)
+    options.repeatable("--state", metavar="TEXT=on|off", about=about)
 
 
 def column_choices(arguments: Namespace) -> ColumnChoices:

@@ -5,7 +5,7 @@ from argparse import Namespace
 from designer.base.texts import Decimal, msg
 from designer.cli.commands.new import add_storage_option, parse_variants, variants_of
 from designer.cli.console import Console
-from designer.cli.usage import Options, UsageError, number, one_of, whole
+from designer.cli.usage import Options, UsageError
 from designer.inventory.draft import Draft
 from designer.inventory.target_options import (
     FEWEST_VCPUS_PER_CORE,
@@ -38,32 +38,35 @@ _SIZING = (
 
 
 def add_target_options(options: Options) -> None:
-    add, usual = options.option, Target()
+    usual = Target()
     clusters = msg("import only this cluster, by name or pattern; repeatable")
-    add("--cluster", metavar="PATTERN", action="append", default=[], about=clusters)
+    options.repeatable("--cluster", metavar="PATTERN", about=clusters)
     excluded = msg("leave out these VMs, by name or pattern; repeatable")
-    add("--exclude-vm", metavar="PATTERN", action="append", default=[], about=excluded)
+    options.repeatable("--exclude-vm", metavar="PATTERN", about=excluded)
     nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the smallest")
-    add("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
-    eras, places = tuple(Era), tuple(WitnessPlace)
-    add("--era", metavar="|".join(eras), read=one_of("--era", *eras), about=msg("Windows Server version"))
+    options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
+    options.choice("--era", Era, about=msg("Windows Server version"))
     add_storage_option(options)
     witness = msg("witness type and location")
-    add("--witness", metavar="|".join(places), read=one_of("--witness", *places), about=witness)
-    layouts, layout = tuple(NetworkLayout), msg("add switches, teams, VLANs and a second route in this layout")
-    add("--network", metavar="|".join(layouts), read=one_of("--network", *layouts), about=layout)
-    protocols, san = tuple(SanProtocol), msg("how nodes reach the arrays; iscsi implies --network converged")
-    add("--san", metavar="|".join(protocols), read=one_of("--san", *protocols), about=san)
-    memory = whole("--node-memory-mib", _MIN_NODE_MIB, MOST_NODE_MIB)
-    add("--node-memory-mib", metavar="M", read=memory, about=msg("memory per node (default: enough for all VMs)"))
+    options.choice("--witness", WitnessPlace, about=witness)
+    layout = msg("add switches, teams, VLANs and a second route in this layout")
+    options.choice("--network", NetworkLayout, about=layout)
+    san = msg("how nodes reach the arrays; iscsi implies --network converged")
+    options.choice("--san", SanProtocol, about=san)
+    options.whole(
+        "--node-memory-mib",
+        _MIN_NODE_MIB,
+        MOST_NODE_MIB,
+        metavar="M",
+        about=msg("memory per node (default: enough for all VMs)"),
+    )
     growth = msg("growth of memory, vCPUs and disks (default: {value})", value=usual.growth_percent)
-    add("--growth", metavar="PERCENT", read=whole("--growth", 0, MOST_GROWTH_PERCENT), about=growth)
+    options.whole("--growth", 0, MOST_GROWTH_PERCENT, metavar="PERCENT", about=growth)
     ratio = msg("vCPUs per physical core after a site loss (default: {value})", value=Decimal(usual.vcpus_per_core))
-    ratios = number("--vcpu-ratio", FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE)
-    add("--vcpu-ratio", metavar="RATIO", read=ratios, about=ratio)
+    options.number("--vcpu-ratio", FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE, metavar="RATIO", about=ratio)
     headroom = msg("memory that stays free after a site loss (default: {value})", value=usual.headroom_percent)
-    add("--headroom", metavar="PERCENT", read=whole("--headroom", 0, MOST_HEADROOM_PERCENT), about=headroom)
-    add("--volumes", metavar="N", read=whole("--volumes", 1, MAX_VOLUMES), about=msg("number of CSVs"))
+    options.whole("--headroom", 0, MOST_HEADROOM_PERCENT, metavar="PERCENT", about=headroom)
+    options.whole("--volumes", 1, MAX_VOLUMES, metavar="N", about=msg("number of CSVs"))
 
 
 def target_of(arguments: Namespace) -> Target | None:

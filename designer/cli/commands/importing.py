@@ -18,7 +18,7 @@ from designer.cli.commands.import_columns import (
 from designer.cli.commands.import_target import add_target_options, print_sizing, sizing_document, target_of
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_onto_input
-from designer.cli.usage import Options, UsageError, needs, one_of
+from designer.cli.usage import Options, UsageError, needs
 from designer.editing.commands.importing import ImportDesign
 from designer.help.role_texts import role_counts
 from designer.inventory.diagrams.reading import DrawnReading
@@ -42,31 +42,24 @@ _MAX_SHOWN = 40
 
 
 def add_options(options: Options) -> None:
-    add = options.option
-    add("inventory", metavar="INVENTORY", nargs="?", about=msg("inventory export to read"))
-    add("-o", "--output", metavar="OUT", about=msg("project file to create"))
+    options.option("inventory", metavar="INVENTORY", nargs="?", about=msg("inventory export to read"))
+    options.option("-o", "--output", metavar="OUT", about=msg("project file to create"))
     kinds = (_AUTO, *dict.fromkeys(known.kind.value for known in FORMATS))
-    add(
-        "--kind",
-        metavar="|".join(kinds),
-        default=_AUTO,
-        read=one_of("--kind", *kinds),
-        about=msg("format of the export"),
-    )
+    options.choice("--kind", kinds, default=_AUTO, about=msg("format of the export"))
     add_column_options(options)
     pattern = msg("hosts of this site, by name, cluster or datacenter, as in “esx-b*”; repeatable")
-    add("--primary", metavar="PATTERN", action="append", default=[], about=pattern)
-    add("--secondary", metavar="PATTERN", action="append", default=[], about=pattern)
+    options.repeatable("--primary", metavar="PATTERN", about=pattern)
+    options.repeatable("--secondary", metavar="PATTERN", about=pattern)
     servers = msg("servers to import as VMs if the inventory does not distinguish them from hosts; repeatable")
-    add("--as-vm", metavar="PATTERN", action="append", default=[], about=servers)
+    options.repeatable("--as-vm", metavar="PATTERN", about=servers)
     shapes = msg("shapes of a drawing to import as hosts; repeatable")
-    add("--as-host", metavar="PATTERN", action="append", default=[], about=shapes)
-    add("--switched-off", action="store_true", about=msg("also import powered-off VMs"))
-    add("--anonymise", action="store_true", about=msg("replace names with numbered placeholders"))
+    options.repeatable("--as-host", metavar="PATTERN", about=shapes)
+    options.flag("--switched-off", about=msg("also import powered-off VMs"))
+    options.flag("--anonymise", about=msg("replace names with numbered placeholders"))
     add_target_options(options)
     script = msg("only write the PowerShell script that collects the inventory of Hyper-V hosts and their cluster")
-    add("--collector", metavar="OUT.ps1", about=script)
-    add("--json", action="store_true", about=msg("print the result as JSON"))
+    options.option("--collector", metavar="OUT.ps1", about=script)
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -9,7 +9,7 @@ from itertools import cycle
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_existing
-from designer.cli.usage import Options, UsageError, number, one_of, shortened, whole
+from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.model.defaults.names import DefaultNames, default_names_in
 from designer.model.design import Design
 from designer.model.era import Era
@@ -49,119 +49,56 @@ _MOST_VARIANTS = 12
 
 
 def add_options(options: Options) -> None:
-    add = options.option
-    add("out", metavar="OUT", about=msg("project file to create"))
-    add(
+    options.option("out", metavar="OUT", about=msg("project file to create"))
+    options.option(
         "--nodes",
         metavar="P+S[,P+S…]",
         required=True,
         read=parse_variants,
         about=msg("number of nodes at the primary and secondary sites; one variant for each P+S; P+0 is one site"),
     )
-    places = tuple(WitnessPlace)
-    add(
-        "--witness",
-        metavar="|".join(places),
-        read=one_of("--witness", *places),
-        about=msg("witness type and location"),
-    )
-    add("--no-vote", metavar="NODE", action="append", default=[], about=msg("remove this node's vote; repeatable"))
-    add("--vms", metavar="N", default=6, read=whole("--vms", 0, MAX_VMS), about=msg("number of VMs"))
-    add(
-        "--vm-memory-mib",
-        metavar="M",
-        read=whole("--vm-memory-mib", 8, _MAX_VM_MIB),
-        about=msg("memory per VM"),
-    )
+    options.choice("--witness", WitnessPlace, about=msg("witness type and location"))
+    options.repeatable("--no-vote", metavar="NODE", about=msg("remove this node's vote; repeatable"))
+    options.whole("--vms", 0, MAX_VMS, metavar="N", default=6, about=msg("number of VMs"))
+    options.whole("--vm-memory-mib", 8, _MAX_VM_MIB, metavar="M", about=msg("memory per VM"))
     mixes = tuple(mix.id for mix in VM_MIXES)
-    add("--mix", metavar="|".join(mixes), read=one_of("--mix", *mixes), about=msg("mix of small, medium and large VMs"))
-    node_memory = whole("--node-memory-mib", _MIN_NODE_MIB, _MAX_NODE_MIB)
-    add(
+    options.choice("--mix", mixes, about=msg("mix of small, medium and large VMs"))
+    options.whole(
         "--node-memory-mib",
+        _MIN_NODE_MIB,
+        _MAX_NODE_MIB,
         metavar="M",
-        read=node_memory,
         about=msg("memory per node (default: enough for all VMs)"),
     )
-    secondary = whole("--secondary-memory-mib", _MIN_NODE_MIB, _MAX_NODE_MIB)
-    add("--secondary-memory-mib", metavar="M", read=secondary, about=msg("memory per node at the secondary site"))
-    eras = tuple(Era)
-    add(
-        "--era",
-        metavar="|".join(eras),
-        read=one_of("--era", *eras),
-        about=msg("Windows Server version"),
+    options.whole(
+        "--secondary-memory-mib",
+        _MIN_NODE_MIB,
+        _MAX_NODE_MIB,
+        metavar="M",
+        about=msg("memory per node at the secondary site"),
     )
-    policies = tuple(FailoverPolicy)
-    add(
-        "--policy",
-        metavar="|".join(policies),
-        read=one_of("--policy", *policies),
-        about=msg("Cluster Enabler failover policy"),
-    )
-    add(
-        "--link-mbit",
-        metavar="RATE",
-        read=whole("--link-mbit", 1, _MAX_LINK_MBIT),
-        about=msg("bandwidth of the replication link"),
-    )
-    add(
-        "--rtt-ms",
-        metavar="MS",
-        read=number("--rtt-ms", 0, _MAX_RTT_MS),
-        about=msg("inter-site latency (RTT)"),
-    )
-    add(
-        "--lm-mbit",
-        metavar="RATE",
-        read=whole("--lm-mbit", 1, MAX_MIGRATION_MBIT),
-        about=msg("bandwidth of the live migration network"),
+    options.choice("--era", Era, about=msg("Windows Server version"))
+    options.choice("--policy", FailoverPolicy, about=msg("Cluster Enabler failover policy"))
+    options.whole("--link-mbit", 1, _MAX_LINK_MBIT, metavar="RATE", about=msg("bandwidth of the replication link"))
+    options.number("--rtt-ms", 0, _MAX_RTT_MS, metavar="MS", about=msg("inter-site latency (RTT)"))
+    options.whole(
+        "--lm-mbit", 1, MAX_MIGRATION_MBIT, metavar="RATE", about=msg("bandwidth of the live migration network")
     )
     add_storage_option(options)
     intervals = tuple(map(str, INTERVALS_S))
-    add(
-        "--replica-interval",
-        metavar="|".join(intervals),
-        read=one_of("--replica-interval", *intervals),
-        about=msg("replication frequency of Hyper-V Replica, in seconds"),
+    options.choice("--replica-interval", intervals, about=msg("replication frequency of Hyper-V Replica, in seconds"))
+    options.whole("--volumes", 1, MAX_VOLUMES, metavar="N", about=msg("number of CSVs"))
+    options.choice("--paths", HostPaths, about=msg("host paths to active-active arrays"))
+    options.choice("--mediator", MediatorPlace, about=msg("location of the arrays' mediator"))
+    options.choice("--copies", ("2", "3", "4"), about=msg("data copies in a Storage Spaces Direct pool"))
+    options.choice(
+        "--network", NetworkLayout, about=msg("add switches, teams, VLANs and a second route in this layout")
     )
-    add("--volumes", metavar="N", read=whole("--volumes", 1, MAX_VOLUMES), about=msg("number of CSVs"))
-    paths, mediators = tuple(HostPaths), tuple(MediatorPlace)
-    add(
-        "--paths",
-        metavar="|".join(paths),
-        read=one_of("--paths", *paths),
-        about=msg("host paths to active-active arrays"),
-    )
-    add(
-        "--mediator",
-        metavar="|".join(mediators),
-        read=one_of("--mediator", *mediators),
-        about=msg("location of the arrays' mediator"),
-    )
-    add(
-        "--copies",
-        metavar="2|3|4",
-        read=one_of("--copies", "2", "3", "4"),
-        about=msg("data copies in a Storage Spaces Direct pool"),
-    )
-    layouts = tuple(NetworkLayout)
-    add(
-        "--network",
-        metavar="|".join(layouts),
-        read=one_of("--network", *layouts),
-        about=msg("add switches, teams, VLANs and a second route in this layout"),
-    )
-    protocols = tuple(SanProtocol)
-    add(
-        "--san",
-        metavar="|".join(protocols),
-        read=one_of("--san", *protocols),
-        about=msg("how nodes reach the arrays; iscsi implies --network converged"),
-    )
-    add("--spread", action="store_true", about=msg("start the VMs at both sites"))
-    add("--unconfigured", action="store_true", about=msg("leave the Cluster Enabler to be installed and configured"))
-    add("--force", action="store_true", about=msg("overwrite an existing file"))
-    add("--json", action="store_true", about=msg("print the result as JSON"))
+    options.choice("--san", SanProtocol, about=msg("how nodes reach the arrays; iscsi implies --network converged"))
+    options.flag("--spread", about=msg("start the VMs at both sites"))
+    options.flag("--unconfigured", about=msg("leave the Cluster Enabler to be installed and configured"))
+    options.flag("--force", about=msg("overwrite an existing file"))
+    options.json_flag()
 
 
 def add_storage_option(options: Options) -> None:

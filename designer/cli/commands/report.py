@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
+from designer.cli.pictures import unknown_format
 from designer.cli.projects import PreparedOutput, add_project_options, find_design, refuse_onto_input, write_output
 from designer.cli.usage import Options, UsageError, one_of
 from designer.model.project import Project
@@ -27,40 +28,23 @@ _WORD_TEMPLATES = (".docx", ".dotx", ".docm", ".dotm")
 def add_options(options: Options) -> None:
     add_project_options(options, design=False)
     options.option("-o", "--output", metavar="OUT.pdf|.docx|.xlsx", required=True, about=msg("output file"))
-    profiles = tuple(Profile)
-    options.option(
-        "--profile",
-        metavar="|".join(profiles),
-        default="hld",
-        read=one_of("--profile", *profiles),
-        about=msg("document type"),
-    )
+    options.choice("--profile", Profile, default="hld", about=msg("document type"))
     chapters = tuple(Chapter)
-    options.option(
+    options.repeatable(
         "--with",
         dest="also",
         metavar="CHAPTER",
-        action="append",
-        default=[],
         read=one_of("--with", *chapters),
         about=msg("chapter to add, such as failures, quorum or glossary; repeatable"),
     )
-    options.option(
+    options.repeatable(
         "--without",
         metavar="CHAPTER",
-        action="append",
-        default=[],
         read=one_of("--without", *chapters),
         about=msg("chapter to omit, such as runbook; repeatable: {known}", known=chapters),
     )
     options.option("--design", metavar="ID", about=msg("document only this design (default: all)"))
-    papers = tuple(Paper)
-    options.option(
-        "--paper",
-        metavar="|".join(papers),
-        read=one_of("--paper", *papers),
-        about=msg("page size (default: the template's)"),
-    )
+    options.choice("--paper", Paper, about=msg("page size (default: the template's)"))
     options.option(
         "--template",
         metavar="FILE",
@@ -71,9 +55,8 @@ def add_options(options: Options) -> None:
         metavar="FILE",
         about=msg("output of the Hyper-V collector to compare with the design; needs --profile as-built"),
     )
-    options.option(
+    options.flag(
         "--reproducible",
-        action="store_true",
         about=msg("produce byte-identical output for the same input; no dates except the document's own"),
     )
 
@@ -134,10 +117,7 @@ def _kind_of(output: str) -> DocumentKind:
     for kind in DOCUMENT_KINDS:
         if output.lower().endswith(f".{kind}"):
             return kind
-    known = tuple(f".{kind}" for kind in DOCUMENT_KINDS)
-    raise UsageError(
-        "report-suffix", msg("Unknown output format: {name} must end in one of {known}.", name=output, known=known)
-    )
+    raise unknown_format(output, DOCUMENT_KINDS, "report-suffix")
 
 
 def _with_template(project: Project, name: str, kind: DocumentKind) -> tuple[Project, bytes | None]:

@@ -5,8 +5,9 @@ from pathlib import PurePath
 
 from designer.base.texts import msg
 from designer.cli.console import Console
+from designer.cli.pictures import unknown_format
 from designer.cli.projects import add_project_options, open_design, refuse_onto_input, write_output
-from designer.cli.usage import Options, UsageError, one_of
+from designer.cli.usage import Options
 from designer.runbook.dialect import Dialect
 from designer.runbook.writers.document import RUNBOOK_KINDS, runbook
 
@@ -14,21 +15,15 @@ from designer.runbook.writers.document import RUNBOOK_KINDS, runbook
 def add_options(options: Options) -> None:
     add_project_options(options)
     options.option("-o", "--output", metavar="OUT.ps1|.md", required=True, about=msg("output file"))
-    dialects = tuple(Dialect)
-    options.option(
-        "--dialect",
-        metavar="|".join(dialects),
-        read=one_of("--dialect", *dialects),
-        about=msg("Windows version to generate commands for (default: that of the oldest node)"),
+    options.choice(
+        "--dialect", Dialect, about=msg("Windows version to generate commands for (default: that of the oldest node)")
     )
 
 
 def run(arguments: Namespace, console: Console) -> int:
     ending = PurePath(arguments.output).suffix.lower().removeprefix(".")
     if ending not in RUNBOOK_KINDS:
-        known = tuple(f".{suffix}" for suffix in RUNBOOK_KINDS)
-        message = msg("Unknown output format: {name} must end in one of {known}.", name=arguments.output, known=known)
-        raise UsageError("runbook-suffix", message)
+        raise unknown_format(arguments.output, RUNBOOK_KINDS, "runbook-suffix")
     refuse_onto_input(arguments.output, arguments.file)
     project, design = open_design(arguments.file, arguments.design)
     dialect = None if arguments.dialect is None else Dialect(arguments.dialect)

@@ -17,8 +17,8 @@ FORMAT = "geocluster/samples/1"
 
 def add_options(options: Options) -> None:
     options.option("--copy", nargs=2, metavar=("NAME", "DIR"), about=msg("copy a sample into a folder"))
-    options.option("--force", action="store_true", about=msg("overwrite an existing file"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.flag("--force", about=msg("overwrite an existing file"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

@@ -28,7 +28,7 @@ def add_options(options: Options) -> None:
     add_project_options(options)
     add_scenario_options(options)
     options.option("--trace", metavar="OUT.jsonl", about=msg("write every step and its state hash as JSON Lines"))
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:

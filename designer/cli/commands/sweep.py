@@ -39,7 +39,7 @@ def add_options(options: Options) -> None:
         about=msg("storage products to evaluate instead of the design's own"),
     )
     add_executor_option(options)
-    options.option("--json", action="store_true", about=msg("print the result as JSON"))
+    options.json_flag()
 
 
 def run(arguments: Namespace, console: Console) -> int:
