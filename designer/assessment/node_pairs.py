@@ -18,17 +18,17 @@ def can_pairs_add_harm(design: Design) -> bool:
     """If False, no pair leaves VMs down or loses data unless one of its nodes does that alone."""
     singles = (evaluation for kind, evaluation in single_evaluations(design) if kind is FailureKind.NODE)
     alone = {evaluation.instants[0][0].id: evaluation.effect for evaluation in singles}
-    class_of = {node.id: _class_of(design, node, alone[node.id]) for node in design.nodes}
+    votes = at_start(design).votes
+    class_of = {node.id: _class_of(design, node, votes.of((node.id,)), alone[node.id]) for node in design.nodes}
     pairs = {tuple(class_of[node.id] for node in pair): pair for pair in node_pairs(design).values()}
     return any(_can_add_harm(design, failing(pair), [alone[node.id] for node in pair]) for pair in pairs.values())
 
 
-def _class_of(design: Design, node: Node, alone: Effect) -> Hashable:
+def _class_of(design: Design, node: Node, vote: int, alone: Effect) -> Hashable:
     """Nodes whose VMs restart on site do not compete for memory, so only their votes and storage tell them apart."""
     if alone.changes_site and not alone.is_harmful:
         return node.id
     storage = frozenset(design.classes.luns.of[lun_id] for vm in design.vms_on(node.id) for lun_id in vm.luns)
-    vote = at_start(design).votes.of((node.id,))
     return design.classes.nodes.of[node.id], vote, storage, alone.is_harmful, alone.loses_data
 
 

@@ -40,11 +40,6 @@ def least_text_in(
     return least
 
 
-def is_readable_at(scale: float, readable: float = SCREEN_TEXT) -> bool:
-    """Whether a diagram can be composed for so small a scale."""
-    return scale * LARGEST_TEXT >= readable
-
-
 def fitting_scale(box: Rect, width: float, height: float) -> float:
     """Return the scale at which the box just fits the room."""
     return min(max(width, 1.0) / max(box.width, 1.0), max(height, 1.0) / max(box.height, 1.0))

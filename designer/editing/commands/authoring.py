@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import BaseCommand, MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, StoredImage
 
@@ -22,7 +22,6 @@ class SetChapterText(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Edit the chapter's text")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         details = project.document
         text = details.text_of(self.chapter).evolve(markdown=self.markdown)
@@ -42,7 +41,6 @@ class ArrangeChapters(BaseCommand):
             return msg("Add chapter") if more > 0 else msg("Remove chapter")
         return msg("Arrange chapters") if self.chapters == project.document.chapters else msg("Rename chapter")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         details = project.document.evolve(chapters=self.chapters, outlines=self.outlines)
         return project.evolve(document=details.with_used_images())
@@ -57,6 +55,5 @@ class ExplainRecommendation(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Explain the recommendation")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return project.evolve(recommendation_reason=self.reason)

@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import copied_id, free_name
 from designer.editing.support.variant_labels import free_label
-from designer.editing.undo.command import BaseCommand, MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.priorities import Weight
@@ -26,7 +26,6 @@ class SetWeight(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change a weight")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a weight outside 0 to 10."""
         return project.evolve(priorities=project.priorities.weighing(self.criterion, self.points))
@@ -41,7 +40,6 @@ class SetWeights(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Weight all criteria equally") if not self.weights else msg("Change the weights")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a criterion that is listed twice."""
         return project.evolve(priorities=project.priorities.evolve(weights=self.weights))
@@ -57,7 +55,6 @@ class AcceptReason(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Accept a reason") if self.accepted else msg("Reject a reason")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return project.evolve(priorities=project.priorities.accepting(self.criterion, accepted=self.accepted))
 
@@ -73,7 +70,6 @@ class KeepBaseline(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Save baseline {name}", name=shortened(self.name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Append the baseline; refuse an empty name and a project without designs."""
         baseline = Baseline(
@@ -103,7 +99,6 @@ class RemoveBaseline(BaseCommand):
         )
         return msg("Remove baseline {name}", name=shortened(name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         gone = project.baseline(self.baseline_id)
         return project.evolve(
@@ -121,7 +116,6 @@ class RestoreDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Restore a variant from a baseline")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         baseline = project.baseline(self.baseline_id)
         old = baseline.design(self.design_id)

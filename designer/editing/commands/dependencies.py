@@ -10,7 +10,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.resources import SetDependencies, allowed_dependencies
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.project import Project
 from designer.model.workload import ROLE_ADDRESS, Clause, ResourceGroup
 from designer.resilience.failover.dependencies import TreeResource, resources_of
@@ -32,7 +32,6 @@ class AddDependency(BaseCommand):
     def label(self, project: Project) -> Message:
         return SetDependencies(self.design_id, self.group_id, self.resource, ()).label(project)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a cycle, a repetition, and an alternative to a built-in dependency other than an IP address."""
         tree = _Tree(project, self.design_id, self.group_id)
@@ -73,7 +72,6 @@ class RemoveDependency(BaseCommand):
     def label(self, project: Project) -> Message:
         return SetDependencies(self.design_id, self.group_id, self.resource, ()).label(project)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse built-in dependencies, except that of the disk on the Cluster Enabler."""
         tree = _Tree(project, self.design_id, self.group_id)

@@ -8,7 +8,7 @@ from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design
 from designer.editing.support.platform_change import with_platform
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
@@ -29,7 +29,6 @@ class SetPlatform(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the platform to {platform}", platform=self.platform.label)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a product that does not run on the Windows version."""
         if self.platform == platform_of(project.design(self.design_id)):
@@ -70,7 +69,6 @@ class WireStorage(BaseCommand):
         is_plain = design is not None and is_unstretched(design)
         return msg("Set up the volumes") if is_plain else msg("Set up the volumes and their replication")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return without_stale_scenarios(project, in_design(project, self.design_id, self._wired))
 

@@ -26,7 +26,7 @@ from designer.editing.support.lookups import (
 from designer.editing.support.naming import copied_id
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.array import Array
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
@@ -89,7 +89,6 @@ class AddElement(BaseCommand):
         name = after.name_of(_new_id(project.design(self.design_id), after, self.kind))
         return msg("{step} {name}", step=what, name=shortened(name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         added = in_design(project, self.design_id, lambda design: kept_level(design, self._added(design)))
         return in_design(added, self.design_id, partial(kept_over_gap, project.design(self.design_id)))

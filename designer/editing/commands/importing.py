@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.variants import with_variant
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
-from designer.editing.undo.command import BaseCommand, refusing
+from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.estate import EstateSummary
@@ -34,7 +34,6 @@ class ImportDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Import {source}", source=shortened(self.source))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         grown = with_variant(project, self.design.evolve(id=self.new_id(project)), self.instead_of)
         for other in self.others:

@@ -9,7 +9,7 @@ from designer.editing.support.layout_effects import with_carried_prices, with_ca
 from designer.editing.support.lookups import in_design
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.link import SanProtocol
@@ -30,7 +30,6 @@ class SetNetworkLayout(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Remove network layout") if self.layout is None else msg("Set network layout")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return _recabled(project, self.design_id, self._changed)
 
@@ -48,7 +47,6 @@ class SetSan(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the SAN to {protocol}", protocol=name_of_choice(self.protocol))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse iSCSI for a product that does not have it."""
         reason = iscsi_misfit(platform_of(project.design(self.design_id)).product)

@@ -30,7 +30,7 @@ from designer.editing.support.lookups import (
 )
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.removal import without
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.layout import Layout, Place, Route, Waypoint
@@ -90,7 +90,6 @@ class MoveIntoSite(BaseCommand):
         site = captions(design, (self.site_id,))
         return msg("Move {what} to {site}", what=captions(design, self.element_ids), site=site)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         way = self.dx, self.dy
         return in_design(
@@ -223,7 +222,6 @@ class DistributeElements(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Distribute {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse fewer than three symbols."""
         design = project.design(self.design_id)
@@ -313,7 +311,6 @@ class ArrangeDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Arrange the design")
 
-    @refusing
     def apply(self, project: Project) -> Project:
 
         def arranged(design: Design) -> Design:

@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import BaseCommand, MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.prices import Price, PriceList, StoredPrice
@@ -30,7 +30,6 @@ class SetPrices(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set prices")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         changed, prices = project, project.prices
         for change in self.changes:
@@ -57,7 +56,6 @@ class SetCurrency(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set the currency")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return _with_prices(project, project.prices.evolve(currency=self.currency))
 
@@ -75,7 +73,6 @@ class SetCostPeriod(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set the cost period")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return _with_prices(project, project.prices.evolve(years=self.years))
 
@@ -89,7 +86,6 @@ class MarkExamplePrices(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set prices")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return _with_prices(project, project.prices.evolve(is_example=self.is_example))
 

@@ -15,7 +15,7 @@ from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import captions, design_for_label, element_of, shortened, with_element
 from designer.editing.support.new_elements import with_mediator_paths
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.help.field_labels import field_error_of, field_label
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -109,7 +109,6 @@ class SetDocumentDetail(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set {field} of the document", field=_label(self.path))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse unknown fields and invalid values."""
         return project.evolve(document=_with_value(project.document, self.path, self.value, msg("The document")))
@@ -130,7 +129,6 @@ class TranslateText(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Translate “{text}”", text=shortened(self.text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         details = project.document
         if self.said.strip():
@@ -156,7 +154,6 @@ class SetProjectDetail(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set {field} of the project", field=_label(self.path))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         if self.path not in {"title", "shows"}:
             raise _unknown_field(self.path, msg("The project"))

@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.project import Project
 from designer.model.project_data.reliability import (
     AssumptionKind,
@@ -26,7 +26,6 @@ class SetPartFigures(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set MTBF/MTTR")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse an element that is in no design."""
         element = self.figures.element
@@ -46,7 +45,6 @@ class ResetPartFigures(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Reset MTBF/MTTR")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         known = project.reliability
         return _with(project, known.evolve(parts=_others(known, self.kind, self.element)))
@@ -65,7 +63,6 @@ class SetAssumption(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set a reliability assumption")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         known = project.reliability
         others = tuple(other for other in known.assumptions if other.kind is not self.assumption.kind)
@@ -81,7 +78,6 @@ class ResetAssumption(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Reset a reliability assumption")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         known = project.reliability
         return _with(

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.support.variant_labels import free_label
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -28,7 +28,6 @@ class AddDerivedDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         new_id = free_id(self.design.id, {design.id for design in project.designs})
         named = self.design.evolve(id=new_id, label=free_label(project, self.label_text))
@@ -46,7 +45,6 @@ class AddShape(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or self.shape.label)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a design that cannot be reshaped and invalid node counts."""
         try:
@@ -82,7 +80,6 @@ class AddVariant(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or f"{self.primary}+{self.secondary}")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a design that cannot be reshaped and invalid node counts."""
         design = project.design(self.design_id)

@@ -8,7 +8,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.lookups import captions, design_for_label, in_design, with_element
 from designer.editing.support.naming import free_name
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.defaults.role_resources import resource_names
 from designer.model.design import Design
 from designer.model.project import Project
@@ -39,7 +39,6 @@ class AddResource(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Add {what} to {group}", what=self.name, group=_group_name(project, self.design_id, self.group_id))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse an empty name."""
 
@@ -68,7 +67,6 @@ class ReplaceResource(BaseCommand):
         group = _group_name(project, self.design_id, self.group_id)
         return msg("Change {what} of {group}", what=self.resource.name, group=group)
 
-    @refusing
     def apply(self, project: Project) -> Project:
 
         def changed(group: ResourceGroup) -> ResourceGroup:
@@ -97,7 +95,6 @@ class RemoveResource(BaseCommand):
         name = next((resource.name for resource in further if resource.id == self.resource_id), self.resource_id)
         return msg("Remove {what} from {group}", what=name, group=captions(design, (self.group_id,)))
 
-    @refusing
     def apply(self, project: Project) -> Project:
 
         def removed(group: ResourceGroup) -> ResourceGroup:
@@ -128,7 +125,6 @@ class SetDependencies(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Change dependencies in {group}", group=_group_name(project, self.design_id, self.group_id))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse resources outside the group and circular dependencies."""
         clauses = tuple(dict.fromkeys(tuple(dict.fromkeys(clause)) for clause in self.clauses if clause))

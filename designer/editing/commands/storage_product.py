@@ -5,7 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.support.variant_labels import with_following_label
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.project import Project
 from designer.planning.storage_change import oldest_era, with_storage
@@ -23,7 +23,6 @@ class ChangeStorage(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the storage to {product}", product=self.choice.product.title)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse a product or an option that does not fit the design, and a design without two sites."""
         design = project.design(self.design_id)

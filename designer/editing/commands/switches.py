@@ -5,7 +5,7 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import captions
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -67,7 +67,6 @@ class RemovePort(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Remove port")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         design = project.design(self.design_id)
         node = design.node(self.node_id)

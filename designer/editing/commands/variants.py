@@ -10,7 +10,7 @@ from designer.editing.support.lookups import design_for_label, in_design, shorte
 from designer.editing.support.naming import copied_id, free_id, free_name
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.variant_labels import EMPTY_LABEL, free_label, is_named_by_shape, shape_label
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
@@ -44,7 +44,6 @@ class AddDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or self.blueprint.label)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse an invalid blueprint."""
         try:
@@ -68,7 +67,6 @@ class AddEmptyDesign(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add an empty design")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         design = Design(id=self.new_id(project), label=free_label(project, self.label_text.strip() or EMPTY_LABEL))
         design = design if self.platform is None else started_on(design, self.platform)
@@ -88,7 +86,6 @@ class DuplicateDesign(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Duplicate design {label}", label=_label_of(project, self.design_id))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         original = project.design(self.design_id)
         usual = shape_label(original) if is_named_by_shape(original) else original.label
@@ -115,7 +112,6 @@ class RenameDesign(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Rename {what} to {name}", what=_label_of(project, self.design_id), name=shortened(self.label_text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse an empty or duplicate label."""
         wanted = " ".join(self.label_text.split())
@@ -150,7 +146,6 @@ class RemoveDesign(BaseCommand):
     def label(self, project: Project) -> Message:
         return msg("Remove design {label}", label=_label_of(project, self.design_id))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         gone = project.design(self.design_id).id
         return project.evolve(
@@ -172,7 +167,6 @@ class RecommendDesign(BaseCommand):
             return msg("Clear the recommendation")
         return msg("Recommend design {label}", label=_label_of(project, self.design_id))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         chosen = None if self.design_id is None else project.design(self.design_id).id
         return (
@@ -193,7 +187,6 @@ class ReorderDesigns(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Reorder designs")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         if sorted(self.design_ids) != sorted(_design_ids(project)):
             raise refusal(
@@ -216,7 +209,6 @@ class AddScenario(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add scenario {name}", name=shortened(self.name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         taken = [scenario.name for scenario in project.scenarios]
         scenario = Scenario(
@@ -247,7 +239,6 @@ class ReplaceScenario(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change scenario {name}", name=shortened(self.scenario.name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         _scenario(project, self.scenario.id)
         return project.evolve(
@@ -267,7 +258,6 @@ class RemoveScenario(BaseCommand):
         )
         return msg("Remove scenario {name}", name=shortened(name))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         gone = _scenario(project, self.scenario_id)
         return project.evolve(scenarios=tuple(scenario for scenario in project.scenarios if scenario is not gone))
@@ -292,7 +282,6 @@ class AddRegisterEntry(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add “{text}” to a register", text=shortened(self.text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         entry = RegisterEntry(
             id=self.new_id(project),
@@ -327,7 +316,6 @@ class ReplaceRegisterEntry(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change “{text}” in a register", text=shortened(self.entry.text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         _entry(project, self.entry.id)
         return project.evolve(
@@ -343,7 +331,6 @@ class RemoveRegisterEntry(BaseCommand):
         text = next((entry.text for entry in project.registers if entry.id == self.entry_id), self.entry_id)
         return msg("Remove “{text}” from a register", text=shortened(text))
 
-    @refusing
     def apply(self, project: Project) -> Project:
         gone = _entry(project, self.entry_id)
         return project.evolve(registers=tuple(entry for entry in project.registers if entry is not gone))

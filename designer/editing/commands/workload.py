@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import BaseCommand, refusing
+from designer.editing.undo.command import BaseCommand
 from designer.model.project import Project
 from designer.planning.variants import with_workload_of
 
@@ -17,7 +17,6 @@ class ApplyWorkloadToAll(BaseCommand):
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Apply the workload to all variants")
 
-    @refusing
     def apply(self, project: Project) -> Project:
         source = project.design(self.design_id)
         designs = tuple(

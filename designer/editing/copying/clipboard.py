@@ -19,7 +19,7 @@ from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
 from designer.editing.support.lookups import COLLECTION_TYPES, in_design, in_listing_order, shortened
 from designer.editing.support.volumes import is_shared
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
 from designer.model.design import Design, Element
 from designer.model.layout import Place, Route
@@ -129,7 +129,6 @@ class Paste(BaseCommand):
         what = _fragment_caption(fragment)
         return msg("Duplicate {what}", what=what) if self.is_duplicate else msg("Paste {what}", what=what)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         """Refuse text without elements, and elements that have no possible host in the design."""
         fragment = fragment_of(self.text)

@@ -18,7 +18,7 @@ from designer.editing.support.lookups import (
     in_listing_order,
     with_element,
 )
-from designer.editing.undo.command import BaseCommand, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
@@ -91,7 +91,6 @@ class CopyElements(BaseCommand):
             return msg("Copy {what} to {node}", what=what, node=target)
         return msg("Copy {what} to {site}", what=what, site=target)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         design = project.design(self.design_id)
         target = None if self.inside is None else element_of(design, self.inside)
@@ -123,7 +122,6 @@ class CopyBeside(BaseCommand):
         what = captions(design_for_label(project, self.design_id), (self.element_id,))
         return msg("Copy {what} with its links", what=what)
 
-    @refusing
     def apply(self, project: Project) -> Project:
         design = project.design(self.design_id)
         if not isinstance(element_of(design, self.element_id), Node | Array):

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.support.lookups import captions, design_for_label, in_design
-from designer.editing.undo.command import BaseCommand, refusing
+from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
 
@@ -17,7 +17,6 @@ class DesignCommand(BaseCommand):
 
     design_id: str
 
-    @refusing
     def apply(self, project: Project) -> Project:
         return in_design(project, self.design_id, self._edit)
 

@@ -34,9 +34,18 @@ class Command(Protocol):
 
 
 class BaseCommand(ABC):
-    """The base class of commands. Each is an undo step of its own, unless it overrides ``merge_key``."""
+    """The base class of commands. Each is an undo step of its own, unless it overrides ``merge_key``.
+
+    A subclass's ``apply`` is wrapped in :func:`refusing`.
+    """
 
     __slots__ = ()
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        apply = vars(cls).get("apply")
+        if apply is not None and not hasattr(apply, "__wrapped__"):  # a dataclass with slots is created twice
+            cls.apply = refusing(apply)  # type: ignore[method-assign]  # decorates the method
 
     @property
     def merge_key(self) -> MergeKey:

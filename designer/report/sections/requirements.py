@@ -55,14 +55,6 @@ def errors_note(variant: Assessment) -> Message | None:
     return sentences(note, errors)
 
 
-def availability_caveat(evidence: Evidence) -> Message | None:
-    """Return the warning of open errors and the note on an unsupported Cluster Enabler; None without either."""
-    note = figures_note(evidence.chosen.design)
-    if error_caveat(evidence) is None:
-        return note
-    return sentences(msg("These figures cannot be relied on until the design errors are corrected."), note)
-
-
 def error_caveat(evidence: Evidence) -> Message | None:
     """Warn that open errors undermine the availability and recovery figures; None without such errors."""
     chosen = evidence.chosen
