@@ -24,7 +24,7 @@ def look() -> None:
         assert not QApplication.windowIcon().pixmap(32).isNull(), "the SVG plugin is missing"
         assert Path(sys.argv[1]).stem in window.windowTitle(), window.windowTitle()
         window.actions_set.trigger("help.manual")
-        assert "Design rules" in window.findChild(QTextBrowser).toPlainText(), "the manual is missing"
+        assert window.findChild(QTextBrowser).toPlainText().startswith("The window"), "the manual is missing"
         print("window:", window.windowTitle())
         code = 0
     except (AssertionError, AttributeError, ValueError) as failure:

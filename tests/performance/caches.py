@@ -46,7 +46,7 @@ def measured(decorate):
     """Return a caching decorator like ``decorate`` that also records the usage of the program's own caches."""
 
     def decorate_and_record(compute):
-        module = sys._getframe(1).f_globals["__name__"]  # noqa: SLF001 - the documented way to find the caller
+        module = sys._getframe(1).f_globals["__name__"]
         if not module.startswith("designer."):
             return decorate(compute)
         name = getattr(compute, "func", compute).__qualname__.replace("<locals>.", "")

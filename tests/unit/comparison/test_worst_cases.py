@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 
@@ -12,6 +13,7 @@ from designer.assessment.targets import exceeds_rto
 from designer.base.units import seconds
 from designer.comparison.compare import compare, figures
 from designer.comparison.summary.answers import failure_answer
+from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.workload import MemoryKind, VmMemory
@@ -41,6 +43,14 @@ def crowded(node_id):
     """2+2 with one VM on P1 and nineteen on another node."""
     design = build(Blueprint(2, 2, vms=20, witness=THIRD))
     return design.evolve(vms=(design.vms[0], *(vm.evolve(node=node_id) for vm in design.vms[1:])))
+
+
+@pytest.mark.parametrize(("over_us", "is_missed"), [(-1, False), (0, False), (1, True)])
+def test_an_rto_exactly_at_its_target_meets_it(over_us, is_missed):
+    design = with_settings(crowded("p2"), "targets", recovery_s=120)
+    effect = SimpleNamespace(case=FailureCase.COMPONENT, rto_s=seconds(120_000_000 + over_us))
+
+    assert exceeds_rto(design, effect) is is_missed
 
 
 def test_the_rto_of_a_node_loss_is_that_of_the_slowest_node_and_decides_the_target():
