@@ -49,24 +49,30 @@ def find_design(project: Project, text: str) -> Design:
 
 def find_vm(design: Design, text: str) -> VirtualMachine:
     """Find a VM by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    facts = {"design": design.label, "id": text, "known": _listed(design.vms)}
-    unknown = msg("The design {design} has no VM “{id}”. Available: {known}.", **facts)
+    known = _listed(design.vms)
+    unknown = msg(
+        "The design {design} has no VM “{id}”. Available: {known}.", design=design.label, id=text, known=known
+    )
     none = msg("The design {design} has no VM.", design=design.label)
     return _required(text, design.vms, "vm-unknown", unknown if design.vms else none)
 
 
 def find_node(design: Design, text: str) -> Node:
     """Find a node by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    facts = {"design": design.label, "id": text, "known": _listed(design.nodes)}
-    unknown = msg("The design {design} has no node “{id}”. Available: {known}.", **facts)
+    known = _listed(design.nodes)
+    unknown = msg(
+        "The design {design} has no node “{id}”. Available: {known}.", design=design.label, id=text, known=known
+    )
     none = msg("The design {design} has no node.", design=design.label)
     return _required(text, design.nodes, "node-unknown", unknown if design.nodes else none)
 
 
 def find_lun(design: Design, text: str) -> LunPair:
     """Find a LUN by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    facts = {"design": design.label, "id": text, "known": _listed(design.luns)}
-    unknown = msg("The design {design} has no LUN “{id}”. Available: {known}.", **facts)
+    known = _listed(design.luns)
+    unknown = msg(
+        "The design {design} has no LUN “{id}”. Available: {known}.", design=design.label, id=text, known=known
+    )
     none = msg("The design {design} has no LUN.", design=design.label)
     return _required(text, design.luns, "lun-unknown", unknown if design.luns else none)
 

@@ -2,7 +2,7 @@
 
 import argparse
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import NoReturn
 
 from designer.base.errors import DesignerError
@@ -45,8 +45,9 @@ class Options(argparse.ArgumentParser):
     def json_flag(self) -> None:
         self.flag("--json", about=msg("print the result as JSON"))
 
-    def choice(self, name: str, known: Collection[str], *, about: Message, default: str | None = None) -> None:
-        """Add an option whose value is one of ``known``, which the help lists."""
+    def choice(self, name: str, values: Iterable[str], *, about: Message, default: str | None = None) -> None:
+        """Add an option that takes one of the values, which the help lists."""
+        known = tuple(values)
         self.option(name, metavar="|".join(known), default=default, read=one_of(name, *known), about=about)
 
     def whole(

@@ -45,7 +45,7 @@ class BaseCommand(ABC):
         super().__init_subclass__()
         apply = vars(cls).get("apply")
         if apply is not None and not hasattr(apply, "__wrapped__"):  # a dataclass with slots is created twice
-            cls.apply = refusing(apply)  # type: ignore[method-assign]  # decorates the method
+            cls.apply = refusing(apply)  # type: ignore[method-assign, assignment]  # decorates the method
 
     @property
     def merge_key(self) -> MergeKey:
