@@ -31,10 +31,16 @@ AIMS = {
     "availability": (4, 8),
     "report": (7, 18),
 }
-"""In reference loops: for the sample, and for large clusters."""
+"""In reference loops: for about 120 VMs, and for large clusters."""
 OPTIONS = {"simulate": ("--fail", "site:site-p"), "report": ("-o", "document.pdf")}
-UNIFORM = {"sparse": ("16+16", 100), "large": ("16+16", 1000)}
-"""Nodes and number of equal VMs."""
+UNIFORM = {
+    "iscsi": "--nodes 3+3 --vms 120 --witness third --storage active-active --san iscsi",
+    "replica": "--nodes 3+3 --vms 120 --witness third --storage hyper-v-replica",
+    "sparse": "--nodes 16+16 --vms 100 --witness cloud",
+    "large": "--nodes 16+16 --vms 1000 --witness cloud",
+}
+"""The options of ``new`` for the designs with equal VMs."""
+SMALL = ("sample", "iscsi", "replica")
 IMPORTED = {"imported": (), "sized": ("--nodes", "10+10,14+14")}
 DESIGNS = ("sample", *UNIFORM, *IMPORTED)
 
@@ -95,9 +101,7 @@ def generate(design: str, folder: Path) -> str:
         return "active-active.geocluster"
     name = f"{design}.geocluster"
     if design in UNIFORM:
-        nodes, vms = UNIFORM[design]
-        options = ("--nodes", nodes, "--vms", str(vms), "--era", "2022", "--witness", "cloud")
-        measure((*PROGRAM, "new", name, *options), folder)
+        measure((*PROGRAM, "new", name, "--era", "2022", *UNIFORM[design].split()), folder)
     else:
         write_inventory(folder / "inventory.csv")
         measure((*PROGRAM, "import", "inventory.csv", "-o", name, *IMPORTED[design]), folder)
@@ -146,7 +150,7 @@ def main() -> int:
         for design in dict.fromkeys(chosen.designs or DESIGNS):
             name = generate(design, folder)
             for command in chosen.only:
-                aim, most_mib = AIMS[command][design != "sample"], MOST_MIB[design != "sample"]
+                aim, most_mib = AIMS[command][design not in SMALL], MOST_MIB[design not in SMALL]
                 arguments = (*PROGRAM, command, name, *OPTIONS.get(command, ()))
                 cost = costs[design, command] = in_loops(arguments, folder, aim)
                 used = f"{cost[0]:5.1f} loops, {cost[1]:4.0f} MiB" if cost else "stopped"
