@@ -81,7 +81,10 @@ def traits() -> set[str]:
 
 RACKS = {"spans_racks", "has_racks"}
 ATTRIBUTES = traits() | {"pool", "pools", "HYPER_V_REPLICA"}
-NAMES = RACKS | {"Switching", "switching_of", "is_active_active", "is_pooled", "uses_arrays"}
+REPLICATION = {"is_replicated", "nodes_replicate", "replicates_vms"}
+NAMES = (
+    RACKS | REPLICATION | {"Switching", "switching_of", "is_active_active", "is_pooled", "uses_arrays", "built_kinds"}
+)
 
 
 def asks_for_kind(node: ast.AST) -> bool:
@@ -115,6 +118,7 @@ def modules_with(asks: Callable[[ast.AST], bool]) -> list[str]:
         "design.pools",
         "uses_arrays(design)",
         "design.has_racks",
+        "replicates_vms(design)",
         "Switching.MANUAL",
         "from designer.storage.kinds.active_active import ActiveActive",
         *(f"kind.{trait}" for trait in sorted(traits())),
@@ -129,7 +133,7 @@ def test_few_modules_know_the_kind_of_storage() -> None:
 
     assert traits()
     assert "storage/lookup.py" in modules
-    assert len(modules) <= 151, "\n".join(modules)
+    assert len(modules) <= 158, "\n".join(modules)
 
 
 def test_few_modules_ask_about_racks() -> None:
