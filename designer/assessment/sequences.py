@@ -26,7 +26,6 @@ def site_then_node(design: Design) -> Effect | None:
     return max(effects, key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
 
 
-@memoize(same=is_same_to_rules)
 def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down.
 

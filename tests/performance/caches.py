@@ -25,6 +25,8 @@ SAMPLE_JOBS = (
     ("report", "--profile", "lld", "-o", "details.pdf"),
     ("report", "--profile", "lld", "-o", "details.xlsx"),
     ("animate", "--fail", "site:site-p", "-o", "film.html"),
+    ("availability",),
+    ("compare", "--json"),
 )
 
 

@@ -85,7 +85,6 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
     return _placements(design, _after_losses(design))
 
 
-@memoize(same=is_same_to_rules)
 def distinct_loads(design: Design) -> tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]:
     """Return the distinct (node, VMs) combinations before and after the planned failures."""
     loads = dict.fromkeys(
@@ -100,7 +99,6 @@ def after_site_loss(design: Design, site_id: str) -> Placement:
     return _placements(design, (_place_after(design, site_id, rest, (Loss(LossKind.SITE, site_id),)),))[0]
 
 
-@memoize(same=is_same_to_rules)
 def after_drains(design: Design) -> tuple[Placement, ...]:
     """Return the placement after draining each node and site; live migration needs a VM's assigned memory."""
     return _placements(design, _after_drains(design))
