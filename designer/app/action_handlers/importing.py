@@ -7,13 +7,14 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QFileDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
+from designer.app.services.file_dialogs import ask_open_path, ask_save_path
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n
@@ -44,23 +45,15 @@ class ImportHandlers(QObject):
 
     def ask_file(self) -> None:
         text, folder = self._context.text, self._context.preferences.last_folder
-        dialog = QFileDialog(self._window, text(msg("Import an inventory")), folder)
-        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
         suffixes = "*.xlsx *.csv *.tsv *.txt *.json *.zip *.drawio *.graphml *.vsdx"
-        dialog.setNameFilters([text(msg("Inventories ({suffixes})", suffixes=suffixes)), text(msg("All files (*)"))])
-        dialog.fileSelected.connect(self.show_file)
-        dialog.open()
+        filters = [text(msg("Inventories ({suffixes})", suffixes=suffixes)), text(msg("All files (*)"))]
+        ask_open_path(self._window, text(msg("Import an inventory")), folder, filters, chosen=self.show_file)
 
     def ask_collector(self) -> None:
         """Ask where to save the Hyper-V inventory script."""
         title = self._context.text(msg("Save the Hyper-V inventory script"))
         place = Path(self._context.preferences.last_folder) / Path(COLLECTOR).name
-        dialog = QFileDialog(self._window, title, str(place))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters(["PowerShell (*.ps1)"])
-        dialog.setDefaultSuffix("ps1")
-        dialog.fileSelected.connect(self.save_collector)
-        dialog.open()
+        ask_save_path(self._window, title, place, ["PowerShell (*.ps1)"], chosen=self.save_collector)
 
     def save_collector(self, path: str) -> None:
         place = Path(path)

@@ -1,6 +1,6 @@
 """The row above the canvas: the variant tabs with their add button, and the tools of Design mode."""
 
-from PySide6.QtCore import QPoint, QSize, Qt, Signal
+from PySide6.QtCore import QPoint, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QSizePolicy, QTabBar, QWidget
 
@@ -80,21 +80,20 @@ class VariantTabs(QWidget):
             return  # updating a tab triggers a layout of the whole window
         self._shown = wanted
         best = self._context.text(msg("recommended"))
-        self._bar.blockSignals(True)
-        while self._bar.count() > len(project.designs):
-            self._bar.removeTab(self._bar.count() - 1)
-        for index, design in enumerate(project.designs):
-            if index >= self._bar.count():
-                self._bar.addTab("")
-            is_best = design.id == project.recommended
-            text = f"{design.label}  {best}" if is_best else design.label
-            self._bar.setTabText(index, text.replace("&", "&&"))
-            self._bar.setTabData(index, design.id)
-            self._bar.setTabIcon(index, self._context.icon("star-filled", Role.PRIMARY) if is_best else QIcon())
-            self._bar.setTabToolTip(index, design.description.split("\n")[0] or design.label)
-            if design.id == self._controller.design_id:
-                self._bar.setCurrentIndex(index)
-        self._bar.blockSignals(False)
+        with QSignalBlocker(self._bar):
+            while self._bar.count() > len(project.designs):
+                self._bar.removeTab(self._bar.count() - 1)
+            for index, design in enumerate(project.designs):
+                if index >= self._bar.count():
+                    self._bar.addTab("")
+                is_best = design.id == project.recommended
+                text = f"{design.label}  {best}" if is_best else design.label
+                self._bar.setTabText(index, text.replace("&", "&&"))
+                self._bar.setTabData(index, design.id)
+                self._bar.setTabIcon(index, self._context.icon("star-filled", Role.PRIMARY) if is_best else QIcon())
+                self._bar.setTabToolTip(index, design.description.split("\n")[0] or design.label)
+                if design.id == self._controller.design_id:
+                    self._bar.setCurrentIndex(index)
         self._bar.updateGeometry()
 
     def _show_chosen(self, index: int) -> None:

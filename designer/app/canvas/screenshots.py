@@ -6,13 +6,14 @@ from pathlib import Path
 
 from PySide6.QtCore import QMimeData, QObject
 from PySide6.QtGui import QGuiApplication, QImage
-from PySide6.QtWidgets import QFileDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.document.file_names import ExtensionSync, stem_of_variant
+from designer.app.document.file_names import stem_of_variant
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice
+from designer.app.services.file_dialogs import ask_save_path
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.excerpt import excerpt
 from designer.drawing.graphics.geometry import Rect
@@ -129,13 +130,8 @@ class ImageExport(QObject):
             return
         folder = Path(self._context.preferences.last_folder)
         name = f"{stem_of_variant(self._controller)}.svg"
-        dialog = QFileDialog(self._window, self._context.text(title), str(folder / name))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters(["SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)"])
-        dialog.setDefaultSuffix("svg")
-        dialog.filterSelected.connect(ExtensionSync(dialog))
-        dialog.fileSelected.connect(partial(self.export, of))
-        dialog.open()
+        filters = ["SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)"]
+        ask_save_path(self._window, self._context.text(title), folder / name, filters, chosen=partial(self.export, of))
 
     def _title(self) -> str:
         design = self._controller.design

@@ -1,6 +1,6 @@
 """Dialog for customising the toolbar; changes apply immediately."""
 
-from PySide6.QtCore import QSize, Qt
+from PySide6.QtCore import QSignalBlocker, QSize, Qt
 from PySide6.QtWidgets import QDialogButtonBox, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.bars.tool_bar import ALIGN, tools_of
@@ -73,10 +73,9 @@ class ToolsDialog(Dialog):
 
     def _update_checks(self) -> None:
         shown = tools_of(self._context.preferences)
-        self.tree.blockSignals(True)
-        for item in self._items():
-            item.setCheckState(0, Qt.CheckState.Checked if item.data(0, _ID) in shown else Qt.CheckState.Unchecked)
-        self.tree.blockSignals(False)
+        with QSignalBlocker(self.tree):
+            for item in self._items():
+                item.setCheckState(0, Qt.CheckState.Checked if item.data(0, _ID) in shown else Qt.CheckState.Unchecked)
         self.tree.viewport().update()
 
     def _toggle_tool(self, item: QTreeWidgetItem) -> None:

@@ -3,13 +3,14 @@
 from collections.abc import Callable
 from pathlib import Path
 
-from PySide6.QtCore import QObject, Signal, SignalInstance
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QFileDialog, QWidget
 
 from designer.app.commands.key_lists import key_groups, without_conflicts
 from designer.app.commands.mnemonics import MnemonicMenu
 from designer.app.printing.quick_print import QuickPrint
 from designer.app.services.context import AppContext
+from designer.app.services.file_dialogs import ask_save_path
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.files import write_atomically
 from designer.persistence.key_sets import load_keys, save_keys
@@ -63,14 +64,14 @@ class KeyFiles(QObject):
 
     def ask_sheet(self) -> None:
         """Ask for a file and save the shortcut list to it."""
-        self._ask_save_path(msg("Save shortcut list as PDF…"), "keys.pdf", msg("PDF documents (*.pdf)")).connect(
-            self.save_sheet
+        self._ask_save_path(
+            msg("Save shortcut list as PDF…"), "keys.pdf", msg("PDF documents (*.pdf)"), self.save_sheet
         )
 
     def ask_export(self) -> None:
         """Ask for a file and export the custom shortcuts to it."""
-        self._ask_save_path(msg("Export custom shortcuts…"), "keys.json", msg("Shortcut files (*.json)")).connect(
-            self.export_to
+        self._ask_save_path(
+            msg("Export custom shortcuts…"), "keys.json", msg("Shortcut files (*.json)"), self.export_to
         )
 
     def ask_import(self) -> None:
@@ -110,14 +111,9 @@ class KeyFiles(QObject):
         self._context.preferences.own_keys = {}
         self.taken.emit()
 
-    def _ask_save_path(self, title: Message, name: str, kind: Message) -> SignalInstance:
-        """Open a save dialog and return the signal that delivers the chosen path."""
-        dialog = QFileDialog(self._window, self._context.text(title), str(Path(self._folder()) / name))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters([self._context.text(kind)])
-        dialog.setDefaultSuffix(Path(name).suffix.removeprefix("."))
-        dialog.open()
-        return dialog.fileSelected
+    def _ask_save_path(self, title: Message, name: str, kind: Message, chosen: Callable[[str], None]) -> None:
+        text = self._context.text
+        ask_save_path(self._window, text(title), Path(self._folder()) / name, [text(kind)], chosen=chosen)
 
     def _folder(self) -> str:
         return self._context.preferences.last_folder or str(Path.home())

@@ -1,9 +1,5 @@
 """The display name of the document, and file names suggested from project and variant names."""
 
-from pathlib import Path
-
-from PySide6.QtWidgets import QFileDialog
-
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
@@ -32,16 +28,3 @@ def stem_of_variant(controller: DocumentController, subject: str = "") -> str:
     path, design = controller.path, controller.design
     name = controller.project.title.partition(":")[0] if path is None else path.stem
     return plain_stem(name, "" if design is None else design.label, subject)
-
-
-class ExtensionSync:
-    """Keeps the extension in a file dialog in sync with the selected filter."""
-
-    def __init__(self, dialog: QFileDialog) -> None:
-        self._dialog = dialog
-
-    def __call__(self, name_filter: str) -> None:
-        """Apply the extension of a filter that ends like ``(*.png)``."""
-        extension = name_filter.rpartition("*.")[2].removesuffix(")")
-        self._dialog.setDefaultSuffix(extension)
-        self._dialog.selectFile(f"{Path(self._dialog.selectedFiles()[0]).stem}.{extension}")

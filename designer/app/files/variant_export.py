@@ -5,13 +5,14 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QFileDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.document.file_names import ExtensionSync, stem_of_variant
+from designer.app.document.file_names import stem_of_variant
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
+from designer.app.services.file_dialogs import ask_save_path
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
@@ -109,13 +110,7 @@ class VariantExport(QObject):
             return
         folder = Path(self._context.preferences.last_folder)
         name = f"{stem_of_variant(self._controller)}.{extension}"
-        dialog = QFileDialog(self._window, self._context.text(title), str(folder / name))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters(filters)
-        dialog.setDefaultSuffix(extension)
-        dialog.filterSelected.connect(ExtensionSync(dialog))
-        dialog.fileSelected.connect(self.write)
-        dialog.open()
+        ask_save_path(self._window, self._context.text(title), folder / name, filters, chosen=self.write)
 
     def _notify(self, message: Message, severity: NoticeSeverity) -> None:
         self._controller.notify(Notice(message, severity))

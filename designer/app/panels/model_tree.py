@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from html import escape
 
-from PySide6.QtCore import QEvent, QItemSelectionModel, QMimeData, QPoint, QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QItemSelectionModel, QMimeData, QPoint, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QDragMoveEvent, QDropEvent, QHelpEvent, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QTreeWidget, QTreeWidgetItem, QWidget
 
@@ -182,20 +182,19 @@ class ModelTree(QWidget):
     def _show_selection(self, chosen: tuple[str, ...]) -> None:
         if self._is_filling:
             return
-        self.tree.blockSignals(True)
-        self.tree.clearSelection()
-        for element_id in chosen:
-            item = self._items.get(element_id)
-            if item is not None:
-                item.setSelected(True)
-        last = self._items.get(chosen[-1]) if chosen else None
-        if last is not None and not self._is_selecting:
-            self.tree.setCurrentItem(last)
+        with QSignalBlocker(self.tree):
+            self.tree.clearSelection()
             for element_id in chosen:
-                if element_id in self._items:
-                    self._items[element_id].setSelected(True)
-            self.tree.scrollToItem(last)
-        self.tree.blockSignals(False)
+                item = self._items.get(element_id)
+                if item is not None:
+                    item.setSelected(True)
+            last = self._items.get(chosen[-1]) if chosen else None
+            if last is not None and not self._is_selecting:
+                self.tree.setCurrentItem(last)
+                for element_id in chosen:
+                    if element_id in self._items:
+                        self._items[element_id].setSelected(True)
+                self.tree.scrollToItem(last)
 
     def _publish_selection(self) -> None:
         if not self._is_filling:

@@ -5,12 +5,8 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QLocale
-from PySide6.QtPrintSupport import (  # noqa: TID251 - pages are set elsewhere; a printer is reached through Qt
-    QPrintDialog,
-    QPrinter,
-    QPrinterInfo,
-)
-from PySide6.QtWidgets import QDialog, QFileDialog, QProgressBar, QWidget
+from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo  # noqa: TID251 - pages are set elsewhere; a printer is reached through Qt
+from PySide6.QtWidgets import QDialog, QProgressBar, QWidget
 
 from designer.app.canvas.screenshots import ImageExport, ImageSubject
 from designer.app.document.document_controller import DocumentController
@@ -24,6 +20,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.dialog import Dialog
+from designer.app.services.file_dialogs import ask_save_path
 from designer.app.widgets.parts import EmptyState, plain_label, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -76,12 +73,10 @@ class PrintDialog(Dialog):
         path = self._controller.path
         design = self._controller.design
         stem = path.stem if path is not None else (design.id if design is not None else "design")
-        dialog = QFileDialog(self, self._context.text(msg("Save as PDF")), str(folder / f"{stem}.pdf"))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters([self._context.text(msg("PDF documents (*.pdf)"))])
-        dialog.setDefaultSuffix("pdf")
-        dialog.fileSelected.connect(self.save_to)
-        dialog.open()
+        filters = [self._context.text(msg("PDF documents (*.pdf)"))]
+        ask_save_path(
+            self, self._context.text(msg("Save as PDF")), folder / f"{stem}.pdf", filters, chosen=self.save_to
+        )
 
     def save_to(self, path: str) -> None:
         """Write the previewed pages to this file."""

@@ -7,12 +7,13 @@ from itertools import takewhile
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QIcon, QKeyEvent
-from PySide6.QtWidgets import QApplication, QFrame, QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
+from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 from shiboken6 import isValid
 
 from designer.app.layouts import column
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
+from designer.app.widgets.item_views import set_up_two_columns
 from designer.app.widgets.parts import named, styled_label
 from designer.base.record import record
 from designer.base.texts import msg
@@ -127,15 +128,11 @@ class CommandPalette(QFrame):
         self._field.setPlaceholderText(context.text(msg("Search for an element or command")))
         self._no_matches = styled_label(role="dim")
         self._list = named(QTreeWidget(), "palette-list", context.text(msg("Search results")))
-        self._list.setColumnCount(2)
-        self._list.setHeaderHidden(True)
+        set_up_two_columns(self._list)
         self._list.setRootIsDecorated(False)
         self._list.setUniformRowHeights(True)
         self._list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self._list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self._list.header().setStretchLastSection(False)
-        self._list.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
-        self._list.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
         self.setLayout(column(self._field, self._no_matches, self._list, margins=8, spacing=6))
         self._field.textChanged.connect(self._search)
         self._field.installEventFilter(self)

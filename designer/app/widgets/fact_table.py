@@ -18,6 +18,7 @@ from PySide6.QtWidgets import (
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
+from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.parts import ROW
 from designer.app.widgets.wrapped_text import fits, paint_lines, wrap_text
 from designer.base.record import record
@@ -240,15 +241,12 @@ class FactTable(QTableView):
         self.setItemDelegate(self.painter)
         self.setShowGrid(False)
         self.setWordWrap(False)
-        self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
-        self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
-        self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        set_up_for_reading(self)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.setTabKeyNavigation(False)
         self.setFont(interface_font(9.5))
         rows = self.verticalHeader()
-        rows.hide()
         rows.setDefaultSectionSize(ROW)
         rows.setMinimumSectionSize(ROW)
         head = self.horizontalHeader()
@@ -256,7 +254,6 @@ class FactTable(QTableView):
         head.setHighlightSections(False)
         head.setTextElideMode(Qt.TextElideMode.ElideRight)
         head.setFixedHeight(ROW + 2)
-        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         colours = self.palette()
         colours.setColor(QPalette.ColorRole.Highlight, context.colour(Role.PRIMARY_TINT))
         self.setPalette(colours)

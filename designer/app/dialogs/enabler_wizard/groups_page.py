@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
 
 from designer.app.dialogs.enabler_wizard.page import EnablerPage, names
@@ -46,18 +46,17 @@ class ElementCheckList(QListWidget):
     def fill(self, entries: Sequence[tuple[str, str, Qt.CheckState]]) -> None:
         """Show each id with its text and state."""
         current = self.ids[self.currentRow()] if self.currentRow() >= 0 else None
-        self.blockSignals(True)
-        if self.count() != len(entries):
-            self.clear()
-        for place, (element_id, text, state) in enumerate(entries):
-            item = self.item(place) if place < self.count() else QListWidgetItem(self)
-            item.setData(_ID, element_id)
-            item.setText(text)
-            item.setToolTip(text)
-            item.setCheckState(state)
-            if element_id == current:
-                self.setCurrentRow(place)
-        self.blockSignals(False)
+        with QSignalBlocker(self):
+            if self.count() != len(entries):
+                self.clear()
+            for place, (element_id, text, state) in enumerate(entries):
+                item = self.item(place) if place < self.count() else QListWidgetItem(self)
+                item.setData(_ID, element_id)
+                item.setText(text)
+                item.setToolTip(text)
+                item.setCheckState(state)
+                if element_id == current:
+                    self.setCurrentRow(place)
 
     def _report(self, item: QListWidgetItem) -> None:
         self.toggled.emit(item.data(_ID), item.checkState() is Qt.CheckState.Checked)

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem
 
 from designer.app.dialogs.enabler_wizard.page import ColumnShares, EnablerPage, names
@@ -43,21 +43,20 @@ class ServicesPage(EnablerPage):
     def _refresh(self) -> None:
         design, services = self._draft.design, detect_services(self._draft.design)
         selected = {choice.vm for choice in self._draft.selected}
-        self.services.blockSignals(True)
-        if self.services.topLevelItemCount() != len(services):
-            self.services.clear()
-        for place, service in enumerate(services):
-            item = self.services.topLevelItem(place) or QTreeWidgetItem(self.services)
-            state, role = _state(service, is_selected=service.vm in selected)
-            kind = name_of_choice(design.vm(service.vm).kind)
-            texts = (service.name, kind, design.name_of(service.node), names(design, service.luns), state)
-            for column, text in enumerate(map(self._context.text, texts)):
-                item.setText(column, text)
-                item.setToolTip(column, text)
-            item.setForeground(len(texts) - 1, self._context.colour(role))
-            item.setData(0, _ID, service.vm)
-            item.setCheckState(0, Qt.CheckState.Checked if service.vm in selected else Qt.CheckState.Unchecked)
-        self.services.blockSignals(False)
+        with QSignalBlocker(self.services):
+            if self.services.topLevelItemCount() != len(services):
+                self.services.clear()
+            for place, service in enumerate(services):
+                item = self.services.topLevelItem(place) or QTreeWidgetItem(self.services)
+                state, role = _state(service, is_selected=service.vm in selected)
+                kind = name_of_choice(design.vm(service.vm).kind)
+                texts = (service.name, kind, design.name_of(service.node), names(design, service.luns), state)
+                for column, text in enumerate(map(self._context.text, texts)):
+                    item.setText(column, text)
+                    item.setToolTip(column, text)
+                item.setForeground(len(texts) - 1, self._context.colour(role))
+                item.setData(0, _ID, service.vm)
+                item.setCheckState(0, Qt.CheckState.Checked if service.vm in selected else Qt.CheckState.Unchecked)
         count = msg("Selected: {selected} of {total}", selected=len(selected), total=len(services))
         self.count.setText(self._context.text(count if services else msg("The cluster has no services yet.")))
 

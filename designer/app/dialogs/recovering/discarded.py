@@ -3,12 +3,13 @@
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, Signal
-from PySide6.QtWidgets import QMessageBox, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.recovering.work_list import WorkList
 from designer.app.document.autosave import name_of
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog, assign_mnemonics
+from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.message_box import Answer, QuestionBox
 from designer.app.widgets.parts import push_button, styled_label
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.persistence.discarded import DAYS_KEPT, MOST_KEPT_MIB, Discarded, find_discarded
@@ -66,29 +67,18 @@ class DiscardedDialog(Dialog):
 
     def _ask_delete(self) -> None:
         chosen = self.list.chosen()
-        box = QMessageBox(self)
-        box.setObjectName("delete-for-good")
-        box.setIcon(QMessageBox.Icon.Warning)
-        box.setWindowTitle(self._context.text(msg("Delete permanently")))
+        box = QuestionBox(self, self._context, "delete-for-good", msg("Delete permanently"))
         text = msg("Permanently delete {name}?", name=name_of(self._context, chosen[0]))
         if len(chosen) > 1:
             text = msg_n("Permanently delete {n} item?", "Permanently delete {n} items?", len(chosen))
-        box.setText(self._context.text(text))
-        box.setInformativeText(self._context.text(msg("This cannot be undone.")))
-        buttons = QMessageBox.StandardButton
-        box.addButton(buttons.Yes).setText(self._context.text(msg("Delete permanently")))
-        box.addButton(buttons.Cancel).setText(self._context.text(msg("Cancel")))
-        box.setDefaultButton(buttons.Cancel)
+        box.set_texts(text, msg("This cannot be undone."))
 
-        def answered(code: int) -> None:
-            if code == buttons.Yes.value:
-                for work in chosen:
-                    discard(work.journal)
-                self._fill()
+        def delete() -> None:
+            for work in chosen:
+                discard(work.journal)
+            self._fill()
 
-        box.finished.connect(answered)
-        box.open()
-        assign_mnemonics(box)
+        box.ask({Answer.Yes: (msg("Delete permanently"), delete)}, given_up=lambda: None)
 
 
 def _discard_time(entry: Discarded) -> Message:

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer
-from PySide6.QtWidgets import QHBoxLayout, QHeaderView, QTabWidget, QTreeWidget, QTreeWidgetItem, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QTabWidget, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import STRETCH, column, gap, grows, row, splitter, stack
@@ -26,6 +26,7 @@ from designer.app.modes.document.page_preview import Bookmark, PagePreview
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
+from designer.app.widgets.item_views import set_up_two_columns
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
@@ -175,11 +176,7 @@ class DocumentPage(QWidget):
     def _build_outline(self) -> QWidget:
         self.chapters = ChapterList(self._controller, self._context)
         self.outline = named(QTreeWidget(), "documentOutline", self._context.text(msg("Document contents")))
-        self.outline.setHeaderHidden(True)
-        self.outline.setColumnCount(2)
-        self.outline.header().setStretchLastSection(False)
-        self.outline.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
-        self.outline.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
+        set_up_two_columns(self.outline)
         self.outline.setIndentation(14)
         self.outline.setWordWrap(True)
         self.outline.currentItemChanged.connect(self._go_to_item)

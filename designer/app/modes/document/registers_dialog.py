@@ -19,6 +19,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.item_views import set_up_for_typing
 from designer.app.widgets.parts import hint_label, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
@@ -170,15 +171,8 @@ class RegistersDialog(Dialog):
     def _set_up_table(self) -> None:
         self.table.setAccessibleName(self._context.text(msg("Register entries")))
         self.table.setWordWrap(True)
-        self.table.horizontalHeader().setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        self.table.verticalHeader().hide()
         self.table.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
-        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self.table.setEditTriggers(
-            QAbstractItemView.EditTrigger.DoubleClicked
-            | QAbstractItemView.EditTrigger.EditKeyPressed
-            | QAbstractItemView.EditTrigger.AnyKeyPressed
-        )
+        set_up_for_typing(self.table)
 
 
 class _WrappingDelegate(CommittingDelegate):

@@ -15,7 +15,7 @@ from PySide6.QtGui import (
     QTextOption,
     QTextTable,
 )
-from PySide6.QtWidgets import QComboBox, QFileDialog, QHBoxLayout, QPlainTextEdit, QTextBrowser, QWidget
+from PySide6.QtWidgets import QComboBox, QHBoxLayout, QPlainTextEdit, QTextBrowser, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
@@ -27,6 +27,7 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.dialog import Dialog
+from designer.app.services.file_dialogs import ask_save_path
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
@@ -70,14 +71,8 @@ class RunbookDialog(Dialog):
     def ask_path(self) -> None:
         """Ask for the file to save to."""
         ending = self.order.kind
-        folder = Path(self._context.preferences.last_folder)
-        title = self._context.text(msg("Save runbook"))
-        dialog = QFileDialog(self, title, str(folder / f"{plain_stem(self._design.label)} runbook.{ending}"))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilter(_FILTERS[ending])
-        dialog.setDefaultSuffix(ending)
-        dialog.fileSelected.connect(self.save)
-        dialog.open()
+        suggested = Path(self._context.preferences.last_folder) / f"{plain_stem(self._design.label)} runbook.{ending}"
+        ask_save_path(self, self._context.text(msg("Save runbook")), suggested, [_FILTERS[ending]], chosen=self.save)
 
     def save(self, path: str) -> None:
         """Write the previewed runbook to the file."""

@@ -1,13 +1,14 @@
 """The dialog for translating the user's own texts into the document's language."""
 
 from PySide6.QtCore import QSignalBlocker, Qt
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
+from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.item_views import set_up_for_typing
 from designer.app.widgets.parts import hint_label
 from designer.base.texts import Language, msg
 from designer.drawing.graphics.ink import Role
@@ -35,18 +36,11 @@ class TranslationsDialog(Dialog):
         self.table.setAccessibleName(self.windowTitle())
         self.table.setHorizontalHeaderLabels([context.text(msg("Original text")), name])
         self.table.horizontalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Stretch)
-        self.table.horizontalHeader().setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         self.table.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
-        self.table.verticalHeader().hide()
         self._typing = CommittingDelegate(self.table)
         self.table.setItemDelegate(self._typing)
         self.table.setWordWrap(True)
-        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self.table.setEditTriggers(
-            QAbstractItemView.EditTrigger.DoubleClicked
-            | QAbstractItemView.EditTrigger.EditKeyPressed
-            | QAbstractItemView.EditTrigger.AnyKeyPressed
-        )
+        set_up_for_typing(self.table)
         buttons = ButtonBox(self, context)
         buttons.main.setAutoDefault(False)  # Enter belongs to the table
         hint = msg(

@@ -4,15 +4,16 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QObject, QTimer
-from PySide6.QtWidgets import QFileDialog, QProgressDialog, QWidget
+from PySide6.QtWidgets import QProgressDialog, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.document.file_names import ExtensionSync, stem_of_variant
+from designer.app.document.file_names import stem_of_variant
 from designer.app.modes.simulate.animation_job import AnimationOrder, write_animation
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
+from designer.app.services.file_dialogs import ask_save_path
 from designer.base.texts import Message, msg, msg_in
 from designer.report.animation.export import KINDS
 
@@ -42,13 +43,8 @@ class AnimationExport(QObject):
             return
         stem = stem_of_variant(self._controller, self._view.title)
         suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
-        dialog = QFileDialog(self._parent, self._context.text(msg("Export animation…")), str(suggested))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters([f"{kind.upper()} (*.{kind})" for kind in KINDS])
-        dialog.setDefaultSuffix("html")
-        dialog.filterSelected.connect(ExtensionSync(dialog))
-        dialog.fileSelected.connect(self.write)
-        dialog.open()
+        filters = [f"{kind.upper()} (*.{kind})" for kind in KINDS]
+        ask_save_path(self._parent, self._context.text(msg("Export animation…")), suggested, filters, chosen=self.write)
 
     def write(self, path: str) -> None:
         facts, target, context = self._view.facts, Path(path), self._context

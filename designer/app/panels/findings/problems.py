@@ -29,6 +29,7 @@ from designer.app.panels.findings.problem_groups import ProblemGrouping, Problem
 from designer.app.panels.findings.variant_findings import VariantFindings
 from designer.app.panels.properties.field_help import FieldCard, FieldHelp
 from designer.app.services.context import AppContext
+from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import EmptyState, named
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name, severity_pixmap
@@ -152,10 +153,9 @@ class ProblemsPanel(QWidget):
         super().resizeEvent(event)
         room = self.width() - _SEVERITY_WIDTH - _RULE_WIDTH
         head = self.table.horizontalHeader()
-        head.blockSignals(True)
-        head.resizeSection(_OBJECT, min(_OBJECT_WIDTH, room * 22 // 100))
-        head.resizeSection(_REMEDY, min(_REMEDY_WIDTH, room * 38 // 100))
-        head.blockSignals(False)
+        with QSignalBlocker(head):
+            head.resizeSection(_OBJECT, min(_OBJECT_WIDTH, room * 22 // 100))
+            head.resizeSection(_REMEDY, min(_REMEDY_WIDTH, room * 38 // 100))
         self._fit_rows()
 
     def _connect_signals(self) -> None:
@@ -175,18 +175,14 @@ class ProblemsPanel(QWidget):
         self.table.setShowGrid(False)
         self.table.setWordWrap(True)
         self.table.setIconSize(QSize(_ICON, _ICON))
-        self.table.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
-        self.table.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
-        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        set_up_for_reading(self.table)
         self.table.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.table.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.table.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.table.setTabKeyNavigation(False)
         self.table.setFont(interface_font(9.0))
-        self.table.verticalHeader().hide()
         head = self.table.horizontalHeader()
         head.setHighlightSections(False)
-        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         head.setSectionResizeMode(_DESCRIPTION, QHeaderView.ResizeMode.Stretch)
         head.resizeSection(_SEVERITY, _SEVERITY_WIDTH)
         head.resizeSection(_RULE, _RULE_WIDTH)
@@ -254,24 +250,23 @@ class ProblemsPanel(QWidget):
 
     def _fill(self) -> None:
         kept = self._chosen_key
-        self.table.blockSignals(True)
-        self.table.clearSpans()
-        self._sync_rows()
-        for place, row in enumerate(self._rows):
-            if row.finding is None:
-                self._fill_heading(place, row)
-                self._row_contents[place] = None
-                continue
-            content = row.finding, self._objects(row.design, row.finding)
-            if self._row_contents[place] != content:
-                self._row_contents[place] = content
-                self._fill_row(place, *content)
-        self.table.clearSelection()
-        again = next((place for place, row in enumerate(self._rows) if kept is not None and row.key == kept), -1)
-        self.table.setCurrentCell(again, _SEVERITY if again >= 0 else -1)
-        if again >= 0:
-            self.table.selectRow(again)
-        self.table.blockSignals(False)
+        with QSignalBlocker(self.table):
+            self.table.clearSpans()
+            self._sync_rows()
+            for place, row in enumerate(self._rows):
+                if row.finding is None:
+                    self._fill_heading(place, row)
+                    self._row_contents[place] = None
+                    continue
+                content = row.finding, self._objects(row.design, row.finding)
+                if self._row_contents[place] != content:
+                    self._row_contents[place] = content
+                    self._fill_row(place, *content)
+            self.table.clearSelection()
+            again = next((place for place, row in enumerate(self._rows) if kept is not None and row.key == kept), -1)
+            self.table.setCurrentCell(again, _SEVERITY if again >= 0 else -1)
+            if again >= 0:
+                self.table.selectRow(again)
         self._fit_rows()
         self._update_actions()
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from enum import Enum
 from textwrap import fill
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QMouseEvent
 from PySide6.QtWidgets import QCheckBox, QLabel, QMenu, QPushButton, QSizePolicy, QToolButton, QVBoxLayout, QWidget
 
@@ -279,20 +279,19 @@ class ChoiceRow(FieldRow):
         return self._box
 
     def _show(self, design: Design, element: Element | None, *, same: bool) -> None:
-        self._box.blockSignals(True)
-        unset = self.spec.unset or (msg("none") if self.spec.choices is None else msg_in("choice", "Default"))
-        none = [(self._context.text(unset), None)] if self.spec.is_optional else []
-        entries = [*none, *((text, value) for value, text in self._options(design))]
-        if entries != self._entries:
-            self._entries = entries
-            self._box.clear()
-            for text, value in entries:
-                self._box.addItem(text, value)
-        wanted = self._value.value if isinstance(self._value, Enum) else self._value
-        self._box.setCurrentIndex(next((at for at, (_, value) in enumerate(entries) if value == wanted), -1))
-        self._box.setPlaceholderText("" if same else MIXED)
-        self._box.setToolTip(self._box.currentText())
-        self._box.blockSignals(False)
+        with QSignalBlocker(self._box):
+            unset = self.spec.unset or (msg("none") if self.spec.choices is None else msg_in("choice", "Default"))
+            none = [(self._context.text(unset), None)] if self.spec.is_optional else []
+            entries = [*none, *((text, value) for value, text in self._options(design))]
+            if entries != self._entries:
+                self._entries = entries
+                self._box.clear()
+                for text, value in entries:
+                    self._box.addItem(text, value)
+            wanted = self._value.value if isinstance(self._value, Enum) else self._value
+            self._box.setCurrentIndex(next((at for at, (_, value) in enumerate(entries) if value == wanted), -1))
+            self._box.setPlaceholderText("" if same else MIXED)
+            self._box.setToolTip(self._box.currentText())
 
     def _options(self, design: Design) -> list[tuple[object, str]]:
         if self.spec.entries:

@@ -6,17 +6,11 @@ After a series of Tabs, Enter moves below the cell where the series began. A rej
 
 from PySide6.QtCore import QAbstractItemModel, QEvent, QItemSelectionModel, QObject, Qt, Signal, SignalInstance
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent, QKeySequence, QMouseEvent
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QComboBox,
-    QLineEdit,
-    QStyleOptionViewItem,
-    QTableView,
-    QWidget,
-)
+from PySide6.QtWidgets import QAbstractItemView, QComboBox, QLineEdit, QStyleOptionViewItem, QTableView, QWidget
 
 from designer.app.panels.tables.cell_model import CellModel, Index
 from designer.app.widgets.cell_typing import CommittingDelegate
+from designer.app.widgets.item_views import TYPING_EDITS
 
 _STEPS = {Qt.Key.Key_Return: (1, 0), Qt.Key.Key_Enter: (1, 0), Qt.Key.Key_Tab: (0, 1), Qt.Key.Key_Backtab: (0, -1)}
 _ARROWS = {
@@ -57,11 +51,7 @@ class CellGrid(QTableView):
         self.setItemDelegate(self._delegate)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setTabKeyNavigation(True)
-        self.setEditTriggers(
-            QAbstractItemView.EditTrigger.DoubleClicked
-            | QAbstractItemView.EditTrigger.EditKeyPressed
-            | QAbstractItemView.EditTrigger.AnyKeyPressed
-        )
+        self.setEditTriggers(TYPING_EDITS)
 
     def go(self, step: tuple[int, int], start: tuple[int, int] | None = None) -> bool:
         """Move by (rows, columns) from ``start`` or the current cell; return False beyond the last cell."""

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from PySide6.QtCore import QEvent, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QAbstractItemView, QComboBox, QHeaderView, QLabel, QSizePolicy, QTableView, QWidget
+from PySide6.QtWidgets import QComboBox, QHeaderView, QLabel, QSizePolicy, QTableView, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentChange, DocumentController
@@ -12,6 +12,7 @@ from designer.app.layouts import STRETCH, column, extend, grows, row
 from designer.app.panels.tables.connection_rows import ConnectionModel
 from designer.app.panels.tables.end_choice import EndChoice
 from designer.app.services.context import AppContext
+from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import label_for, push_button
 from designer.base.texts import Message, msg, msg_in
@@ -162,14 +163,10 @@ class ConnectionsPanel(QWidget):
         self.table.setAccessibleName(self._context.text(msg("Connections")))
         self.table.setFont(interface_font(9.0))
         self.table.setShowGrid(False)
-        self.table.verticalHeader().hide()
         self.table.verticalHeader().setDefaultSectionSize(24)
-        self.table.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
-        self.table.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
-        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        set_up_for_reading(self.table)
         self.table.setTabKeyNavigation(False)
         self.table.horizontalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Stretch)
-        self.table.horizontalHeader().setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
 
 
 class _Table(QTableView):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QTableWidget, QTableWidgetItem
+from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem
 
 from designer.analysis.availability.texts import GRADES
 from designer.app.canvas.rendering.fonts import interface_font
@@ -12,6 +12,7 @@ from designer.app.formatting.quantities import Quantity
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.item_views import set_up_for_typing
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
@@ -58,15 +59,8 @@ class FigureTable(QTableWidget):
         self.setHorizontalHeaderLabels([context.text(label) for label in labels])
         self.typing = CommittingDelegate(self)
         self.setItemDelegate(self.typing)
-        self.verticalHeader().hide()
-        self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self.setEditTriggers(
-            QAbstractItemView.EditTrigger.DoubleClicked
-            | QAbstractItemView.EditTrigger.EditKeyPressed
-            | QAbstractItemView.EditTrigger.AnyKeyPressed
-        )
+        set_up_for_typing(self)
         head = self.horizontalHeader()
-        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
         for column in range(1, len(headings)):
             self.model().setHeaderData(column, Qt.Orientation.Horizontal, right, Qt.ItemDataRole.TextAlignmentRole)

@@ -22,6 +22,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
+from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
@@ -54,11 +55,7 @@ class PriceTable(QTableWidget):
         self.setItemDelegate(self.typing)
         self.setTabKeyNavigation(False)
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self.setEditTriggers(
-            QAbstractItemView.EditTrigger.DoubleClicked
-            | QAbstractItemView.EditTrigger.EditKeyPressed
-            | QAbstractItemView.EditTrigger.AnyKeyPressed
-        )
+        self.setEditTriggers(TYPING_EDITS)
         self.verticalHeader().hide()
         self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
         self.horizontalHeader().sectionResized.connect(self.resizeRowsToContents)

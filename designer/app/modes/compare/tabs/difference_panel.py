@@ -7,7 +7,7 @@ since a baseline.
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QModelIndex, QObject, Signal
+from PySide6.QtCore import QEvent, QModelIndex, QObject, QSignalBlocker, Signal
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
@@ -121,11 +121,10 @@ class DifferencePanel(QWidget):
                 sides.append(DiffSide(f"{baseline.id}:{design.id}", label, design, baseline.id))
         self._sides = {side.key: side for side in sides}
         for box in (self.first, self.second):
-            box.blockSignals(True)
-            box.clear()
-            for side in sides:
-                box.addItem(side.label, side.key)
-            box.blockSignals(False)
+            with QSignalBlocker(box):
+                box.clear()
+                for side in sides:
+                    box.addItem(side.label, side.key)
         if all(key in self._sides for key in chosen):
             self._set(*chosen)
         elif self._designs:
@@ -136,9 +135,8 @@ class DifferencePanel(QWidget):
 
     def _set(self, first: str, second: str) -> None:
         for box, wanted in ((self.first, first), (self.second, second)):
-            box.blockSignals(True)
-            box.setCurrentIndex(box.findData(wanted))
-            box.blockSignals(False)
+            with QSignalBlocker(box):
+                box.setCurrentIndex(box.findData(wanted))
         self._show()
 
     def _update_baselines(self) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory
@@ -46,13 +47,12 @@ class MemoryPanel(QScrollArea):
         chosen = self.loss.currentData()
         self._variants = tuple(zip(designs, memory, strict=True))
         losses = self._failure_titles()
-        self.loss.blockSignals(True)
-        self.loss.clear()
-        for lost, title in losses.items():
-            self.loss.addItem(self._context.text(title), lost)
-        known = list(losses)
-        self.loss.setCurrentIndex(known.index(chosen) if chosen in known else self._worst_case_index(known))
-        self.loss.blockSignals(False)
+        with QSignalBlocker(self.loss):
+            self.loss.clear()
+            for lost, title in losses.items():
+                self.loss.addItem(self._context.text(title), lost)
+            known = list(losses)
+            self.loss.setCurrentIndex(known.index(chosen) if chosen in known else self._worst_case_index(known))
         self._show()
 
     def _failure_titles(self) -> dict[str, Message]:

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QLabel, QScrollArea, QSpinBox
 
 from designer.app import layouts
@@ -83,9 +84,8 @@ class WeightsPanel(QScrollArea):
     def _reload_weights(self) -> None:
         """Reload the weights from the project after an edit, an undo or opening another project."""
         for name, spin in self.spins.items():
-            spin.blockSignals(True)
-            spin.setValue(self._controller.project.priorities.weight_of(name))
-            spin.blockSignals(False)
+            with QSignalBlocker(spin):
+                spin.setValue(self._controller.project.priorities.weight_of(name))
         if self._comparison is not None:
             self._show(weigh(self._comparison, self._controller.project.priorities.by_criterion))
 

@@ -1,6 +1,6 @@
 """A searchable list for selecting a failure, repair or cancellation, with packet loss and latency fields."""
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QComboBox, QDoubleSpinBox, QHBoxLayout, QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
@@ -163,14 +163,13 @@ class EventChooser(QWidget):
     def _refresh_categories(self) -> None:
         kept = self.sort.currentData()
         present = {happening.sort for happening, _ in self._all(self._kind())}
-        self.sort.blockSignals(True)
-        self.sort.clear()
-        self.sort.addItem(self._context.text(msg("Everything")), "")
-        for sort in EventCategory:
-            if sort in present:
-                self.sort.addItem(self._context.text(category_name(sort)), sort.value)
-        self.sort.setCurrentIndex(max(0, self.sort.findData(kept)))
-        self.sort.blockSignals(False)
+        with QSignalBlocker(self.sort):
+            self.sort.clear()
+            self.sort.addItem(self._context.text(msg("Everything")), "")
+            for sort in EventCategory:
+                if sort in present:
+                    self.sort.addItem(self._context.text(category_name(sort)), sort.value)
+            self.sort.setCurrentIndex(max(0, self.sort.findData(kept)))
         self._show()
 
     def _show(self) -> None:
@@ -182,23 +181,22 @@ class EventChooser(QWidget):
             for happening, text in self._all(self._kind())
             if (not sort or happening.sort == sort) and all(word in text.casefold() for word in words)
         ]
-        self.events.blockSignals(True)
-        self.events.clear()
-        place, heading = -1, None
-        for happening, text in matches[:_MAX_SHOWN]:
-            if not sort and happening.sort is not heading:
-                heading = happening.sort
-                self.events.addItem(heading_item(self._context, category_name(heading)))
-            item = QListWidgetItem(self._context.icon(happening.icon), text)
-            item.setData(TARGET, happening.target)
-            item.setData(_HAPPENING, happening)
-            item.setToolTip(text)
-            self.events.addItem(item)
-            if place < 0 or happening == chosen:
-                place = self.events.count() - 1
-        if matches:
-            self.events.setCurrentRow(place)
-        self.events.blockSignals(False)
+        with QSignalBlocker(self.events):
+            self.events.clear()
+            place, heading = -1, None
+            for happening, text in matches[:_MAX_SHOWN]:
+                if not sort and happening.sort is not heading:
+                    heading = happening.sort
+                    self.events.addItem(heading_item(self._context, category_name(heading)))
+                item = QListWidgetItem(self._context.icon(happening.icon), text)
+                item.setData(TARGET, happening.target)
+                item.setData(_HAPPENING, happening)
+                item.setToolTip(text)
+                self.events.addItem(item)
+                if place < 0 or happening == chosen:
+                    place = self.events.count() - 1
+            if matches:
+                self.events.setCurrentRow(place)
         self._show_overflow(len(matches))
         self._on_selection_changed()
 

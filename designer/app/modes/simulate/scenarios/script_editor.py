@@ -2,23 +2,16 @@
 
 from enum import StrEnum
 
-from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QStandardItemModel
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QComboBox,
-    QHBoxLayout,
-    QHeaderView,
-    QTableWidget,
-    QTableWidgetItem,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QHBoxLayout, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
 from designer.app import layouts
 from designer.app.layouts import STRETCH, grows
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.services.context import AppContext
+from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.parts import hint_label, named, pad_spin_box, secondary_button
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import msg
@@ -145,14 +138,10 @@ class ScriptEditor(QWidget):
         self.lines.setObjectName("scriptLines")
         self.lines.setHorizontalHeaderLabels([self._context.text(heading) for heading in heads])
         self.lines.setAccessibleName(self._context.text(msg("Scenario events")))
-        self.lines.verticalHeader().hide()
         self.lines.verticalHeader().setDefaultSectionSize(32)
-        self.lines.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
-        self.lines.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
-        self.lines.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        set_up_for_reading(self.lines)
         self.lines.setMinimumHeight(100)
         head = self.lines.horizontalHeader()
-        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         head.setSectionResizeMode(0, QHeaderView.ResizeMode.Fixed)
         head.setSectionResizeMode(1, QHeaderView.ResizeMode.Stretch)
         self.lines.setColumnWidth(0, 130)
@@ -162,27 +151,26 @@ class ScriptEditor(QWidget):
     # Rows
 
     def _show_lines(self, chosen: int) -> None:
-        self.lines.blockSignals(True)
-        self.lines.setRowCount(0)
-        for row, action in enumerate(self._actions):
-            self.lines.insertRow(row)
-            when = UnitDoubleSpinBox()
-            when.setRange(0.0, _MAX_S)
-            when.setDecimals(3)
-            when.setValue(action.at_ms / 1000)
-            when.setSuffix("\u00a0s")
-            when.setAlignment(Qt.AlignmentFlag.AlignRight)
-            when.setAccessibleName(self._context.text(msg("Seconds after the start")))
-            when.setProperty("line", row)
-            when.valueChanged.connect(self._on_time_edited)
-            self.lines.setCellWidget(row, 0, when)
-            text = self._action_text(action)
-            item = QTableWidgetItem(text)
-            item.setToolTip(text)
-            self.lines.setItem(row, 1, item)
-        if chosen >= 0:
-            self.lines.setCurrentCell(chosen, 1)
-        self.lines.blockSignals(False)
+        with QSignalBlocker(self.lines):
+            self.lines.setRowCount(0)
+            for row, action in enumerate(self._actions):
+                self.lines.insertRow(row)
+                when = UnitDoubleSpinBox()
+                when.setRange(0.0, _MAX_S)
+                when.setDecimals(3)
+                when.setValue(action.at_ms / 1000)
+                when.setSuffix("\u00a0s")
+                when.setAlignment(Qt.AlignmentFlag.AlignRight)
+                when.setAccessibleName(self._context.text(msg("Seconds after the start")))
+                when.setProperty("line", row)
+                when.valueChanged.connect(self._on_time_edited)
+                self.lines.setCellWidget(row, 0, when)
+                text = self._action_text(action)
+                item = QTableWidgetItem(text)
+                item.setToolTip(text)
+                self.lines.setItem(row, 1, item)
+            if chosen >= 0:
+                self.lines.setCurrentCell(chosen, 1)
         self.lines.setVisible(bool(self._actions))
         self.empty.setVisible(not self._actions)
         self._update_controls()
