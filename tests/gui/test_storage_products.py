@@ -8,7 +8,6 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QFileDialog, QPush
 
 from designer.analysis.rules.active_active import preferences_differ
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.form import choose
 from designer.app.dialogs.variants.new_variant import NewVariantDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
@@ -20,6 +19,7 @@ from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
+from designer.app.widgets.choice_box import choose
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.fixes import fix_for

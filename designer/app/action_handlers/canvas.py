@@ -12,8 +12,8 @@ from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
-from designer.base.texts import Message, msg
+from designer.app.services.notices import Notice
+from designer.base.texts import msg
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.layers import Layer, layer_of
 from designer.drawing.views.view import View
@@ -181,7 +181,7 @@ class CanvasHandlers(QObject):
         ]
         bent = [link_id for link_id in links if design.layout.route_of(link_id) is not None]
         if not bent:
-            self._notify(msg("This link is already routed automatically."))
+            self._controller.notify(Notice(msg("This link is already routed automatically.")))
             return
         steps: tuple[Command, ...] = tuple(SetWaypoints(design.id, link_id, ()) for link_id in bent)
         self._canvas.commit(steps[0] if len(steps) == 1 else MacroCommand(steps, msg("Auto-route links")))
@@ -243,9 +243,6 @@ class CanvasHandlers(QObject):
         if viewport.rect().contains(viewport.mapFromGlobal(QCursor.pos())):
             return QCursor.pos()
         return viewport.mapToGlobal(viewport.rect().center())
-
-    def _notify(self, message: Message) -> None:
-        self._controller.notify(Notice(message, NoticeSeverity.INFO))
 
 
 def _action_of(layer: Layer) -> str:

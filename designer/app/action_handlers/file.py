@@ -90,9 +90,10 @@ class FileHandlers(QObject):
 
     def show_runbook(self) -> None:
         """Show the runbook of the current variant: deployment, failover and failback."""
-        from designer.app.modes.document.runbook_dialog import show_runbook  # noqa: PLC0415 - loads the engine
+        from designer.app.modes.document.runbook_dialog import RunbookDialog  # noqa: PLC0415 - loads the engine
 
-        show_runbook(self._controller, self._context, self._window)
+        if (design := self._controller.design) is not None:
+            RunbookDialog(self._controller, self._context, design, self._window).open_once()
 
     def document_variant(self) -> None:
         """Show the design document for the current variant only."""

@@ -13,8 +13,8 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.app.services.file_dialogs import ask_open_path, ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n

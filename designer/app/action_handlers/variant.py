@@ -61,8 +61,8 @@ class VariantHandlers(QObject):
         actions.bind("variant.rename", self.ask_label)
         actions.bind("variant.recommend", self.recommend)
         actions.bind("variant.delete", self.remove)
-        actions.bind("variant.next", self.show_next)
-        actions.bind("variant.previous", self.show_previous)
+        actions.bind("variant.next", partial(self._show_adjacent, 1))
+        actions.bind("variant.previous", partial(self._show_adjacent, -1))
 
     def ask_new(self) -> None:
         """Ask for variants of the shown design; open the wizard if it has no nodes at two sites to start from."""
@@ -130,9 +130,7 @@ class VariantHandlers(QObject):
         if self._sweep is None:
             self._sweep = SweepDialog(self._controller, self._context, self._window)
         self._sweep.show_design(design)
-        self._sweep.show()
-        self._sweep.raise_()
-        self._sweep.activateWindow()
+        self._sweep.bring_up()
 
     def enter_prices(self) -> None:
         """Open the modeless table of prices, which all variants share."""
@@ -148,9 +146,11 @@ class VariantHandlers(QObject):
 
     def show_another_era(self) -> None:
         """Show which results would change on another Windows version."""
-        from designer.app.dialogs.version_change import show_version_change  # noqa: PLC0415 - loads the analysis
+        from designer.app.dialogs.version_change import VersionChangeDialog  # noqa: PLC0415 - loads the analysis
 
-        show_version_change(self._controller, self._context, self._window)
+        design = self._controller.design
+        if design is not None and design.nodes:
+            VersionChangeDialog(self._controller, self._context, design, self._window).open_once()
 
     def swap_sites(self) -> None:
         """Swap the primary and secondary site, and report how many VMs moved."""
@@ -222,12 +222,6 @@ class VariantHandlers(QObject):
 
     def remove(self) -> None:
         self._controller.run(RemoveDesign(self._controller.design_id))
-
-    def show_next(self) -> None:
-        self._show_adjacent(1)
-
-    def show_previous(self) -> None:
-        self._show_adjacent(-1)
 
     def _add(self) -> None:
         from designer.app.dialogs.variants.new_variant import as_one_step  # noqa: PLC0415 - loads the report

@@ -52,9 +52,8 @@ class ViewHandlers(QObject):
         actions.bind("view.actual_size", lambda: self._active_view().zoom_to(1.0))
         actions.bind("view.fit", lambda: self._active_view().fit_whole())
         actions.bind("view.fit_selection", self._canvas.fit_selection)
-        actions.bind("view.grid", self._toggle_grid)
-        actions.bind("view.snap", self._toggle_snap)
-        actions.bind("view.minimap", self._toggle_minimap)
+        for name in ("grid", "snap", "minimap"):
+            actions.bind(f"view.{name}", partial(self._toggle, name))
         actions.bind("view.full_screen", self._toggle_full_screen)
         actions.bind("window.tools", self._choose_tools)
         for action_id, step in _SIZES.items():
@@ -110,14 +109,8 @@ class ViewHandlers(QObject):
         """Return the diagram view of the current mode."""
         return self._of_run() if self._controller.mode is Mode.SIMULATE else self._canvas.view
 
-    def _toggle_grid(self) -> None:
-        self._context.preferences.grid = not self._context.preferences.grid
-
-    def _toggle_snap(self) -> None:
-        self._context.preferences.snap = not self._context.preferences.snap
-
-    def _toggle_minimap(self) -> None:
-        self._context.preferences.minimap = not self._context.preferences.minimap
+    def _toggle(self, setting: str) -> None:
+        setattr(self._context.preferences, setting, not getattr(self._context.preferences, setting))
 
     def _choose_tools(self) -> None:
         from designer.app.dialogs.choose_tools import ToolsDialog  # noqa: PLC0415 - loads the command palette

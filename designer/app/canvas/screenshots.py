@@ -12,8 +12,8 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import stem_of_variant
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity, export_notice
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, write_failure
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.excerpt import excerpt
 from designer.drawing.graphics.geometry import Rect
@@ -80,7 +80,9 @@ class ImageExport(QObject):
         if self.has(ImageSubject.SELECTION):
             self._ask_for_file(msg("Export selection as image…"), ImageSubject.SELECTION)
         else:
-            self._notify(msg("None of the selected elements is shown on the canvas."), NoticeSeverity.WARNING)
+            self._controller.notify(
+                Notice(msg("None of the selected elements is shown on the canvas."), NoticeSeverity.WARNING)
+            )
 
     def has(self, of: ImageSubject) -> bool:
         """Return whether there is anything to export."""
@@ -104,16 +106,13 @@ class ImageExport(QObject):
         kind = next((extension for extension in KINDS if target.suffix.lower() == f".{extension}"), None)
         if kind is None:
             text = msg("Cannot export to {name}: the extension must be .svg, .pdf or .png.", name=target.name)
-            self._notify(text, NoticeSeverity.ERROR)
+            self._controller.notify(Notice(text, NoticeSeverity.ERROR))
             return
         scene, view = self.taken(of)
         try:
             write_atomically(picture(scene, PRINT, kind, view=view, title=self._title()), target)
         except OSError as error:
-            reason = error.strerror or ""
-            self._notify(
-                msg("{name} could not be written: {reason}.", name=target.name, reason=reason), NoticeSeverity.ERROR
-            )
+            self._controller.notify(Notice(write_failure(error, target), NoticeSeverity.ERROR))
             return
         self._notify_done(msg("Image saved to {name}.", name=target.name), scene, target)
 
@@ -142,9 +141,6 @@ class ImageExport(QObject):
 
         design = self._controller.design
         self._controller.notify(export_notice(message, () if design is None else screen_warnings(scene, design), path))
-
-    def _notify(self, message: Message, severity: NoticeSeverity) -> None:
-        self._controller.notify(Notice(message, severity))
 
 
 def _within(scene: Scene, view: Rect) -> Scene:

@@ -11,6 +11,7 @@ from designer.app.commands.mnemonics import MnemonicMenu
 from designer.app.printing.quick_print import QuickPrint
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import write_failure
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.files import write_atomically
 from designer.persistence.key_sets import load_keys, save_keys
@@ -123,8 +124,7 @@ class KeyFiles(QObject):
         try:
             write(target)
         except OSError as error:
-            reason = error.strerror or ""
-            self.status_reported.emit(msg("{name} could not be written: {reason}.", name=target.name, reason=reason))
+            self.status_reported.emit(write_failure(error, target))
         else:
             self.status_reported.emit(msg("Shortcuts saved to {name}.", name=target.name))
 

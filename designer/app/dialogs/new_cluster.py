@@ -4,13 +4,14 @@ from dataclasses import replace
 
 from PySide6.QtWidgets import QWidget
 
-from designer.app.dialogs.variants.form import Form, PreviewDialog, choose
+from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.layouts import STRETCH, extend, row
 from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import choose
 from designer.app.widgets.parts import PADDING, secondary_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in

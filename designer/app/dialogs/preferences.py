@@ -1,5 +1,9 @@
 """The Preferences dialog: settings for this computer, shared by all projects. All but text size apply at once."""
 
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QComboBox, QFormLayout, QLabel, QLineEdit, QVBoxLayout, QWidget
 
@@ -7,11 +11,17 @@ from designer.app.layouts import column, extend, form, gap, grows, row
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.services.context import AppContext
 from designer.app.services.preferences import SIZES, RubberBandMode, Theme
+from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, hint_label, label_for, plain_label, section_head
-from designer.base.texts import LANGUAGES, Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 
+_THEMES = {
+    Theme.SYSTEM.value: msg_in("theme", "System"),
+    Theme.LIGHT.value: msg_in("theme", "Light"),
+    Theme.DARK.value: msg_in("theme", "Dark"),
+}
 _BANDS = {
     RubberBandMode.BY_DIRECTION: msg("Enclosed; also touched if dragged left"),
     RubberBandMode.ENCLOSED: msg("Enclosed elements only"),
@@ -48,54 +58,30 @@ class PreferencesDialog(Dialog):
     def _build_canvas(self, column: QVBoxLayout) -> None:
         preferences = self._context.preferences
         form = self._section(column, msg("Canvas"))
-        self.band = self._choice(form, msg("Box selection"))
-        for band, name in _BANDS.items():
-            self.band.addItem(self._context.text(name), band.value)
-        self.band.setCurrentIndex(self.band.findData(preferences.band.value))
-        self.keys = self._check(
-            column,
-            msg("Single-key shortcuts"),
-            msg("N adds a node, V selects; only while the canvas has focus."),
-        )
-        self.keys.setChecked(preferences.single_keys)
-        self.snap = self._check(
-            column, msg("Snap to the grid and to other elements"), msg("Hold Alt while dragging to suspend snapping.")
-        )
-        self.snap.setChecked(preferences.snap)
-        self.grid = self._check(column, msg("Show the grid"), None)
-        self.grid.setChecked(preferences.grid)
+        bands = {band.value: name for band, name in _BANDS.items()}
+        self.band = self._choice(form, msg("Box selection"), bands, preferences.band.value)
+        hint = msg("N adds a node, V selects; only while the canvas has focus.")
+        self.keys = self._check(column, "single_keys", msg("Single-key shortcuts"), hint)
+        hint = msg("Hold Alt while dragging to suspend snapping.")
+        self.snap = self._check(column, "snap", msg("Snap to the grid and to other elements"), hint)
+        self.grid = self._check(column, "grid", msg("Show the grid"))
         self._section(column, msg("Startup"))
-        self.reopens = self._check(column, msg("Reopen last projects"), None)
-        self.reopens.setChecked(preferences.reopens)
+        self.reopens = self._check(column, "reopens", msg("Reopen last projects"))
         self._section(column, msg("Files"))
-        self.through = self._check(
-            column,
-            msg("Autosave every change"),
-            msg("Otherwise the file changes only when you save. A recovery copy is kept either way."),
-        )
-        self.through.setChecked(preferences.writes_through)
+        hint = msg("Otherwise the file changes only when you save. A recovery copy is kept either way.")
+        self.through = self._check(column, "writes_through", msg("Autosave every change"), hint)
         column.addStretch(1)
 
     def _build_appearance(self, column: QVBoxLayout) -> None:
         preferences = self._context.preferences
         form = self._section(column, msg("Appearance"))
-        self.language = self._choice(form, msg("Language"))
-        for language in LANGUAGES:
-            self.language.addItem(LANGUAGE_NAMES[language], language)
-        self.language.setCurrentIndex(self.language.findData(preferences.language))
-        self.theme = self._choice(form, msg("Theme"))
-        for theme in Theme:
-            self.theme.addItem(self._context.text(_theme_name(theme)), theme.value)
-        self.theme.setCurrentIndex(self.theme.findData(preferences.theme.value))
-        self.size_box = self._choice(form, msg("Text size"))
-        for size in SIZES:
-            self.size_box.addItem(f"{size}\u00a0%", size)
-        self.size_box.setCurrentIndex(self.size_box.findData(preferences.size_percent))
+        self.language = self._choice(form, msg("Language"), LANGUAGE_NAMES, preferences.language)
+        self.theme = self._choice(form, msg("Theme"), _THEMES, preferences.theme.value)
+        sizes = {size: f"{size}\u00a0%" for size in SIZES}
+        self.size_box = self._choice(form, msg("Text size"), sizes, preferences.size_percent)
         form.addRow("", plain_label(self._context, msg("Takes effect after a restart."), points=9.0, role=Role.DIM))
-        self.motion = self._check(
-            column, msg("Reduced motion"), msg("Simulations advance step by step and panels change without animation.")
-        )
-        self.motion.setChecked(preferences.reduced_motion)
+        hint = msg("Simulations advance step by step and panels change without animation.")
+        self.motion = self._check(column, "reduced_motion", msg("Reduced motion"), hint)
         form = self._section(column, msg("User"))
         self.author = QLineEdit(preferences.author)
         self._row(form, msg("Your name"), self.author)
@@ -108,13 +94,7 @@ class PreferencesDialog(Dialog):
         self.language.activated.connect(self._set_language)
         self.theme.activated.connect(self._set_theme)
         self.size_box.activated.connect(self._set_size)
-        self.motion.toggled.connect(self._set_motion)
-        self.keys.toggled.connect(self._set_keys)
         self.band.activated.connect(self._set_band)
-        self.snap.toggled.connect(self._set_snap)
-        self.grid.toggled.connect(self._set_grid)
-        self.reopens.toggled.connect(self._set_reopens)
-        self.through.toggled.connect(self._set_autosave)
         self.author.editingFinished.connect(self._set_author)
 
     def _section(self, column: QVBoxLayout, title: Message) -> QFormLayout:
@@ -123,8 +103,11 @@ class PreferencesDialog(Dialog):
         extend(column, gap(4), section_head(self._context, title), fields)
         return fields
 
-    def _choice(self, form: QFormLayout, label: Message) -> QComboBox:
+    def _choice(
+        self, form: QFormLayout, label: Message, texts: Mapping[Any, Message | str], chosen: object
+    ) -> QComboBox:
         box = QComboBox()
+        set_choices(box, self._context, texts, chosen)
         self._row(form, label, box)
         return box
 
@@ -134,8 +117,11 @@ class PreferencesDialog(Dialog):
         form.addRow(name, field)
         self._fields.append(field)
 
-    def _check(self, column: QVBoxLayout, label: Message, text: Message | None) -> QCheckBox:
+    def _check(self, column: QVBoxLayout, setting: str, label: Message, text: Message | None = None) -> QCheckBox:
+        """Add a check box that shows and changes the preference of this name."""
         box = QCheckBox(self._context.text(label))
+        box.setChecked(getattr(self._context.preferences, setting))
+        box.toggled.connect(partial(setattr, self._context.preferences, setting))
         column.addWidget(box)
         self._fields.append(box)
         if text is not None:
@@ -154,34 +140,8 @@ class PreferencesDialog(Dialog):
     def _set_size(self) -> None:
         self._context.preferences.size_percent = self.size_box.currentData()
 
-    def _set_motion(self, checked: bool) -> None:
-        self._context.preferences.reduced_motion = checked
-
-    def _set_keys(self, checked: bool) -> None:
-        self._context.preferences.single_keys = checked
-
     def _set_band(self) -> None:
         self._context.preferences.band = RubberBandMode(self.band.currentData())
 
-    def _set_snap(self, checked: bool) -> None:
-        self._context.preferences.snap = checked
-
-    def _set_grid(self, checked: bool) -> None:
-        self._context.preferences.grid = checked
-
-    def _set_reopens(self, checked: bool) -> None:
-        self._context.preferences.reopens = checked
-
-    def _set_autosave(self, checked: bool) -> None:
-        self._context.preferences.writes_through = checked
-
     def _set_author(self) -> None:
         self._context.preferences.author = self.author.text().strip()
-
-
-def _theme_name(theme: Theme) -> Message:
-    return {
-        Theme.SYSTEM: msg_in("theme", "System"),
-        Theme.LIGHT: msg_in("theme", "Light"),
-        Theme.DARK: msg_in("theme", "Dark"),
-    }[theme]

@@ -1,5 +1,7 @@
 """The keyboard shortcuts dialog: lists shortcuts by menu and lets the user reassign, print and export them."""
 
+from itertools import chain
+
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import (
@@ -34,6 +36,7 @@ class ShortcutsDialog(Dialog):
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent, "shortcuts", context.text(msg("Keyboard shortcuts")), size=(560, 620))
         self._context = context
+        self._groups: dict[QTreeWidgetItem, list[QTreeWidgetItem]] = {}
         self._filter = QLineEdit()
         self._filter.setPlaceholderText(context.text(msg("Filter…")))
         self._filter.setAccessibleName(self._filter.placeholderText())
@@ -109,6 +112,7 @@ class ShortcutsDialog(Dialog):
 
     def _fill(self) -> None:
         kept = self._selected_action()
+        self._groups.clear()
         self.tree.clear()
         for group in key_groups(self._context.preferences.own_keys):
             self._add_group(group)
@@ -119,34 +123,24 @@ class ShortcutsDialog(Dialog):
         text = self._context.text
         head = QTreeWidgetItem(self.tree, [text(group.title).upper(), ""])
         head.setForeground(0, self._context.colour(Role.FAINT))
+        self._groups[head] = []
         for line in group.lines:
             item = QTreeWidgetItem(head, [text(line.what), text(line.keys)])
             item.setData(0, _ID, line.action_id)
+            self._groups[head].append(item)
         head.setExpanded(True)
 
     def _select_action(self, action_id: str) -> None:
-        for group in range(self.tree.topLevelItemCount()):
-            head = self.tree.topLevelItem(group)
-            for line in range(0 if head is None else head.childCount()):
-                item = None if head is None else head.child(line)
-                if item is not None and action_id and item.data(0, _ID) == action_id:
-                    self.tree.setCurrentItem(item)
+        for item in chain.from_iterable(self._groups.values()):
+            if action_id and item.data(0, _ID) == action_id:
+                self.tree.setCurrentItem(item)
 
     def _apply_filter(self, typed: str) -> None:
         needle = folded(typed.strip())
-        for index in range(self.tree.topLevelItemCount()):
-            head = self.tree.topLevelItem(index)
-            if head is None:
-                continue
-            shown = 0
-            for line in range(head.childCount()):
-                item = head.child(line)
-                if item is None:
-                    continue
-                fits = needle in folded(f"{item.text(0)} {item.text(1)}")
-                item.setHidden(not fits)
-                shown += fits
-            head.setHidden(not shown)
+        for head, items in self._groups.items():
+            for item in items:
+                item.setHidden(needle not in folded(f"{item.text(0)} {item.text(1)}"))
+            head.setHidden(all(item.isHidden() for item in items))
         chosen = self.tree.currentItem()
         if chosen is not None and chosen.isHidden():  # otherwise a shortcut could be assigned to a hidden action
             self.tree.selectionModel().clear()

@@ -46,8 +46,7 @@ class VersionChangeDialog(Dialog):
                 self.era.addItem(facts(era).label, era)
         self.era.setCurrentIndex(self.era.count() - 1)
         self.summary_label = plain_label(context, "", role=Role.DIM, wrap=True)
-        self.table = FactTable(context, "eraFindings")
-        self.table.setAccessibleName(context.text(msg("New and resolved findings")))
+        self.table = FactTable(context, "eraFindings", msg("New and resolved findings"))
         headings = msg_in("column", "Change"), msg("Rule"), msg("Description")
         self.table.facts.show([FactCell(context.text(heading)) for heading in headings], ())
         text = msg("No findings are added or resolved.")
@@ -129,11 +128,3 @@ class VersionChangeDialog(Dialog):
     def _fit_table(self) -> None:
         self.table.set_widths(_WIDTHS, stretch=2)
         self.table.fit_heights({2: self.table.viewport().width() - sum(_WIDTHS)})
-
-
-def show_version_change(controller: DocumentController, context: AppContext, window: QWidget) -> None:
-    """Open the dialog for the current variant, unless it has no nodes."""
-    design = controller.design
-    if design is None or not design.nodes:
-        return
-    VersionChangeDialog(controller, context, design, window).open_once()

@@ -11,8 +11,8 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import stem_of_variant
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of, write_failure
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
@@ -58,10 +58,8 @@ class VariantExport(QObject):
         job = self._job(design, target.suffix.lower().removeprefix("."))
         if job is None:
             known = (".svg", ".pdf", ".png", ".drawio", ".graphml")
-            self._notify(
-                msg("{name} must have one of the extensions {known}.", name=target.name, known=known),
-                NoticeSeverity.ERROR,
-            )
+            text = msg("{name} must have one of the extensions {known}.", name=target.name, known=known)
+            self._controller.notify(Notice(text, NoticeSeverity.ERROR))
             return
         name = msg("Writing {name}", name=target.name)
         self._context.tasks.submit(f"export {target}", job, partial(self._save, target), name=name)
@@ -75,10 +73,7 @@ class VariantExport(QObject):
         try:
             write_atomically(content, target)
         except OSError as error:
-            reason = error.strerror or ""
-            self._notify(
-                msg("{name} could not be written: {reason}.", name=target.name, reason=reason), NoticeSeverity.ERROR
-            )
+            self._controller.notify(Notice(write_failure(error, target), NoticeSeverity.ERROR))
             return
         self._controller.notify(
             export_notice(msg("The diagram was exported to {name}.", name=target.name), warnings, target)
@@ -111,6 +106,3 @@ class VariantExport(QObject):
         folder = Path(self._context.preferences.last_folder)
         name = f"{stem_of_variant(self._controller)}.{extension}"
         ask_save_path(self._window, self._context.text(title), folder / name, filters, chosen=self.write)
-
-    def _notify(self, message: Message, severity: NoticeSeverity) -> None:
-        self._controller.notify(Notice(message, severity))

@@ -39,8 +39,7 @@ class CapacityTable(QWidget):
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self.table = FactTable(context, "capacity")
-        self.table.setAccessibleName(context.text(msg_in("section", "Capacity")))
+        self.table = FactTable(context, "capacity", msg_in("section", "Capacity"))
         names = (
             (msg("Node"), False),
             (msg("Site"), False),
@@ -87,8 +86,7 @@ class CapacityTable(QWidget):
         table.fit_headings(widths)
         taken = sum(widths.values())
         table.fit_heights({_LAST: max(_WIDTHS[1], table.viewport().width() - taken)})
-        high = sum(table.rowHeight(row) for row in range(len(table.facts.rows)))
-        table.setFixedHeight(high + table.horizontalHeader().height() + 2)
+        table.fix_height_to_rows()
 
     def _widths(self, columns: Sequence[int]) -> dict[int, int]:
         """Return widths that keep headings on one line if the last column still fits; otherwise headings wrap."""

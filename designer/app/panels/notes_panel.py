@@ -1,5 +1,7 @@
 """The Notes panel: the variant's description and its canvas notes."""
 
+from functools import partial
+
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
@@ -28,7 +30,6 @@ class NotesPanel(QWidget):
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self._actions = actions
         self.description = named(CommitArea(), "description", context.text(msg("Variant description")))
         TextLimit(self.description, context, Design, "description")
         hint = msg("Describe the purpose of this variant and the reasons for its design.")
@@ -39,7 +40,7 @@ class NotesPanel(QWidget):
             context, msg("No notes yet. Add one to annotate the diagram."), role=Role.DIM, wrap=True
         )
         self._none.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
-        self._add = push_button(context, msg("Add a note"), self._add_note)
+        self._add = push_button(context, msg("Add a note"), partial(actions.trigger, "insert.note"))
         description = (section_head(context, msg("Variant description")), grows(self.description, 2))
         notes = (section_head(context, msg("Notes on the canvas")), grows(self.notes, 3), grows(self._none, 3))
         self.setLayout(column(*description, *notes, aligned(self._add, LEFT), margins=PADDING, spacing=6))
@@ -70,6 +71,3 @@ class NotesPanel(QWidget):
 
     def _select(self, item: QListWidgetItem) -> None:
         self._controller.select((str(item.data(_ID)),))
-
-    def _add_note(self) -> None:
-        self._actions.trigger("insert.note")

@@ -1,7 +1,6 @@
 """The sizing of the shown variant's links, CPUs, licences and costs, each value with its derivation."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QResizeEvent
 
 from designer.analysis.bom.sizing import SizingRow, line_sizes, purchase_sizes
 from designer.app.services.context import AppContext
@@ -19,23 +18,17 @@ class SizingTable(FactTable):
     """As tall as its rows, so that it scrolls together with the table above."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "sizing")
+        super().__init__(context, "sizing", msg("Links, CPUs, licences and costs"))
         self._context = context
-        self.setAccessibleName(context.text(msg("Links, CPUs, licences and costs")))
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         names = msg("Links and licences"), msg("Value"), msg("Basis")
         self.facts.show(tuple(FactCell(context.text(name)) for name in names), ())
-        self._fit()
+        self.fit()
 
     def show_design(self, design: Design | None, prices: PriceList = NO_PRICES) -> None:
         sizes = () if design is None else (*line_sizes(design), *purchase_sizes(design, prices))
         self.facts.change([self._row(sized) for sized in sizes])
-        self._fit()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        if event.size().width() != event.oldSize().width():
-            self._fit()
+        self.fit()
 
     def _row(self, sized: SizingRow) -> FactRow:
         title, reason = self._context.text(sized.title), self._context.text(sized.reason)
@@ -48,10 +41,9 @@ class SizingTable(FactTable):
             next(iter(sized.subjects), ""),
         )
 
-    def _fit(self) -> None:
+    def fit(self) -> None:
         room = self.viewport().width()
         name, figure = (room * share // 100 for share in _SHARES)
         self.set_widths((name, figure, 0), stretch=2)
         self.fit_heights({0: name, 1: figure, 2: room - name - figure})
-        high = sum(self.rowHeight(number) for number in range(len(self.facts.rows)))
-        self.setFixedHeight(high + self.horizontalHeader().height() + 2)
+        self.fix_height_to_rows()

@@ -46,8 +46,8 @@ class VoteTable(QWidget):
         self._context = context
         self._reasons: dict[str, Message] = {}
         """By fault expression."""
-        self.members = FactTable(context, "vote-members")
-        self.losses = FactTable(context, "vote-losses")
+        self.members = FactTable(context, "vote-members", msg("Members and their votes"))
+        self.losses = FactTable(context, "vote-losses", msg("Votes left after a failure"))
         text = context.text
         self.members.facts.show(
             (
@@ -67,8 +67,6 @@ class VoteTable(QWidget):
             ),
             (),
         )
-        self.members.setAccessibleName(text(msg("Members and their votes")))
-        self.losses.setAccessibleName(text(msg("Votes left after a failure")))
         self.why = hint_label(context)
         self.why.setContentsMargins(PADDING, 4, PADDING, 6)
         self.why.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)

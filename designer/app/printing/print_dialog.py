@@ -17,10 +17,10 @@ from designer.app.printing.print_job import PrintJob, preselect_paper
 from designer.app.printing.print_request import DiagramPrintRequest, picture_pages
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
-from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.dialog import Dialog
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
+from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, plain_label, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -141,8 +141,8 @@ class PrintDialog(Dialog):
 
     def _build_paper(self) -> QWidget:
         self.paper, self.across = ChoiceBox(), ChoiceBox()
-        for paper in SheetSize:
-            self.paper.addItem(paper.value, paper.value)
+        usual = self._context.preferences.paper or _default_paper()
+        set_choices(self.paper, self._context, {paper.value: paper.value for paper in SheetSize}, usual)
         self.across.addItem(self._context.text(msg("on one sheet")), 1)
         for number in range(2, _MAX_SHEETS_ACROSS + 1):
             wide = msg_n("{n} sheet wide", "{n} sheets wide", number)
@@ -153,16 +153,11 @@ class PrintDialog(Dialog):
         return self._paper_options
 
     def _fill(self, subject: ImageSubject | None) -> None:
-        if self._controller.design is not None:
-            for candidate, text in _SUBJECTS.items():
-                if self._pictures.has(candidate):
-                    self.subject.addItem(self._context.text(text), candidate.value)
-        for profile in Profile:
-            self.subject.addItem(self._context.text(profile.heading), profile.value)
+        pictures = {} if self._controller.design is None else _SUBJECTS
+        titles = {kind.value: title for kind, title in pictures.items() if self._pictures.has(kind)}
+        titles |= {profile.value: profile.heading for profile in Profile}
         wanted = self._ready.order.profile.value if subject is None else subject.value
-        self.subject.setCurrentIndex(max(0, self.subject.findData(wanted)))
-        usual = self._context.preferences.paper or _default_paper()
-        self.paper.setCurrentIndex(max(0, self.paper.findData(usual)))
+        set_choices(self.subject, self._context, titles, wanted)
         for box in (self.subject, self.paper, self.across):
             box.currentIndexChanged.connect(self._generate_pages)
 

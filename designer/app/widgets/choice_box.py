@@ -1,8 +1,14 @@
-"""A combo box that elides its text and ignores the mouse wheel."""
+"""Filling combo boxes, and one that elides its text and ignores the mouse wheel."""
+
+from collections.abc import Mapping
+from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QPaintEvent, QWheelEvent
 from PySide6.QtWidgets import QComboBox, QSizePolicy, QStyle, QStyleOptionComboBox, QStylePainter, QWidget
+
+from designer.app.services.context import AppContext
+from designer.base.texts import Message
 
 _GAP = 6
 """Pixels between the icon and the text."""
@@ -38,3 +44,18 @@ class ChoiceBox(QComboBox):
         painter.setPen(self.palette().color(self.foregroundRole()))
         painter.drawText(area.adjusted(2, 0, -2, 0), int(Qt.AlignmentFlag.AlignVCenter), text)
         painter.end()
+
+
+def set_choices(box: QComboBox, context: AppContext, texts: Mapping[Any, Message | str], chosen: object = None) -> None:
+    """Replace the entries, whose keys become their item data, and select ``chosen`` if it is among them."""
+    box.clear()
+    for key, text in texts.items():
+        box.addItem(context.text(text), key)
+    if chosen is not None:
+        choose(box, chosen)
+
+
+def choose(box: QComboBox, key: object) -> None:
+    """Select the entry with this key, if there is one."""
+    if (at := box.findData(key)) >= 0:
+        box.setCurrentIndex(at)

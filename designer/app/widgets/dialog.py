@@ -50,6 +50,12 @@ class Dialog(QDialog):
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.open()
 
+    def bring_up(self) -> None:
+        """Show the dialog modelessly, in front and with the focus."""
+        self.show()
+        self.raise_()
+        self.activateWindow()
+
     def lay_out(self, *parts: QWidget, acting: Sequence[QPushButton], ending: Sequence[QPushButton]) -> None:
         """Stack the parts above a button row, with ``acting`` on the left and ``ending`` on the right."""
         self.setLayout(column(*parts, row(*acting, STRETCH, *ending), margins=16, spacing=12))

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, QRect, QRectF, QSize, Qt
-from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPalette, QPen
+from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPalette, QPen, QResizeEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QHeaderView,
@@ -19,9 +19,10 @@ from PySide6.QtWidgets import (
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.item_views import set_up_for_reading
-from designer.app.widgets.parts import ROW
+from designer.app.widgets.parts import ROW, named
 from designer.app.widgets.wrapped_text import fits, paint_lines, wrap_text
 from designer.base.record import record
+from designer.base.texts import Message
 from designer.drawing.graphics.ink import Face, Role
 
 Index = QModelIndex | QPersistentModelIndex
@@ -232,11 +233,12 @@ class FactDelegate(QStyledItemDelegate):
 class FactTable(QTableView):
     """A read-only table with row selection."""
 
-    def __init__(self, context: AppContext, name: str) -> None:
+    def __init__(self, context: AppContext, name: str, title: Message | str = "") -> None:
+        """``name`` is the object name and ``title`` the accessible name."""
         super().__init__()
         self.facts = FactModel(self)
         self.painter = FactDelegate(context, self)
-        self.setObjectName(name)
+        named(self, name, context.text(title))
         self.setModel(self.facts)
         self.setItemDelegate(self.painter)
         self.setShowGrid(False)
@@ -257,6 +259,18 @@ class FactTable(QTableView):
         colours = self.palette()
         colours.setColor(QPalette.ColorRole.Highlight, context.colour(Role.PRIMARY_TINT))
         self.setPalette(colours)
+
+    def fit(self) -> None:
+        """Adapt the columns and rows to a new width; subclasses do."""
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        if event.size().width() != event.oldSize().width():
+            self.fit()
+
+    def fix_height_to_rows(self, edge: int = 2) -> None:
+        rows = sum(map(self.rowHeight, range(len(self.facts.rows))))
+        self.setFixedHeight(rows + self.horizontalHeader().height() + edge)
 
     def set_widths(self, widths: Sequence[int], *, stretch: int) -> None:
         """Set the column widths; the ``stretch`` column takes the remaining space."""

@@ -12,7 +12,7 @@ from designer.app.layouts import FROM_STYLE, row
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
-from designer.app.widgets.parts import icon_button, styled_label
+from designer.app.widgets.parts import icon_button, restyle, show_or_hide, styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -84,12 +84,9 @@ class NoticeStrip(QFrame):
         self._text.setText(" ".join(sentences))
         offers = ((self._action, notice.action_text), (self._other, notice.other_text))
         for button, text in offers:
-            button.setVisible(text is not None)
-            button.setText("" if text is None else self._context.text(text))
+            show_or_hide(button, self._context.text(text or ""))
         self.setProperty("tone", notice.severity.value)
-        self.setProperty("stands", notice.stands)
-        self.style().unpolish(self)
-        self.style().polish(self)
+        restyle(self, "stands", notice.stands)
         self._column.removeWidget(self)
         if notice.stands:
             self._column.addWidget(self)

@@ -63,8 +63,7 @@ class EmptyState(QWidget):
     def set_text(self, context: AppContext, title: Message, text: Message | None) -> None:
         """Replace the title and the text."""
         self.title.setText(context.text(title))
-        self.text.setText(context.text(text) if text is not None else "")
-        self.text.setVisible(text is not None)
+        show_or_hide(self.text, context.text(text or ""))
 
 
 def page_style(context: AppContext) -> str:
@@ -107,6 +106,26 @@ def plain_label(
 def hint_label(context: AppContext, text: Message | str = "", role: Role = Role.DIM) -> QLabel:
     """Create a wrapping label in small print."""
     return plain_label(context, text, points=9.0, role=role, wrap=True)
+
+
+def compact_label(context: AppContext, role: Role = Role.TEXT) -> QLabel:
+    """Create an empty wrapping label that leaves spare height to its neighbours."""
+    label = plain_label(context, "", role=role, wrap=True)
+    label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+    return label
+
+
+def show_or_hide(widget: QLabel | QPushButton, text: str) -> None:
+    """Set the text, and hide the widget if it is empty."""
+    widget.setText(text)
+    widget.setVisible(bool(text))
+
+
+def restyle(widget: QWidget, name: str, value: object) -> None:
+    """Set a property by which the style sheet selects, and apply the sheet again."""
+    widget.setProperty(name, value)
+    widget.style().unpolish(widget)
+    widget.style().polish(widget)
 
 
 def styled_label(text: str = "", *, role: str = "", wrap: bool = False) -> QLabel:

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QHBoxLayout, QListWidget, QSizePolicy, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QListWidget, QStackedWidget, QVBoxLayout, QWidget
 
 from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import ICON, PADDING, plain_label, push_button, separator
+from designer.app.widgets.parts import ICON, PADDING, compact_label, plain_label, push_button, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 
@@ -42,8 +42,7 @@ class Wizard(Dialog):
 
     def _build_column(self) -> QVBoxLayout:
         self.title = plain_label(self._context, "", points=13.0, face=Face.SEMIBOLD)
-        self.intro = plain_label(self._context, "", role=Role.DIM, wrap=True)
-        self.intro.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.intro = compact_label(self._context, Role.DIM)
         self.stack = QStackedWidget()
         head = column(self.title, self.intro, spacing=4)
         self.column = column(head, grows(self.stack), margins=(_MARGIN, _MARGIN, _MARGIN, PADDING), spacing=PADDING)

@@ -8,8 +8,8 @@ from designer import __version__
 from designer.app.dialogs.about import PARTS, AboutDialog
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.preferences import PreferencesDialog
-from designer.app.dialogs.variants.form import choose
 from designer.app.services.preferences import Theme
+from designer.app.widgets.choice_box import choose
 
 
 def test_choices_are_kept_at_once(qtbot, context, preferences):

@@ -3,8 +3,8 @@
 from pytestqt.qtbot import QtBot
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.form import choose
 from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import choose
 from designer.planning.blueprint import build
 
 

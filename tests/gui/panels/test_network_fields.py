@@ -10,7 +10,6 @@ from designer.app.canvas.platform_button import PlatformButton
 from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import needs_failable
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.form import choose
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import spoken
 from designer.app.panels.fields.field_table import sections_of
@@ -20,6 +19,7 @@ from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.tables.sheet_paste import plan_paste
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
+from designer.app.widgets.choice_box import choose
 from designer.editing.commands.network import SetNetworkLayout, SetSan
 from designer.editing.commands.properties import SetProperty
 from designer.model.era import Era

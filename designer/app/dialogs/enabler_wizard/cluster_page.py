@@ -9,7 +9,7 @@ from designer.app.layouts import extend, grid, grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, plain_label
+from designer.app.widgets.parts import PADDING, plain_label, show_or_hide
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
@@ -55,8 +55,7 @@ class ClusterPage(EnablerPage):
             variant=design.label,
             others=tuple(other.before.label for other in self._set_aside.values()),
         )
-        self.set_aside_note.setText(self._context.text(note) if self._set_aside else "")
-        self.set_aside_note.setVisible(bool(self._set_aside))
+        show_or_hide(self.set_aside_note, self._context.text(note) if self._set_aside else "")
         if design is not self._drawn:
             self._drawn = design
             self.picture.show_design(design)

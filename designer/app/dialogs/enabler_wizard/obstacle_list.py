@@ -14,7 +14,6 @@ from designer.app.widgets.parts import ICON, PADDING, Scrolled, clear, plain_lab
 from designer.app.widgets.severities import severity_name, severity_pixmap
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.undo.command import Command
 from designer.enabler.draft import Edit, EnablerDraft
 from designer.enabler.obstacles import EnablerStage, Obstacle
 from designer.model.reference.limits import Standing
@@ -85,7 +84,7 @@ class ObstacleList(QScrollArea):
             layout.addLayout(fixes)
             for fix in obstacle.fixes:
                 button = self._add_button(fixes, fix.label(draft.project), obstacle.message)
-                button.clicked.connect(partial(self._ask_fix, fix=fix))
+                button.clicked.connect(partial(self.fix_asked.emit, fix))
             fixes.addStretch(1)
 
     def _add_fixed(self, edit: Edit, *, can_undo: bool) -> None:
@@ -122,6 +121,3 @@ class ObstacleList(QScrollArea):
 
     def _source(self, sources: Message) -> QLabel:
         return plain_label(self._context, msg("Source: {source}", source=sources), points=8.5, role=Role.DIM, wrap=True)
-
-    def _ask_fix(self, *, fix: Command) -> None:
-        self.fix_asked.emit(fix)

@@ -59,8 +59,7 @@ class EnablerPage(QWidget):
         self, name: Message, headings: Sequence[Message], shares: Sequence[int], *, numeric: int | None = None
     ) -> FactTable:
         """Create an empty table; the heading of the ``numeric`` column is aligned to the right."""
-        table = FactTable(self._context, "wizard-table")
-        table.setAccessibleName(self._context.text(name))
+        table = FactTable(self._context, "wizard-table", name)
         table.facts.show(
             [FactCell(self._context.text(text), right=at == numeric) for at, text in enumerate(headings)], ()
         )

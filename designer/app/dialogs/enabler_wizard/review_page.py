@@ -1,13 +1,11 @@
 """The last page: what finishing changes, and each group's dependency tree before and after."""
 
-from PySide6.QtWidgets import QSizePolicy
-
 from designer.app.dialogs.enabler_wizard.page import EnablerPage
 from designer.app.layouts import Part, column, extend, grows, row, scroll_area
 from designer.app.panels.dependencies.tree_view import DependencyTreeView
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactRow
-from designer.app.widgets.parts import plain_label, section_head, separator
+from designer.app.widgets.parts import compact_label, section_head, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.tree import dependency_tree
 from designer.drawing.graphics.ink import Role
@@ -29,8 +27,7 @@ class ReviewPage(EnablerPage):
         before = self._tree_parts(self.before, msg_in("wizard", "Before"))
         after = self._tree_parts(self.after, msg_in("wizard", "After"))
         self.column.addLayout(row(self.groups, *before, *after, spacing=8), 1)
-        self.summary = plain_label(context, "", wrap=True)
-        self.summary.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.summary = compact_label(context)
         extend(self.column, separator(context), section_head(context, msg("What it changes")), self.summary)
         self.groups.selectionModel().currentRowChanged.connect(self._show_trees)
         self.first_control = self.groups

@@ -16,7 +16,7 @@ from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.layouts import grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
-from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
@@ -71,8 +71,7 @@ class ColumnsPage(QWidget):
         head.setDefaultSectionSize(_COLUMN_WIDTH)
         head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         head.setTextElideMode(Qt.TextElideMode.ElideRight)
-        self.unused = FactTable(context, "unusedParts")
-        self.unused.setAccessibleName(context.text(msg("Not used")))
+        self.unused = FactTable(context, "unusedParts", msg("Not used"))
         self._lay_out()
 
     def _lay_out(self) -> None:
@@ -184,10 +183,8 @@ class ColumnsPage(QWidget):
         text = self._context.text
         field = self._box(_FIELD, at)
         field.setAccessibleName(text(msg("Meaning of the column {heading}", heading=column.heading)))
-        field.addItem(text(msg("not used")), "")
-        for known in Field:
-            field.addItem(text(known.label), known.value)
-        field.setCurrentIndex(field.findData("" if column.field is None else column.field.value))
+        meanings = {"": msg("not used")} | {known.value: known.label for known in Field}
+        set_choices(field, self._context, meanings, "" if column.field is None else column.field.value)
         if column.field is None or not column.field.is_size:
             self.grid.removeCellWidget(_UNIT, at)
             return

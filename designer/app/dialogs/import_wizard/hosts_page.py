@@ -5,7 +5,7 @@ from functools import partial
 from glob import escape
 
 from PySide6.QtCore import QItemSelectionModel, Signal
-from PySide6.QtWidgets import QAbstractItemView, QListWidget, QPushButton, QSizePolicy, QSplitter, QTabWidget, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QListWidget, QPushButton, QSplitter, QTabWidget, QWidget
 
 from designer.app.dialogs.import_wizard.host_rows import (
     HOST_HEADINGS,
@@ -23,7 +23,7 @@ from designer.app.dialogs.import_wizard.shape_list import ShapeList
 from designer.app.layouts import STRETCH, column, container, grows, row, splitter
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.parts import PADDING, plain_label, secondary_button
+from designer.app.widgets.parts import PADDING, compact_label, plain_label, secondary_button, show_or_hide
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import msg, msg_n, sentences
 from designer.drawing.graphics.ink import Role
@@ -63,9 +63,8 @@ class HostsPage(QWidget):
 
     def _build(self) -> QSplitter:
         self.tabs = QTabWidget()
-        self.hosts = FactTable(self._context, "importedHosts")
+        self.hosts = FactTable(self._context, "importedHosts", msg("Hosts and their sites"))
         self.hosts.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
-        self.hosts.setAccessibleName(self._context.text(msg("Hosts and their sites")))
         self.hosts.selectionModel().selectionChanged.connect(self._update_move_buttons)
         self.hosts.doubleClicked.connect(self._swap_site)
         self.vms = FactTable(self._context, "importedVms")
@@ -90,8 +89,7 @@ class HostsPage(QWidget):
             self.movers[place] = secondary_button(self._context, text, partial(self.move_chosen, place))
         self._guide = plain_label(self._context, msg("Select hosts to reassign them"), points=9.0, role=Role.FAINT)
         buttons = row(*self.movers.values(), self._guide, STRETCH, spacing=8)
-        self.question = plain_label(self._context, "", role=Role.PENDING, wrap=True)
-        self.question.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.question = compact_label(self._context, Role.PENDING)
         return container(column(grows(self.hosts), self.question, buttons, margins=(0, 0, 0, 8)))
 
     def show_no_proposal(self) -> None:
@@ -171,8 +169,7 @@ class HostsPage(QWidget):
         asked = [*([question] if unsure else []), *(entry for entry in assumptions if "?" in entry.text)]
         if len(asked) > _MOST_QUESTIONS:
             asked[_MOST_QUESTIONS:] = [msg("Further questions are listed with the assumptions.")]
-        self.question.setText("\n".join(map(self._context.text, asked)))
-        self.question.setVisible(bool(asked))
+        show_or_hide(self.question, "\n".join(map(self._context.text, asked)))
         for place, button in self.movers.items():
             button.setEnabled(
                 bool(chosen) and (place is not HostAssignment.VM or any(host.may_be_vm for host in chosen))

@@ -13,7 +13,7 @@ from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, filter_field, plain_label, push_button
+from designer.app.widgets.parts import PADDING, filter_field, plain_label, secondary_button
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
@@ -76,10 +76,9 @@ class SelectionPage(QWidget):
         hint = msg("Filter by name, host or operating system…")
         self.filter = filter_field(self._context, hint, hint)
         self.filter.textChanged.connect(self._list_vms)
-        self.take_listed = push_button(self._context, msg("Take the listed VMs"))
-        self.leave_listed = push_button(self._context, msg("Leave them out"))
+        self.take_listed = secondary_button(self._context, msg("Take the listed VMs"))
+        self.leave_listed = secondary_button(self._context, msg("Leave them out"))
         for button in (self.take_listed, self.leave_listed):
-            button.setAutoDefault(False)
             button.clicked.connect(partial(self._tick_listed, is_taken=button is self.take_listed))
         return row(grows(self.filter), self.take_listed, self.leave_listed, spacing=8)
 

@@ -3,17 +3,18 @@
 from dataclasses import replace
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QLineEdit, QListWidget, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLineEdit, QListWidget, QWidget
 
 from designer.app.dialogs.import_wizard.selection_page import size_text
-from designer.app.dialogs.variants.form import Form, choose
+from designer.app.dialogs.variants.form import Form
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
 from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
 from designer.app.layouts import TOP, aligned, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
+from designer.app.widgets.choice_box import choose
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, plain_label, section_head
+from designer.app.widgets.parts import PADDING, compact_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, percent_text
@@ -65,8 +66,7 @@ class TargetPage(QWidget):
         self.variants = CheckList(context, msg("Variants"), _COLUMNS, {2, 3})
         self.variants.setFixedHeight(160)
         self.variants.ticked.connect(self._tick)
-        self.disks = plain_label(context, "", role=Role.DIM, wrap=True)
-        self.disks.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.disks = compact_label(context, Role.DIM)
         self.assumed = QListWidget()
         self.assumed.setAccessibleName(context.text(msg("Assumptions")))
         self.assumed.setWordWrap(True)

@@ -4,7 +4,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QWidget
 
 from designer.app.dialogs.import_wizard.columns_page import ColumnsPage
 from designer.app.dialogs.import_wizard.hosts_page import HostsPage
@@ -16,7 +16,7 @@ from designer.app.layouts import STRETCH, container, extend, grows, row
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import assign_mnemonics
-from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, plain_label
+from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, compact_label, show_or_hide
 from designer.app.widgets.wizard import Wizard
 from designer.assets.translations import others_than
 from designer.base.errors import DesignerError
@@ -99,10 +99,8 @@ class ImportWizard(Wizard):
         self.columns.changed.connect(self._read)
         for changed in (self.selection.changed, self.target.changed, self.existing.changed):
             changed.connect(self._update)
-        self.warnings = plain_label(context, "", role=Role.PENDING, wrap=True)
-        self.warnings.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self.refusal = plain_label(context, "", role=Role.FAILED, wrap=True)
-        self.refusal.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.warnings = compact_label(context, Role.PENDING)
+        self.refusal = compact_label(context, Role.FAILED)
         extend(self.column, self.warnings, self.refusal)
         self.progress = busy_bar()
         self.progress.setFixedHeight(8)
@@ -240,10 +238,8 @@ class ImportWizard(Wizard):
         self._options.setVisible(is_last)
         self.names.setVisible(is_last)
         self._destinations.setVisible(is_last and self._has_project)
-        self.warnings.setText("\n".join(map(text, self._warnings())))
-        self.warnings.setVisible(bool(self.warnings.text()))
-        self.refusal.setText(text(self._obstacle or ""))
-        self.refusal.setVisible(self._obstacle is not None)
+        show_or_hide(self.warnings, "\n".join(map(text, self._warnings())))
+        show_or_hide(self.refusal, text(self._obstacle or ""))
         self.progress.setVisible(self._busy is not None)
         can_go_on = is_read and self._obstacle is None
         self._mark_steps(place, TARGET if can_go_on else place, is_stopped=self._obstacle is not None)

@@ -7,14 +7,14 @@ from urllib.parse import quote, unquote
 
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QKeySequence, QShortcut
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QToolButton, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QToolButton, QWidget
 
 from designer.app.dialogs.manual.page_view import PageView
 from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import secondary_button, styled_label
+from designer.app.widgets.parts import filter_field, icon_button, secondary_button, styled_label
 from designer.assets.manual import INDEX, WEB_SCHEMES, page_html, sections_with
 from designer.base.texts import Message, msg, msg_in
 
@@ -63,14 +63,10 @@ class ManualViewer(Dialog):
         self.page.setFocus()
 
     def _build_bar(self) -> QHBoxLayout:
-        text = self._context.text
         self.back = self._button("arrow-left", msg_in("help", "Back"), _Key.Back, partial(self._step, -1))
         self.forward = self._button("arrow-right", msg_in("help", "Forward"), _Key.Forward, partial(self._step, 1))
         self.index = self._button("home", msg_in("help", "Contents"), "Alt+Home", partial(self.visit, INDEX))
-        self.field = QLineEdit()
-        self.field.setPlaceholderText(text(msg("Find on this page")))
-        self.field.setAccessibleName(self.field.placeholderText())
-        self.field.setClearButtonEnabled(True)
+        self.field = filter_field(self._context, msg("Find on this page"), msg("Find on this page"))
         self.field.textChanged.connect(self._find_typed)
         self.field.returnPressed.connect(self._find)
         QShortcut(QKeySequence(_Key.Find), self).activated.connect(self._focus_field)
@@ -81,10 +77,8 @@ class ManualViewer(Dialog):
         return row(self.back, self.forward, self.index, self.field, above, below, self.search_all)
 
     def _button(self, icon: str, name: Message, key: _Key | str, slot: Callable[[], None]) -> QToolButton:
-        button = QToolButton()
-        button.setIcon(self._context.icon(icon))
+        button = icon_button(self._context, icon, name)
         button.setShortcut(QKeySequence(key))
-        button.setAccessibleName(self._context.text(name))
         keys = button.shortcut().toString(QKeySequence.SequenceFormat.NativeText)
         button.setToolTip(f"{button.accessibleName()} ({keys})")
         button.clicked.connect(lambda: slot())  # noqa: PLW0108 - drops the signal's argument

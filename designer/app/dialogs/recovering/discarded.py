@@ -44,7 +44,6 @@ class DiscardedDialog(Dialog):
     def _fill(self) -> None:
         kept = find_discarded(self._folder)
         self.list.fill([entry.work for entry in kept], [_discard_time(entry) for entry in kept])
-        self.list.select_first()
         self._update_buttons()
         text = msg(
             "Kept for {days} days. The oldest items are deleted sooner if the total exceeds {size} MiB.",

@@ -34,9 +34,8 @@ class FileQuestions:
     ) -> None:
         """Ask for a path with the project extension; overwriting needs confirmation."""
         typed = partial(self._add_extension, chosen, given_up)
-        ask_save_path(self._window, self._text(title), suggested, [self._filter()], chosen=typed).rejected.connect(
-            given_up
-        )
+        dialog = ask_save_path(self._window, self._text(title), suggested, [self._filter()], chosen=typed)
+        dialog.rejected.connect(given_up)
 
     def _add_extension(self, chosen: Callable[[str], None], given_up: Callable[[], None], typed: str) -> None:
         """Append the project extension and confirm overwriting.

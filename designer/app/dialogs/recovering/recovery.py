@@ -47,7 +47,6 @@ class RecoveryDialog(Dialog):
 
     def _fill(self) -> None:
         self.list.fill(self._found, [_timestamp(work.written_at) for work in self._found])
-        self.list.select_first()
         self.list.selectAll()
 
     def _update_buttons(self) -> None:

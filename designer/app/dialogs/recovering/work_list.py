@@ -31,6 +31,7 @@ class WorkList(QListWidget):
             item = QListWidgetItem(f"{name_of(self._context, work)}    {self._context.text(note)}")
             item.setToolTip(str(work.origin or ""))
             self.addItem(item)
+        self.setCurrentRow(0)
 
     def chosen(self) -> tuple[Recoverable, ...]:
         """Return the selected items in list order."""
@@ -42,9 +43,6 @@ class WorkList(QListWidget):
         if not 0 <= row < len(self._works):
             return
         compare_with_file(self._context, self._works[row], self.item(row).text(), self)
-
-    def select_first(self) -> None:
-        self.setCurrentRow(0)
 
 
 def compare_with_file(context: AppContext, work: Recoverable, name: str, parent: QWidget) -> None:

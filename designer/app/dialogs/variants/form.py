@@ -104,12 +104,6 @@ class Form(QWidget):
             box.setCurrentIndex(next((at for key in (chosen, fallback) if (at := box.findData(key)) >= 0), 0))
 
 
-def choose(box: QComboBox, key: str) -> None:
-    """Select the entry with this key, if there is one."""
-    if (at := box.findData(key)) >= 0:
-        box.setCurrentIndex(at)
-
-
 class PreviewDialog(Dialog):
     """Fields on the left and the resulting design on the right. A refusal is shown and disables the main button."""
 

@@ -6,7 +6,8 @@ from typing import cast
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QStandardItemModel
 
-from designer.app.dialogs.variants.form import Form, choose
+from designer.app.dialogs.variants.form import Form
+from designer.app.widgets.choice_box import choose
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text, microseconds
 from designer.help.choice_labels import name_of_choice

@@ -1,7 +1,6 @@
 """The Baseline menu: save a baseline, restore a variant from one, or remove one."""
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -40,13 +39,12 @@ class BaselineMenu(QToolButton):
         self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         self.setToolTip(context.text(msg("Saves a snapshot of all variants, to compare with later")))
         menu = QMenu(self)
-        self.keep = QAction(context.icon("flag"), context.text(msg("Save baseline…")), self)
-        self.restore = QAction(context.icon("history"), context.text(msg("Restore this variant")), self)
-        self.remove = QAction(context.icon("trash"), context.text(msg("Remove this baseline")), self)
+        self.keep = menu.addAction(context.icon("flag"), context.text(msg("Save baseline…")))
+        self.restore = menu.addAction(context.icon("history"), context.text(msg("Restore this variant")))
+        self.remove = menu.addAction(context.icon("trash"), context.text(msg("Remove this baseline")))
         self.keep.triggered.connect(self.keep_asked)
         self.restore.triggered.connect(self._restore)
         self.remove.triggered.connect(self._remove)
-        menu.addActions([self.keep, self.restore, self.remove])
         self.setMenu(menu)
         self.show_side(None)
 

@@ -50,7 +50,6 @@ class JointPlayer(Panel):
 
     def __init__(self, context: AppContext, pictures: VariantPictures) -> None:
         super().__init__(padding=1, spacing=0)
-        self.setObjectName("card")
         self._context = context
         self._pictures = pictures
         self._scenario: Scenario | None = None

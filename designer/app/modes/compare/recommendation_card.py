@@ -193,7 +193,7 @@ class RecommendationCard(QWidget):
             if risk.effect is not None:
                 play = self._link(msg("Play this failure"), "playRisk")
                 play.setAccessibleDescription(self._context.text(risk.cause))
-                play.clicked.connect(partial(self._play, recommendation.design, risk.effect.event))
+                play.clicked.connect(partial(self.play_requested.emit, recommendation.design, risk.effect.event))
                 layout.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
         extend(self._texts, gap(UNIT), aligned(link, LEFT), risks)
         risks.hide()
@@ -249,9 +249,6 @@ class RecommendationCard(QWidget):
     def _adopt(self) -> None:
         if self._recommendation is not None:
             self._controller.run(RecommendDesign(self._recommendation.design))
-
-    def _play(self, design_id: str, event: str) -> None:
-        self.play_requested.emit(design_id, event)
 
     def _add_variant(self, command: Command) -> None:
         if self._controller.run(command):

@@ -164,8 +164,8 @@ class DocumentPage(QWidget):
         self.settings.order_changed.connect(self.refresh)
         self.settings.status_decided.connect(self._on_status_decided)
         self.settings.export.clicked.connect(self.export_pdf)
-        self.settings.export_word.clicked.connect(self._export_word)
-        self.settings.export_excel.clicked.connect(self._export_excel)
+        self.settings.export_word.clicked.connect(partial(self.export, "docx"))
+        self.settings.export_excel.clicked.connect(partial(self.export, "xlsx"))
         self.chapters.picked.connect(self._go_to_chapter)
         across = splitter(outline, centre, self.settings)
         across.setHandleWidth(1)
@@ -241,12 +241,6 @@ class DocumentPage(QWidget):
         path = self.ask_path(kind)
         if path is not None:
             self.export_to(path, kind)
-
-    def _export_word(self) -> None:
-        self.export("docx")
-
-    def _export_excel(self) -> None:
-        self.export("xlsx")
 
     def _enable_export(self, *, enabled: bool) -> None:
         for button in (self.settings.export, self.settings.export_word, self.settings.export_excel):

@@ -21,9 +21,19 @@ from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of, open_file
-from designer.app.widgets.parts import PADDING, hint_label, label_for, push_button, section_head, separator
+from designer.app.widgets.choice_box import set_choices
+from designer.app.widgets.parts import (
+    PADDING,
+    hint_label,
+    label_for,
+    push_button,
+    restyle,
+    section_head,
+    separator,
+    show_or_hide,
+)
 from designer.base.errors import DesignerError
-from designer.base.texts import LANGUAGES, Language, Message, msg, msg_in
+from designer.base.texts import Language, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.help.field_labels import field_label
@@ -130,12 +140,9 @@ class DocumentSettings(QWidget):
         column.addWidget(section_head(self._context, msg("Document")))
         form = self._form(column)
         self.profile = self._choice(form, msg("Profile"))
-        for profile in Profile:
-            self.profile.addItem(self._context.text(profile.heading), profile.value)
+        set_choices(self.profile, self._context, {profile.value: profile.heading for profile in Profile})
         self.language = self._choice(form, msg("Language"))
-        for language in LANGUAGES:
-            self.language.addItem(LANGUAGE_NAMES[language], language)
-        self.language.setCurrentIndex(self.language.findData(self._context.preferences.language))
+        set_choices(self.language, self._context, LANGUAGE_NAMES, self._context.preferences.language)
         self.designs = self._choice(form, msg("Variants"))
         for box in (self.profile, self.language, self.designs):
             box.activated.connect(self.order_changed)
@@ -166,8 +173,7 @@ class DocumentSettings(QWidget):
         self.profile.currentIndexChanged.connect(self._show_number)
         self.fields["date"].setPlaceholderText(self._context.text(msg("today (YYYY-MM-DD)")))
         self.status = self._choice(form, field_label("status"))
-        for status in DocumentStatus:
-            self.status.addItem(self._context.text(STATUS[status]), status.value)
+        set_choices(self.status, self._context, {status.value: STATUS[status] for status in DocumentStatus})
         self.status.activated.connect(self._set_status)
         self._controller.open_field.wanted.connect(self._commit_pending)
         self._refusal = hint_label(self._context, role=Role.FAILED)
@@ -175,14 +181,13 @@ class DocumentSettings(QWidget):
         column.addWidget(self._refusal)
 
     def _build_texts(self, column: QVBoxLayout) -> None:
-        self.registers = push_button(
-            self._context, msg("Requirements and risks…"), self.open_registers, icon="checklist"
-        )
+        context = self._context
         tip = msg("Requirements, constraints, assumptions, risks and decisions of the document")
-        self.registers.setToolTip(self._context.text(tip))
-        self.translations = push_button(self._context, msg("Translations…"), self.open_translations, icon="language")
+        self.registers = push_button(
+            context, msg("Requirements and risks…"), self.open_registers, icon="checklist", tip=tip
+        )
         tip = msg("Translate your own texts into the document's language")
-        self.translations.setToolTip(self._context.text(tip))
+        self.translations = push_button(context, msg("Translations…"), self.open_translations, icon="language", tip=tip)
         extend(column, self.registers, self.translations)
 
     def _build_foot(self) -> QVBoxLayout:
@@ -334,12 +339,9 @@ class DocumentSettings(QWidget):
         self._show_refusal(None, field)
 
     def _show_refusal(self, text: Message | None, field: QLineEdit | None) -> None:
-        self._refusal.setText("" if text is None else self._context.text(text))
-        self._refusal.setVisible(text is not None)
+        show_or_hide(self._refusal, self._context.text(text or ""))
         if field is not None:
-            field.setProperty("refused", text is not None)
-            field.style().unpolish(field)
-            field.style().polish(field)
+            restyle(field, "refused", text is not None)
 
     def _on_document_opened(self) -> None:
         self._written.hide()
@@ -363,8 +365,6 @@ class DocumentSettings(QWidget):
         self._show_number()
         self._load_status()
         kept = self.designs.currentData() or _ALL
-        self.designs.clear()
-        self.designs.addItem(self._context.text(msg("All variants")), _ALL)
-        for design in self._controller.project.designs:
-            self.designs.addItem(design.label, design.id)
+        labels = {design.id: design.label for design in self._controller.project.designs}
+        set_choices(self.designs, self._context, {_ALL: msg("All variants"), **labels})
         self.choose_design(kept)

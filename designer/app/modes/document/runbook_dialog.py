@@ -25,18 +25,19 @@ from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.modes.document.runbook_job import RunbookOrder, generate_runbook
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
-from designer.app.widgets.dialog import Dialog
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity, write_failure
+from designer.app.widgets.choice_box import set_choices
+from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
-from designer.base.texts import LANGUAGES, Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.persistence.files import write_atomically
 from designer.runbook.dialect import Dialect, dialect_of
 
 CHANNEL = "runbook"
-_KINDS = (("md", msg("Checklist")), ("ps1", msg("PowerShell script")))
+_KINDS = {"md": msg("Checklist"), "ps1": msg("PowerShell script")}
 _ABOVE_HEADINGS = 16
 _BODY_SIZE_LEVEL = 3
 """Headings above this level are enlarged, in Qt's font size steps; Qt's own first level is twice the text size."""
@@ -80,9 +81,7 @@ class RunbookDialog(Dialog):
         try:
             write_atomically(self._data, target)
         except OSError as error:
-            reason = error.strerror or ""
-            message = msg("{name} could not be written: {reason}.", name=target.name, reason=reason)
-            self._controller.notify(Notice(message, NoticeSeverity.ERROR))
+            self._controller.notify(Notice(write_failure(error, target), NoticeSeverity.ERROR))
             return
         self._context.preferences.last_folder = str(target.parent)
         self._controller.notify(Notice(msg("Runbook written to {file}.", file=target.name), NoticeSeverity.DONE))
@@ -91,15 +90,10 @@ class RunbookDialog(Dialog):
     # Building
 
     def _fill_choices(self) -> None:
-        text = self._context.text
-        for ending, name in _KINDS:
-            self.kind.addItem(text(name), ending)
-        for dialect in Dialect:
-            self.dialect.addItem(text(dialect.label), dialect)
+        set_choices(self.kind, self._context, _KINDS)
+        set_choices(self.dialect, self._context, {dialect: dialect.label for dialect in Dialect})
         self.dialect.setCurrentIndex(list(Dialect).index(dialect_of(self._design)))
-        for language in LANGUAGES:
-            self.language.addItem(LANGUAGE_NAMES[language], language)
-        self.language.setCurrentIndex(self.language.findData(self._context.preferences.language))
+        set_choices(self.language, self._context, LANGUAGE_NAMES, self._context.preferences.language)
 
     def _build(self) -> None:
         self.checklist = QTextBrowser()
@@ -195,11 +189,3 @@ def _show_markdown(browser: QTextBrowser, text: str, line: QColor) -> None:
             lines.setBorderBrush(line)
             frame.setFormat(lines)
     browser.moveCursor(QTextCursor.MoveOperation.Start)
-
-
-def show_runbook(controller: DocumentController, context: AppContext, window: QWidget) -> None:
-    """Open the runbook dialog for the shown variant."""
-    design = controller.design
-    if design is None:
-        return
-    RunbookDialog(controller, context, design, window).open_once()

@@ -12,7 +12,7 @@ from designer.app.layouts import container, form
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import hint_label, push_button
+from designer.app.widgets.parts import hint_label, push_button, show_or_hide
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import PRINT, Role
@@ -69,8 +69,10 @@ class TemplateDialog(Dialog):
         self.setMinimumWidth(520)
         self._refusal = hint_label(context, role=Role.FAILED)
         hint = msg("A pale colour is darkened where it is used for text, so that the text stays legible.")
-        self.load, self.save = push_button(context, msg("Load…")), push_button(context, msg("Save…"))
-        self.ok, cancel = push_button(context, msg("OK"), accent=True), push_button(context, msg("Cancel"))
+        self.load = push_button(context, msg("Load…"), self._load)
+        self.save = push_button(context, msg("Save…"), self._save)
+        self.ok = push_button(context, msg("OK"), self._apply, accent=True)
+        cancel = push_button(context, msg("Cancel"), self.reject)
         self.lay_out(
             self._build_form(),
             hint_label(context, hint),
@@ -79,10 +81,6 @@ class TemplateDialog(Dialog):
             ending=(self.ok, cancel),
         )
         self.ok.setDefault(True)
-        self.load.clicked.connect(self._load)
-        self.save.clicked.connect(self._save)
-        self.ok.clicked.connect(self._apply)
-        cancel.clicked.connect(self.reject)
         controller.document_opened.connect(self.reject)
         self._show(controller.project.document.template)
 
@@ -146,8 +144,7 @@ class TemplateDialog(Dialog):
         self._refuse("")
 
     def _refuse(self, reason: Message | str) -> None:
-        self._refusal.setText(self._context.text(reason))
-        self._refusal.setVisible(bool(reason))
+        show_or_hide(self._refusal, self._context.text(reason))
 
     def _choose_logo(self, path: Path | None) -> None:
         if path is None:

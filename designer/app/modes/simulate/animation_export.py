@@ -12,8 +12,8 @@ from designer.app.modes.simulate.animation_job import AnimationOrder, write_anim
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.base.texts import Message, msg, msg_in
 from designer.report.animation.export import KINDS
 

@@ -4,6 +4,8 @@ from PySide6.QtCore import QEvent, Qt, QTimer, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QSizePolicy
 
+from designer.app.widgets.parts import restyle
+
 _PAUSE_MS = 350
 
 
@@ -40,9 +42,7 @@ class CommitLine(QLineEdit):
         if self.toolTip() != text:
             self.setToolTip(text)
         if self.property("dim") != dim:
-            self.setProperty("dim", dim)
-            self.style().unpolish(self)
-            self.style().polish(self)
+            restyle(self, "dim", dim)
 
     @property
     def is_being_typed(self) -> bool:

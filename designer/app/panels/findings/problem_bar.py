@@ -11,6 +11,7 @@ from designer.app.layouts import STRETCH, row
 from designer.app.panels.findings.problem_groups import GROUPING_NAMES, ProblemGrouping
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.parts import filter_field, push_button
 from designer.base.texts import Message, msg
 
@@ -81,9 +82,8 @@ class ProblemBar(QWidget):
 
     def _build_grouping(self) -> QComboBox:
         self.order = QComboBox()
-        for grouping, name in GROUPING_NAMES.items():
-            self.order.addItem(self._context.text(name), grouping.value)
-        self.order.setCurrentIndex(max(0, self.order.findData(self._context.preferences.problem_order)))
+        names = {grouping.value: name for grouping, name in GROUPING_NAMES.items()}
+        set_choices(self.order, self._context, names, self._context.preferences.problem_order)
         self.order.setToolTip(self._context.text(msg("Group problems by")))
         self.order.setAccessibleName(self.order.toolTip())
         self.order.currentIndexChanged.connect(self._regroup)

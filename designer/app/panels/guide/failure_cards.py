@@ -12,7 +12,7 @@ from designer.app.layouts import column, grows, row
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head
+from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head, show_or_hide
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
@@ -108,8 +108,7 @@ class FailureCard(QPushButton):
     def show_answer(self, title: Message, answer: "OverviewAnswer") -> None:
         lines = [self._context.text(line) for line in (title, answer.text, answer.note or "")]
         for label, line in zip((self.title, self.outcome, self.note), lines, strict=True):
-            label.setText(line)
-            label.setVisible(bool(line))
+            show_or_hide(label, line)
             label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)  # the card's tooltip says more
         reason = self._context.text(answer.reason)
         self.setAccessibleName(", ".join(filter(None, lines)))

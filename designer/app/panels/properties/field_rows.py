@@ -22,6 +22,7 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.parts import restyle, show_or_hide, styled_label
 from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
@@ -69,9 +70,7 @@ class FieldRow(QWidget):
         self.reset.setAccessibleName(context.text(msg("Reset to preset: {field}", field=spec.text)))
         self.reset.clicked.connect(self._ask_reset)
         self.reset.hide()
-        self.refusal = QLabel(self)
-        self.refusal.setProperty("role", "error")
-        self.refusal.setWordWrap(True)
+        self.refusal = styled_label(role="error", wrap=True)
         self.refusal.hide()
         line = row(grows(self.editor), self.reset)
         self.setLayout(column(self.label, line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
@@ -126,11 +125,8 @@ class FieldRow(QWidget):
         if message is None and not self.editor.property("refused"):
             return  # restyling takes a millisecond per field, and every click reaches all fields
         previous = self.refusal.text()
-        self.refusal.setText("" if message is None else self._context.text(message))
-        self.refusal.setVisible(message is not None)
-        self.editor.setProperty("refused", message is not None)
-        self.editor.style().unpolish(self.editor)
-        self.editor.style().polish(self.editor)
+        show_or_hide(self.refusal, self._context.text(message or ""))
+        restyle(self.editor, "refused", message is not None)
         if message is not None and previous != self.refusal.text():
             announce(self.editor, self.refusal.text())
 

@@ -29,12 +29,9 @@ class KindChoice(QWidget):
             button = QPushButton(context.icon(icon_of(members[0])), context.text(count_of(members)))
             button.setProperty("kind", "link")
             button.setToolTip(context.text(msg("Select only these to edit them together")))
-            button.clicked.connect(partial(self._choose, tuple(member.id for member in members)))
+            button.clicked.connect(partial(self.chosen.emit, tuple(member.id for member in members)))
             self.buttons.append(button)
         hint = hint_label(context, msg("To edit several elements together, choose one type:"))
         self.setLayout(
             column(hint, *(aligned(button, LEFT) for button in self.buttons), margins=(0, 4, 0, 8), spacing=2)
         )
-
-    def _choose(self, element_ids: tuple[str, ...]) -> None:
-        self.chosen.emit(element_ids)

@@ -8,7 +8,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.parts import hint_label
+from designer.app.widgets.parts import hint_label, label_for, styled_label
 from designer.base.texts import Message
 from designer.editing.commands.network import SetNetworkLayout, SetSan
 from designer.help.choice_labels import name_of_choice
@@ -48,10 +48,8 @@ class LayoutChoice(QWidget):
             part.setVisible(iscsi_misfit(platform_of(design).product) is None)
 
     def _field(self, name: str, entries: Iterable[Message | str]) -> tuple[QLabel, ChoiceBox]:
-        label, box = QLabel(self._context.text(field_label(name))), ChoiceBox()
-        label.setProperty("role", "field")
-        label.setBuddy(box)
-        box.setAccessibleName(label.text())
+        box = ChoiceBox()
+        label = label_for(box, styled_label(self._context.text(field_label(name)), role="field"))
         box.addItems([self._context.text(entry) for entry in entries])
         return label, box
 

@@ -14,7 +14,7 @@ from designer.app.panels.dependencies.tree_edits import MenuChoice, TreeEdits, f
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import secondary_button, styled_label
+from designer.app.widgets.parts import secondary_button, show_or_hide, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.dependencies.figure import DependencyItem
@@ -160,8 +160,7 @@ class ResourcesDialog(Dialog):
         self._scroll.ensureVisible(spot.x(), spot.y(), 40, 40)
 
     def _show_error(self, wrong: Message | None) -> None:
-        self.wrong.setText("" if wrong is None else self._context.text(wrong))
-        self.wrong.setVisible(wrong is not None)
+        show_or_hide(self.wrong, self._context.text(wrong or ""))
         if wrong is not None:
             announce(self, self.wrong.text())
 

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QEvent, Qt
-from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView, QWidget
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import STRETCH, column, grows, row, scroll_area
@@ -69,36 +69,23 @@ class ExplanationPane(QWidget):
 class FullHeightTable(FactTable):
     """A table for use inside a scroll area: as tall as its rows, with a minimum width for the first column."""
 
-    def __init__(self, context: AppContext, name: str, *, least: int) -> None:
-        super().__init__(context, name)
+    def __init__(self, context: AppContext, name: str, title: Message, *, least: int) -> None:
+        super().__init__(context, name, title)
         self._min_title_width = least
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
 
     def show_rows(self, headings: Sequence[FactCell], rows: Sequence[FactRow]) -> None:
         self.facts.show(headings, rows)
-        self._fit()
+        self.fit()
 
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        if event.size().width() != event.oldSize().width():
-            self._fit()
-
-    def _fit(self) -> None:
+    def fit(self) -> None:
         if self.facts.rows:
             self.fit_columns(stretch=0, least=self._min_title_width)
-        high = sum(self.rowHeight(number) for number in range(len(self.facts.rows)))
-        self.setFixedHeight(high + self.horizontalHeader().height() + 4)
+        self.fix_height_to_rows(edge=4)
 
 
 def is_enter(event: QKeyEvent) -> bool:
     return event.type() is QEvent.Type.KeyPress and event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}
-
-
-def cell_table(context: AppContext, name: str) -> FactTable:
-    """Create a table that selects single cells."""
-    table = FactTable(context, name)
-    table.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectItems)
-    return table
 
 
 def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: str) -> FactCell:

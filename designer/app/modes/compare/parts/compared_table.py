@@ -10,6 +10,7 @@ from designer.app.modes.compare.parts.compare_parts import is_enter
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import ROW
+from designer.base.texts import Message
 from designer.model.design import Design
 
 _EDGE = 2
@@ -25,9 +26,9 @@ class ComparedTable(FactTable):
     cell_entered = Signal()
     """Enter was pressed, or a cell was double-clicked."""
 
-    def __init__(self, context: AppContext, name: str, *, least: int, spare: int = 0) -> None:
+    def __init__(self, context: AppContext, name: str, title: Message, *, least: int, spare: int = 0) -> None:
         """The titles get ``least`` pixels, and up to ``spare`` more where the values stay legible."""
-        super().__init__(context, name)
+        super().__init__(context, name, title)
         self._min_title_width = least
         self._spare_title_width = spare
         self._designs: tuple[Design, ...] = ()
@@ -75,11 +76,6 @@ class ComparedTable(FactTable):
                 return high
             high += self.rowHeight(row)
         return min(room, high)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        if event.size().width() != event.oldSize().width():
-            self.fit()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if is_enter(event):

@@ -11,7 +11,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.formatting.quantities import Quantity
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.item_views import set_up_for_typing
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -98,8 +98,7 @@ class FigureTable(QTableWidget):
             item.setTextAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
             self.setItem(row, column, item)
         grades = ChoiceBox()
-        for grade, name in GRADES.items():
-            grades.addItem(text(name), grade)
+        set_choices(grades, self._context, GRADES)
         grades.setCurrentIndex(list(GRADES).index(line.grade))
         grades.setAccessibleName(text(msg("Grade: {figure}", figure=title)))
         grades.activated.connect(partial(self._on_grade_chosen, row))

@@ -29,13 +29,12 @@ class KeyTable(ComparedTable):
     """The row titles take the width that they need, and the variants share the rest."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "overviewTable", least=0)
+        super().__init__(context, "overviewTable", msg("Overview of the variants"), least=0)
         self.is_presenting = False
         self.heads = VariantHeads(context)
         self.setHorizontalHeader(self.heads)
         self.cells = _CellDelegate(context, self.heads)
         self.setItemDelegate(self.cells)
-        self.setAccessibleName(context.text(msg("Overview of the variants")))
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setSelectionMode(self.SelectionMode.NoSelection)
         self.setMouseTracking(True)

@@ -11,7 +11,7 @@ from designer.app.layouts import STRETCH, container, gap, row
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, push_button
+from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -23,10 +23,8 @@ from designer.model.project_data.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
 def enter_prices(controller: DocumentController, context: AppContext, window: QWidget) -> None:
     """Open the window's single, modeless Prices dialog."""
     dialog = window.findChild(PriceDialog) or PriceDialog(controller, context, window)
-    dialog.show()
+    dialog.bring_up()
     dialog.refresh()
-    dialog.raise_()
-    dialog.activateWindow()
     dialog.table.setFocus()
 
 
@@ -47,10 +45,8 @@ class PriceDialog(Dialog):
         pad_spin_box(self.years)
         self.example = QCheckBox(context.text(msg("Example prices")))
         self.error_label = plain_label(context, "", role=Role.FAILED, wrap=True)
-        self.undo_button = push_button(context, msg("Undo"), icon="arrow-back-up")
-        close = push_button(context, msg_in("action", "Close"), self.reject)
-        for button in (self.undo_button, close):
-            button.setAutoDefault(False)  # Enter belongs to the table
+        self.undo_button = secondary_button(context, msg("Undo"), self._history.undo, icon="arrow-back-up")
+        close = secondary_button(context, msg_in("action", "Close"), self.reject)
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
             "Parts that the variants have in equal number need no price for the ranking. "
@@ -89,7 +85,6 @@ class PriceDialog(Dialog):
         self.currency.textEdited.connect(lambda text: self._run(SetCurrency(text.strip())))
         self.years.valueChanged.connect(lambda years: self._run(SetCostPeriod(years)))
         self.example.clicked.connect(lambda checked: self._run_alone(MarkExamplePrices(checked)))
-        self.undo_button.clicked.connect(self._history.undo)
         QShortcut(QKeySequence.StandardKey.Undo, self).activated.connect(self._history.undo)
         QShortcut(QKeySequence.StandardKey.Redo, self).activated.connect(self._history.redo)
         controller.document_changed.connect(self.refresh)

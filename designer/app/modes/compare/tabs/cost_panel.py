@@ -37,8 +37,9 @@ class CostPanel(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self.table = FullHeightTable(context, "costTable", least=_TITLE_WIDTH)
-        self.table.setAccessibleName(context.text(msg("Hardware and cost of every variant")))
+        self.table = FullHeightTable(
+            context, "costTable", msg("Hardware and cost of every variant"), least=_TITLE_WIDTH
+        )
         self.empty = EmptyState(context, "coin", *_NO_PRICES)
         self.enter = push_button(context, msg("Enter prices…"), accent=True)
         self.empty.buttons.addWidget(self.enter)

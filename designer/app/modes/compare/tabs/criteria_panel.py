@@ -22,8 +22,9 @@ class CriteriaPanel(QWidget):
         super().__init__()
         self._context = context
         self._comparison: Comparison | None = None
-        self.table = ComparedTable(context, "criteriaTable", least=_TITLE_WIDTH, spare=_TITLE_SPARE)
-        self.table.setAccessibleName(context.text(msg("Criteria for every variant")))
+        self.table = ComparedTable(
+            context, "criteriaTable", msg("Criteria for every variant"), least=_TITLE_WIDTH, spare=_TITLE_SPARE
+        )
         self.table.cell_chosen.connect(self._explain)
         self._room = WholeRows(self.table)
         self.why = ExplanationPane(context)

@@ -7,19 +7,18 @@ since a baseline.
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QModelIndex, QObject, QSignalBlocker, Signal
+from PySide6.QtCore import QEvent, QObject, QSignalBlocker, Signal
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, grows, row, stack
 from designer.app.modes.compare.baseline_menu import BaselineMenu, DiffSide
-from designer.app.modes.compare.parts.compare_parts import cell_table
 from designer.app.modes.compare.tabs.difference_rows import consequence_rows, headings, rows_of
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.fact_table import FactCell, FactRow
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n
@@ -51,10 +50,8 @@ class DifferencePanel(QWidget):
         self._basis: tuple[object, ...] = ()
         self.summary_label = hint_label(context)
         self.summary_label.setContentsMargins(PADDING, 0, PADDING, 0)
-        self.table = cell_table(context, "differenceTable")
-        self.table.setSelectionBehavior(self.table.SelectionBehavior.SelectRows)
-        self.table.setAccessibleName(context.text(msg("Differences between the two variants")))
-        self.table.selectionModel().currentChanged.connect(self._choose)
+        self.table = FactTable(context, "differenceTable", msg("Differences between the two variants"))
+        self.table.selectionModel().currentChanged.connect(self._emit_markers)
         self.table.viewport().installEventFilter(self)
         text = msg("The variants are identical apart from labels and canvas positions.")
         self._stack = stack(self.table, EmptyState(context, "git-compare", msg("No differences"), text))
@@ -122,9 +119,7 @@ class DifferencePanel(QWidget):
         self._sides = {side.key: side for side in sides}
         for box in (self.first, self.second):
             with QSignalBlocker(box):
-                box.clear()
-                for side in sides:
-                    box.addItem(side.label, side.key)
+                set_choices(box, self._context, {side.key: side.label for side in sides})
         if all(key in self._sides for key in chosen):
             self._set(*chosen)
         elif self._designs:
@@ -214,9 +209,6 @@ class DifferencePanel(QWidget):
             self.table.set_widths(widths, stretch=0)
             self.table.fit_headings({2: widths[2], 3: widths[3]})
             self.table.fit_heights({0: room - sum(widths[1:]), 1: widths[1]})
-
-    def _choose(self, _index: QModelIndex) -> None:
-        self._emit_markers()
 
     def _emit_markers(self) -> None:
         pair, diff = self._pair(), self._difference

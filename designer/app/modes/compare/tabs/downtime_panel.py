@@ -31,8 +31,9 @@ class DowntimePanel(QScrollArea):
         self.setWidgetResizable(True)
         head = row(grows(section_head(context, msg("Annual downtime per VM"))), margins=(PADDING, 4, PADDING, 0))
         self.chart = ChartView(context)
-        self.figures = FullHeightTable(context, "yearTable", least=_NAME_WIDTH)
-        self.figures.setAccessibleName(context.text(msg("Annual downtime by cause, for every variant")))
+        self.figures = FullHeightTable(
+            context, "yearTable", msg("Annual downtime by cause, for every variant"), least=_NAME_WIDTH
+        )
         self.tornado = TornadoPanel(controller, context)
         self._texts = column(margins=(PADDING, 6, PADDING, 0), spacing=4)
         parts = (head, self.chart, self.figures, self.tornado, self._texts)

@@ -36,8 +36,9 @@ class FailurePanel(QWidget):
         self._context = context
         self._designs: list[Design] = []
         self._groups: dict[str, FailureGroup] = {}
-        self.table = ComparedTable(context, "failureTable", least=_TITLE_WIDTH)
-        self.table.setAccessibleName(context.text(msg("Outcome of every failure for every variant")))
+        self.table = ComparedTable(
+            context, "failureTable", msg("Outcome of every failure for every variant"), least=_TITLE_WIDTH
+        )
         self.table.cell_chosen.connect(self._explain)
         self.table.cell_entered.connect(self._play_here)
         self._room = WholeRows(self.table)

@@ -9,7 +9,7 @@ from designer.analysis.figures.memory import MemoryAfter, NodeMemory
 from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.services.context import AppContext
-from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.parts import PADDING, Scrolled, clear, hint_label, plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.charts.memory_bars import memory_bars
@@ -48,9 +48,7 @@ class MemoryPanel(QScrollArea):
         self._variants = tuple(zip(designs, memory, strict=True))
         losses = self._failure_titles()
         with QSignalBlocker(self.loss):
-            self.loss.clear()
-            for lost, title in losses.items():
-                self.loss.addItem(self._context.text(title), lost)
+            set_choices(self.loss, self._context, losses)
             known = list(losses)
             self.loss.setCurrentIndex(known.index(chosen) if chosen in known else self._worst_case_index(known))
         self._show()

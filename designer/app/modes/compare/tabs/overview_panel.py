@@ -11,7 +11,7 @@ from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button
+from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, show_or_hide
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison
@@ -101,8 +101,7 @@ class OverviewPanel(QWidget):
 
     def _show_heads(self, designs: Sequence[Design], suggested: Design | None, caveats: Sequence[Message]) -> None:
         self.table.heads.show_designs(designs, suggested)
-        self.footnote.setText(self._context.text(sentences(*caveats)) if caveats else "")
-        self.footnote.setVisible(bool(caveats))
+        show_or_hide(self.footnote, self._context.text(sentences(*caveats)) if caveats else "")
 
     def _show_targets(self, design: Design) -> None:
         self._targets_of = design.id

@@ -12,7 +12,7 @@ from designer.app.layouts import STRETCH, grows
 from designer.app.modes.compare.parts.figure_table import HOURS, SHARE, FigureRow, FigureTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.parts import hint_label, plain_label, secondary_button, section_head
+from designer.app.widgets.parts import hint_label, plain_label, secondary_button, section_head, show_or_hide
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -35,9 +35,7 @@ class _PartRow:
 def show_reliability(controller: DocumentController, context: AppContext, window: QWidget, key: str = "") -> None:
     """Open the window's single, modeless MTBF / MTTR dialog at the row for ``key``."""
     dialog = window.findChild(ReliabilityDialog) or ReliabilityDialog(controller, context, window)
-    dialog.show()
-    dialog.raise_()
-    dialog.activateWindow()
+    dialog.bring_up()
     dialog.show_key(key)
 
 
@@ -80,8 +78,7 @@ class ReliabilityDialog(Dialog):
         self.parts.show_lines([self._part_line(row) for row in rows])
         self.assumed.show_lines([_assumed_line(assumption) for assumption in known.assumptions])
         doubts = plausibility_warnings(known, reliability())
-        self.doubts.setText("\n".join(self._context.text(text) for text in doubts))
-        self.doubts.setVisible(bool(doubts))
+        show_or_hide(self.doubts, "\n".join(self._context.text(text) for text in doubts))
         self._show_buttons()
 
     def show_key(self, key: str) -> None:

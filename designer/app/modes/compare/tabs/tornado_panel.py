@@ -16,7 +16,7 @@ from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.figure_slider import FigureSlider
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, clear, hint_label, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
@@ -152,12 +152,9 @@ class TornadoPanel(QWidget):
         self.setVisible(bool(self._sensitivities))
         for filled in (self.variant, self.chart):
             filled.show()
-        shown = self.variant.currentData()
+        shown = self.variant.currentData() or self._controller.design_id
         with QSignalBlocker(self.variant):
-            self.variant.clear()
-            for sensitivity in self._sensitivities:
-                self.variant.addItem(sensitivity.label, sensitivity.design)
-            self.variant.setCurrentIndex(max(0, self.variant.findData(shown or self._controller.design_id)))
+            set_choices(self.variant, self._context, {result.design: result.label for result in outcome.value}, shown)
         self._build_results()
         self._show_variant()
 
@@ -192,9 +189,7 @@ class TornadoPanel(QWidget):
         if self._chosen not in keys:
             self._chosen = keys[0] if keys else ""
         with QSignalBlocker(self.lever):
-            self.lever.clear()
-            for lever in current.levers:
-                self.lever.addItem(self._context.text(lever.title), lever.key)
+            set_choices(self.lever, self._context, {lever.key: lever.title for lever in current.levers})
         self._trial.setVisible(bool(keys))
         self._show_lever()
         self._draw()

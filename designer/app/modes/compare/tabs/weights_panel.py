@@ -9,7 +9,16 @@ from designer.app import layouts
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, container, grid, grows
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, clear, hint_label, pad_spin_box, plain_label, push_button, section_head
+from designer.app.widgets.parts import (
+    PADDING,
+    clear,
+    hint_label,
+    pad_spin_box,
+    plain_label,
+    push_button,
+    section_head,
+    show_or_hide,
+)
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.weights import WeightedRanking, order_text, range_text, weigh
@@ -94,9 +103,7 @@ class WeightsPanel(QScrollArea):
         self.reset.setEnabled(any(weighed.weight != DEFAULT_WEIGHT for weighed in ranking.criteria))
         labels = {design: self._label(design) for group in ranking.order for design in group}
         self.order.setText(text(order_text(ranking, labels)))
-        why = self._why_text(ranking)
-        self.why.setVisible(why is not None)
-        self.why.setText("" if why is None else text(why))
+        show_or_hide(self.why, text(self._why_text(ranking) or ""))
         for weighed in ranking.criteria:
             self.ranges[weighed.criterion].setText(text(range_text(weighed, labels)))
         silent = tuple(self._titles[name] for name in ranking.silent)

@@ -14,7 +14,8 @@ from designer.app.modes.simulate.scenarios.event_catalogue import (
     kind_name,
 )
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import filter_field, hint_label, named, pad_spin_box, plain_label
+from designer.app.widgets.choice_box import set_choices
+from designer.app.widgets.parts import filter_field, hint_label, named, pad_spin_box, plain_label, show_or_hide
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
@@ -163,13 +164,9 @@ class EventChooser(QWidget):
     def _refresh_categories(self) -> None:
         kept = self.sort.currentData()
         present = {happening.sort for happening, _ in self._all(self._kind())}
+        names = {sort.value: category_name(sort) for sort in EventCategory if sort in present}
         with QSignalBlocker(self.sort):
-            self.sort.clear()
-            self.sort.addItem(self._context.text(msg("Everything")), "")
-            for sort in EventCategory:
-                if sort in present:
-                    self.sort.addItem(self._context.text(category_name(sort)), sort.value)
-            self.sort.setCurrentIndex(max(0, self.sort.findData(kept)))
+            set_choices(self.sort, self._context, {"": msg("Everything"), **names}, kept)
         self._show()
 
     def _show(self) -> None:
@@ -207,8 +204,7 @@ class EventChooser(QWidget):
             text = msg("No matching events in this design.")
         elif more > 0:
             text = msg_n("and {n} more: search by name", "and {n} more: search by name", more)
-        self.rest.setText(self._context.text(text))
-        self.rest.setVisible(bool(text))
+        show_or_hide(self.rest, self._context.text(text))
 
     def _on_selection_changed(self) -> None:
         chosen = self.happening()

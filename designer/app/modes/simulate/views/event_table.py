@@ -40,8 +40,7 @@ class EventTable(QWidget):
         self._rows: tuple[FactRow, ...] = ()
         self._shown: tuple[int, ...] = ()
         self._place = -1
-        self.table = FactTable(context, "eventTable")
-        self.table.setAccessibleName(context.text(msg("Steps of the run")))
+        self.table = FactTable(context, "eventTable", msg("Steps of the run"))
         self.filter = filter_field(context, msg("Filter events"), msg("Filter events…"))
         self.filter.setObjectName("eventFilter")
         self.filter.setMinimumWidth(110)

@@ -5,13 +5,7 @@ from PySide6.QtWidgets import QWidget
 from designer.analysis.caveats import Result, caveats
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column
-from designer.app.modes.simulate.views.run_facts import (
-    KIB_PER_MIB,
-    RunFacts,
-    outcome_text,
-    vm_role,
-    vm_text,
-)
+from designer.app.modes.simulate.views.run_facts import KIB_PER_MIB, RunFacts, outcome_text, vm_role, vm_text
 from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -110,8 +104,7 @@ class EndingTable(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self.table = FactTable(context, "endingTable")
-        self.table.setAccessibleName(context.text(msg("Final state of the run")))
+        self.table = FactTable(context, "endingTable", msg("Final state of the run"))
         self.setLayout(column(self.table))
 
     def show_run(self, facts: RunFacts) -> None:

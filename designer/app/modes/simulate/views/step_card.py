@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 from designer.analysis.sources import cited
 from designer.app.layouts import STRETCH, column
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, plain_label, section_head
+from designer.app.widgets.parts import PADDING, plain_label, section_head, show_or_hide
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.timeline import Step
@@ -37,5 +37,4 @@ class StepCard(QWidget):
 
     def _fill(self, label: QLabel, text: Message | str) -> None:
         shown = self._context.text(text)
-        label.setText(shown)
-        label.setVisible(bool(shown))
+        show_or_hide(label, shown)
