@@ -120,7 +120,7 @@ def test_a_refusal_travels_in_the_outcome(qtbot: QtBot) -> None:
     (outcome,) = taker.outcomes
     assert outcome.refusal is not None
     assert outcome.refusal.code == "no-way"
-    assert not outcome.is_good
+    assert outcome.value is None
 
 
 @pytest.mark.logs_warnings

@@ -32,7 +32,7 @@ def test_a_run_goes_on_at_its_moment_in_another_language(open_window, workspace)
     assert page is not window.pages.simulate
     assert page.moment.step is step
     assert page.view.card.what.text() != before
-    assert workspace.controller.moment_us == step.time_us
+    assert page.moment.time_us == step.time_us
 
 
 def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, qapp):

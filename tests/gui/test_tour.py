@@ -75,7 +75,7 @@ def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: 
 
     assert window.tour.step is None
     assert controller.mode is Mode.SIMULATE
-    qtbot.waitUntil(lambda: controller.moment_us > 0, timeout=_WAIT_MS)
+    qtbot.waitUntil(lambda: window.pages.simulate.playback.cursor.time_us > 0, timeout=_WAIT_MS)
     assert {node.os for node in controller.design.nodes} == {Era.W2025}
     _seen(shell).checks.check_now()
     qtbot.waitUntil(lambda: not controller.judgement.is_stale, timeout=_WAIT_MS)

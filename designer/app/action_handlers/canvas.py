@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtCore import QObject, QPoint, Signal
+from PySide6.QtCore import QPoint, Signal
 from PySide6.QtGui import QCursor, QGuiApplication
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -11,6 +11,7 @@ from designer.app.canvas.screenshots import ImageExport
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.document.document_controller import DocumentController
+from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
@@ -42,7 +43,7 @@ from designer.model.note import Note
 from designer.model.witness import Witness
 
 
-class CanvasHandlers(QObject):
+class CanvasHandlers(WindowPart):
     """Handles the canvas actions. Each change to the document is a single command."""
 
     layers_asked = Signal()
@@ -51,11 +52,8 @@ class CanvasHandlers(QObject):
     def __init__(
         self, controller: DocumentController, context: AppContext, canvas: DesignCanvas, window: QWidget
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._canvas = canvas
-        self._window = window
         self._actions: ActionSet | None = None
         self.pictures = ImageExport(controller, context, canvas, window)
 

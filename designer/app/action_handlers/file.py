@@ -1,28 +1,26 @@
 """Action handlers for the File menu: new cluster wizard, version history, export, print, quit."""
 
 from collections.abc import Callable
-from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.screenshots import ImageExport, ImageSubject
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.window_part import WindowPart
 from designer.app.files.document_files import DocumentFiles
 from designer.app.files.variant_export import VariantExport
 from designer.app.services.context import AppContext
 
 if TYPE_CHECKING:
-    from designer.app.dialogs.new_cluster import NewClusterDialog
     from designer.app.modes.document.document_page import DocumentPage
     from designer.app.modes.simulate.simulate_page import SimulatePage
     from designer.drawing.graphics.geometry import Rect
     from designer.drawing.graphics.scene import Scene
 
 
-class FileHandlers(QObject):
+class FileHandlers(WindowPart):
     def __init__(  # noqa: PLR0913 - the File menu reaches into each of these
         self,
         controller: DocumentController,
@@ -35,9 +33,7 @@ class FileHandlers(QObject):
         window: QWidget,
     ) -> None:
         """``document`` and ``simulate`` return the pages of these modes, which are built lazily."""
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._files = files
         self._pictures = pictures
         self._document = document
@@ -45,7 +41,6 @@ class FileHandlers(QObject):
         self._exports = VariantExport(
             controller, context, window, still=self._frame_shown, view=lambda: pictures.shown_view
         )
-        self._window = window
 
     def bind(self, actions: ActionSet) -> None:
         files = self._files
@@ -73,7 +68,7 @@ class FileHandlers(QObject):
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
         dialog = NewClusterDialog(self._context, self._window)
-        dialog.accepted.connect(partial(self._make_from, dialog))
+        dialog.accepted.connect(lambda: self._files.open_made(dialog.project()))
         dialog.open()
 
     def show_versions(self) -> None:
@@ -123,6 +118,3 @@ class FileHandlers(QObject):
     def _frame_shown(self) -> "tuple[Scene, Rect] | None":
         is_shown = self._controller.mode is Mode.SIMULATE and self._simulate().shows_run
         return self._simulate().view.film_screen.still() if is_shown else None
-
-    def _make_from(self, dialog: "NewClusterDialog") -> None:
-        self._files.open_made(dialog.project())

@@ -6,11 +6,11 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
+from designer.app.document.window_part import WindowPart
 from designer.app.files.document_files import DocumentFiles
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_open_path, ask_save_path
@@ -25,17 +25,14 @@ if TYPE_CHECKING:
     from designer.app.dialogs.import_wizard.wizard import ImportWizard
 
 
-class ImportHandlers(QObject):
+class ImportHandlers(WindowPart):
     """Asks for the file, previews its contents, and imports what the user confirms."""
 
     def __init__(
         self, controller: DocumentController, context: AppContext, files: DocumentFiles, window: QWidget
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._files = files
-        self._window = window
         self.find_front: Callable[[], ImportHandlers | None] | None = None
         """Returns the handlers of the active project tab; set by the shell."""
 

@@ -3,7 +3,6 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.finding import Finding
@@ -12,6 +11,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.dialogs.waiver import WaiverDialog
 from designer.app.document.applying_fixes import apply_fix
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.window_part import WindowPart
 from designer.app.panels.side_panels import SidePanels
 from designer.app.services.context import AppContext
 from designer.editing.commands.variants import AddWaiver, RemoveWaiver
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from designer.app.dialogs.waiver import WaiverDialog
 
 
-class ProblemHandlers(QObject):
+class ProblemHandlers(WindowPart):
     """Serves the panels that list findings and their keyboard shortcuts."""
 
     def __init__(
@@ -34,12 +34,9 @@ class ProblemHandlers(QObject):
         panels: SidePanels,
         window: QWidget,
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._canvas = canvas
         self._panels = panels
-        self._window = window
         panels.each.subjects_shown.connect(self.show_subjects)
         panels.each.fix_asked.connect(self.show_fix)
         panels.each.waive_asked.connect(self.ask_waiver)

@@ -3,13 +3,14 @@
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QSize, Qt, Signal
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QAction, QKeySequence, QResizeEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
+from designer.app.document.window_part import WindowPart
 from designer.app.layouts import STRETCH, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import styled_label
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 _WIDEST, _EDGES = 168, 28
 
 
-class SearchHandlers(QObject):
+class SearchHandlers(WindowPart):
     """Opens the command palette. Relays its signals so that they can be connected before it is built."""
 
     scenario_wanted = Signal(object)
@@ -42,12 +43,9 @@ class SearchHandlers(QObject):
         canvas: DesignCanvas,
         window: QWidget,
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._actions = actions
         self._canvas = canvas
-        self._window = window
 
     @cached_property
     def box(self) -> "CommandPalette":

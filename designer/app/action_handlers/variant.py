@@ -3,12 +3,13 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QDate, QObject, Qt
+from PySide6.QtCore import QDate, Qt
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
+from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.base.errors import DesignerError
@@ -34,14 +35,11 @@ if TYPE_CHECKING:
     from designer.model.project import Project
 
 
-class VariantHandlers(QObject):
+class VariantHandlers(WindowPart):
     """Adds, renames, recommends and removes variants."""
 
     def __init__(self, controller: DocumentController, context: AppContext, window: QWidget) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
-        self._window = window
+        super().__init__(controller, context, window)
         self._dialog: NewClusterDialog | None = None
         self._sweep: SweepDialog | None = None
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
@@ -11,6 +11,7 @@ from designer.app.canvas.picture_view import ZOOM_STEP, PictureView
 from designer.app.canvas.presenter import fill_screen
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.services.preferences import Theme
@@ -22,7 +23,7 @@ _LANGUAGES: dict[str, Language] = {"view.language_en": "en", "view.language_cs":
 _SIZES = {"view.text_larger": 1, "view.text_smaller": -1, "view.text_usual": 0}
 
 
-class ViewHandlers(QObject):
+class ViewHandlers(WindowPart):
     """Zoom, grid, theme, language, modes and tools. Nothing here changes the document."""
 
     restart_asked = Signal()
@@ -37,12 +38,9 @@ class ViewHandlers(QObject):
         window: QWidget,
     ) -> None:
         """``of_run`` returns the diagram view of Simulate mode, which is built lazily."""
-        super().__init__(window)
+        super().__init__(controller, context, window)
         self._of_run = of_run
-        self._controller = controller
-        self._context = context
         self._canvas = canvas
-        self._window = window
         self._actions: ActionSet | None = None
 
     def bind(self, actions: ActionSet) -> None:

@@ -219,11 +219,8 @@ class Menus(QWidget):
             menu.addSeparator()
         for placeable in offered:
             action = menu.addAction(self._context.icon(placeable.icon), self._context.text(placeable.text))
-            action.triggered.connect(partial(self._choose, placeable))
+            action.triggered.connect(partial(self.placeable_chosen.emit, placeable))
         return menu
-
-    def _choose(self, placeable: Placeable) -> None:
-        self.placeable_chosen.emit(placeable)
 
     def _temporary_menu(self, groups: _Groups) -> QMenu:
         menu = self._menu("")

@@ -144,11 +144,8 @@ class PaletteRail(QToolBar):
 
     def _offer(self, menu: QMenu, placeable: Placeable) -> QAction:
         action = menu.addAction(self._context.icon(placeable.icon), shown(self._context.text(placeable.text)))
-        action.triggered.connect(partial(self._choose, placeable))
+        action.triggered.connect(partial(self.chosen.emit, placeable))
         return action
-
-    def _choose(self, placeable: Placeable) -> None:
-        self.chosen.emit(placeable)
 
 
 def mime_of(entry: Placeable | str) -> QMimeData:

@@ -25,7 +25,7 @@ class TaskIndicator(QWidget):
         self.cancel = QToolButton()
         self.cancel.setText(context.text(msg("Cancel")))
         self.cancel.setAutoRaise(True)
-        self.cancel.clicked.connect(self._cancel)
+        self.cancel.clicked.connect(context.tasks.cancel_shown)
         self.setLayout(row(STRETCH, self.name, self.bar, self.cancel, spacing=8))
         self._timer = QTimer(self, interval=_POLL_MS)
         self._timer.timeout.connect(self._show_progress)
@@ -47,6 +47,3 @@ class TaskIndicator(QWidget):
         self.bar.setValue(percent)
         self.bar.show()
         self.cancel.show()
-
-    def _cancel(self) -> None:
-        self._context.tasks.cancel_shown()

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QSizePolicy, QTabBar, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, aligned, container, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import icon_button
+from designer.app.widgets.parts import icon_button, named
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import ReorderDesigns
@@ -39,9 +39,7 @@ class VariantTabs(QWidget):
         self._shown: object = None
         self._context = context
         self.setFixedHeight(_HEIGHT)
-        self._bar = _Bar()
-        self._bar.setObjectName("variants")
-        self._bar.setAccessibleName(context.text(msg("Variants")))
+        self._bar = named(_Bar(), "variants", context.text(msg("Variants")))
         self._bar.setExpanding(False)
         self._bar.setMovable(True)
         self._bar.setUsesScrollButtons(True)

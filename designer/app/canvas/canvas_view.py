@@ -44,7 +44,6 @@ class CanvasView(PictureView):
     """A tool that is not busy has handled a mouse press."""
     menu_asked = Signal(object, object)
     """A context menu is requested: global position, :class:`Point` in scene coordinates."""
-    focus_changed = Signal(bool)
     selection_menu_asked = Signal()
     """The menu key was pressed while a tool is active."""
     tip_asked = Signal(object, object)
@@ -259,14 +258,9 @@ class CanvasView(PictureView):
             self._tool.leave()
         super().leaveEvent(event)
 
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        super().focusInEvent(event)
-        self.focus_changed.emit(True)
-
     def focusOutEvent(self, event: QFocusEvent) -> None:
         self._space_held = False
         super().focusOutEvent(event)
-        self.focus_changed.emit(False)
 
     def focusNextPrevChild(self, forward: bool) -> bool:
         """Keep Tab on the canvas while the tool has a next element for it; F6 leaves."""

@@ -4,13 +4,14 @@ from enum import StrEnum
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QMimeData, QObject
+from PySide6.QtCore import QMimeData
 from PySide6.QtGui import QGuiApplication, QImage
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import stem_of_variant
+from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, write_failure
@@ -33,17 +34,14 @@ class ImageSubject(StrEnum):
     SELECTION = "selection"
 
 
-class ImageExport(QObject):
+class ImageExport(WindowPart):
     """Exports the diagram as displayed, without hidden layers, in the print palette."""
 
     def __init__(
         self, controller: DocumentController, context: AppContext, canvas: DesignCanvas, window: QWidget
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, window)
         self._canvas = canvas
-        self._window = window
 
     @property
     def shown_view(self) -> View:

@@ -18,7 +18,6 @@ class GlossaryDialog(Dialog):
 
     def __init__(self, context: AppContext, parent: QWidget | None = None, *, sought: str = "") -> None:
         super().__init__(parent, "glossary", context.text(msg("Glossary")), size=(560, 620))
-        self._context = context
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.field = QLineEdit()
         self.field.setPlaceholderText(context.text(msg("Filter…")))

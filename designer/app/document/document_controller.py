@@ -93,8 +93,6 @@ class DocumentController(QObject):
     """A :class:`CheckResult`."""
     timeline_changed = Signal(object)
     """The :class:`Timeline` of the current run, or None."""
-    moment_changed = Signal(object)
-    """The time of the run that is shown, in microseconds."""
     mode_changed = Signal(str)
     """The :class:`Mode` now in use."""
     path_changed = Signal(object)
@@ -117,7 +115,6 @@ class DocumentController(QObject):
         self._selection: tuple[str, ...] = ()
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
         self._timeline: Timeline | None = None
-        self._moment_us = 0
         self._mode = Mode.DESIGN
         self._release: WeakMethod[Callable[[], bool]] | None = None
         self.layers = LayerChoice(self)
@@ -173,11 +170,6 @@ class DocumentController(QObject):
     def timeline(self) -> "Timeline | None":
         """The run that Simulate shows."""
         return self._timeline
-
-    @property
-    def moment_us(self) -> int:
-        """The time of the run that is shown, in microseconds."""
-        return self._moment_us
 
     @property
     def mode(self) -> Mode:
@@ -276,7 +268,7 @@ class DocumentController(QObject):
         self._design_id = _first_design(project)
         self._selection = ()
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
-        self._timeline, self._moment_us = None, 0
+        self._timeline = None
         self.document_opened.emit()
         self.path_changed.emit(path)
         self.design_shown.emit(self._design_id)
@@ -337,15 +329,9 @@ class DocumentController(QObject):
         self.findings_changed.emit(judgement)
 
     def set_timeline(self, timeline: "Timeline | None") -> None:
-        """Show another run from its start, or none."""
-        self._timeline, self._moment_us = timeline, 0
+        """Show another run, or none."""
+        self._timeline = timeline
         self.timeline_changed.emit(timeline)
-        self.moment_changed.emit(0)
-
-    def set_moment(self, time_us: int) -> None:
-        if time_us != self._moment_us:
-            self._moment_us = time_us
-            self.moment_changed.emit(time_us)
 
     def notify(self, notice: Notice) -> None:
         """Show a notice in the message strip."""

@@ -3,12 +3,13 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import display_name
 from designer.app.document.file_watch import FileWatch
+from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.base.errors import DesignerError
@@ -16,7 +17,7 @@ from designer.base.texts import msg
 from designer.persistence.files import load
 
 
-class ExternalChanges(QObject):
+class ExternalChanges(WindowPart):
     """Presents the state of a :class:`FileWatch`. Without a watch, the file counts as unchanged."""
 
     missing_reported = Signal()
@@ -31,10 +32,7 @@ class ExternalChanges(QObject):
         reload: Callable[[], None],
         save_as: Callable[[], None],
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
-        self._window = window
+        super().__init__(controller, context, window)
         self._reload = reload
         self._save_as = save_as
         self.watch: FileWatch | None = None
@@ -77,10 +75,7 @@ class ExternalChanges(QObject):
 
     def compare(self) -> None:
         """Show how the file on disk differs from the open project."""
-        from designer.app.dialogs.recovering.change_list import (  # noqa: PLC0415 - loads the comparison package
-            ChangeListDialog,
-            differences,
-        )
+        from designer.app.dialogs.recovering.change_list import ChangeListDialog, differences  # noqa: PLC0415 - loads the comparison package
 
         path = self._controller.path
         if path is None:

@@ -7,11 +7,12 @@ from enum import Enum
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import plain_stem
+from designer.app.document.window_part import WindowPart
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_saver import ProjectSaver, add_to_recent
 from designer.app.services.context import AppContext
@@ -52,7 +53,7 @@ class LoadRequest:
     found: Recoverable | None = None
 
 
-class ProjectLoader(QObject):
+class ProjectLoader(WindowPart):
     """Replaces the controller's document without prompting about unsaved changes; failures become notices."""
 
     recovered = Signal(object)
@@ -68,10 +69,7 @@ class ProjectLoader(QObject):
         external: ExternalChanges,
         open_salvaged: Callable[[Project], None],
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
-        self._window = window
+        super().__init__(controller, context, window)
         self._saver = saver
         self._external = external
         self._open_salvaged = open_salvaged

@@ -5,12 +5,13 @@ from functools import cached_property, partial
 from os.path import realpath
 from pathlib import Path
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.recovering.file_questions import FileQuestions
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import display_name, plain_stem
+from designer.app.document.window_part import WindowPart
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
@@ -21,7 +22,7 @@ from designer.base.texts import Message, msg
 from designer.persistence.files import save
 
 
-class ProjectSaver(QObject):
+class ProjectSaver(WindowPart):
     """Writes the document, prompting for a file name or before overwriting an external change."""
 
     saving = Signal()
@@ -32,10 +33,7 @@ class ProjectSaver(QObject):
     def __init__(
         self, controller: DocumentController, context: AppContext, window: QWidget, external: ExternalChanges
     ) -> None:
-        super().__init__(window)
-        self._controller = controller
-        self._context = context
-        self._window = window
+        super().__init__(controller, context, window)
         self._external = external
         self.is_in_a_tab: Callable[[Path], bool] = lambda _: False
         """Whether any tab has this file open; set by the shell."""

@@ -4,11 +4,11 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import stem_of_variant
+from designer.app.document.window_part import WindowPart
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
@@ -25,7 +25,7 @@ _Export = tuple[bytes, tuple[Message, ...]]
 """A file's content, and the warnings about characters that could not be drawn."""
 
 
-class VariantExport(QObject):
+class VariantExport(WindowPart):
     """Asks for a file name and exports in the format of its extension."""
 
     def __init__(
@@ -38,12 +38,9 @@ class VariantExport(QObject):
         view: Callable[[], View] = lambda: View.OVERVIEW,
     ) -> None:
         """``still`` returns a frame and its area while an image is to show that instead of the variant."""
-        super().__init__(window)
+        super().__init__(controller, context, window)
         self._still = still
         self._view = view
-        self._controller = controller
-        self._context = context
-        self._window = window
 
     def ask_picture(self) -> None:
         self._ask(msg("Export image…"), ("SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)"), "svg")

@@ -5,7 +5,6 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer, QUrl, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QShowEvent
@@ -45,9 +44,6 @@ from designer.drawing.graphics.scene import Scene
 from designer.persistence.codec import decode
 from designer.planning.advice import advised, todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, build
-
-if TYPE_CHECKING:
-    from designer.app.dialogs.new_cluster import NewClusterDialog
 
 _STARTS: tuple[tuple[tuple[int, int], Message], ...] = (
     (
@@ -187,7 +183,7 @@ class WelcomePage(QWidget):
             (msg("Compare…"), "compare", False),
             (msg("Discard"), "discard", False),
         ):
-            button = push_button(self._context, text, self._choose_recovery, accent=accent)
+            button = push_button(self._context, text, partial(self.recovery_requested.emit, choice), accent=accent)
             button.setObjectName(f"recovery:{choice}")
             line.addWidget(button)
         banner.hide()
@@ -211,7 +207,7 @@ class WelcomePage(QWidget):
             picture = scene_of(self._context, build(replace(blueprint, wording=words)))
             card = DesignCard(self._context, blueprint.label, text, picture)
             card.setObjectName(f"start:{blueprint.label}")
-            card.clicked.connect(self._start)
+            card.clicked.connect(partial(self.new_requested.emit, blueprint))
             self.cards.append(card)
         self.open = push_button(self._context, msg("Open…"), self.open_requested, icon="folder-open")
         tip = msg("Size a new cluster from an RVTools export or a list of VMs")
@@ -219,7 +215,8 @@ class WelcomePage(QWidget):
             self._context, msg("Import an inventory…"), self.import_requested, icon="file-import", tip=tip
         )
         self.generate = push_button(self._context, msg("New cluster wizard…"), self._generate, icon="wand")
-        self.empty = push_button(self._context, msg("Empty project"), self._start_empty, icon="file", accent=True)
+        start_empty = partial(self.new_requested.emit, None)
+        self.empty = push_button(self._context, msg("Empty project"), start_empty, icon="file", accent=True)
         self.empty.setObjectName("start:empty")
         drop = plain_label(self._context, msg("or drop a file here"), points=9.0, role=Role.FAINT)
         buttons = row(self.empty, self.generate, self.inventory, self.open, STRETCH, drop, spacing=8)
@@ -263,7 +260,7 @@ class WelcomePage(QWidget):
             else:
                 self._draw_sample(card, sample)
             card.setObjectName(f"sample:{sample.name}")
-            card.clicked.connect(self._open_sample)
+            card.clicked.connect(partial(self.sample_requested.emit, sample.name))
             self.samples.append(card)
             cells.addWidget(card, *divmod(place, _SAMPLES_PER_ROW))
         return column(section_head(self._context, msg("Samples")), cells, spacing=PADDING)
@@ -334,37 +331,15 @@ class WelcomePage(QWidget):
             event.acceptProposedAction()
             self.dropped.emit(paths)
 
-    def _start(self) -> None:
-        card = self.sender()
-        if isinstance(card, DesignCard):
-            counts, _ = _STARTS[self.cards.index(card)]
-            self.new_requested.emit(_start_blueprint(*counts))
-
-    def _start_empty(self) -> None:
-        self.new_requested.emit(None)
-
     def _generate(self) -> None:
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
         dialog = NewClusterDialog(self._context, self)
-        dialog.accepted.connect(partial(self._accept_wizard, dialog))
+        dialog.accepted.connect(lambda: self.new_requested.emit(dialog.project()))
         dialog.open_once()
-
-    def _accept_wizard(self, dialog: "NewClusterDialog") -> None:
-        self.new_requested.emit(dialog.project())
-
-    def _open_sample(self) -> None:
-        card = self.sender()
-        if isinstance(card, QAbstractButton):
-            self.sample_requested.emit(card.objectName().removeprefix("sample:"))
 
     def _open_recent(self, item: QListWidgetItem) -> None:
         self.path_requested.emit(str(item.data(_PATH)))
-
-    def _choose_recovery(self) -> None:
-        button = self.sender()
-        if isinstance(button, QAbstractButton):
-            self.recovery_requested.emit(button.objectName().removeprefix("recovery:"))
 
     def _show_recent_menu(self) -> None:
         if self.recent.currentRow() < 0:

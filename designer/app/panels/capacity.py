@@ -40,17 +40,10 @@ class CapacityTable(QWidget):
         self._controller = controller
         self._context = context
         self.table = FactTable(context, "capacity", msg_in("section", "Capacity"))
-        names = (
-            (msg("Node"), False),
-            (msg("Site"), False),
-            (msg("Installed"), True),
-            (msg("Host reserve"), True),
-            (msg("Available to VMs"), True),
-            (msg("Target memory"), True),
-            (msg("VMs"), True),
-            (msg("After a site failure"), False),
+        figures = msg("Installed"), msg("Host reserve"), msg("Available to VMs"), msg("Target memory"), msg("VMs")
+        self.table.show_headings(
+            msg("Node"), msg("Site"), *figures, msg("After a site failure"), numeric=range(2, _LAST)
         )
-        self.table.facts.show(tuple(FactCell(context.text(name), right=right) for name, right in names), ())
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.sizes = SizingTable(context)
         self._build()

@@ -74,7 +74,7 @@ class ModelTree(QWidget):
         self.tree.itemSelectionChanged.connect(self._publish_selection)
         self.tree.itemDoubleClicked.connect(self._ask_rename)
         self.tree.itemExpanded.connect(self._remember_expanded)
-        self.tree.itemCollapsed.connect(self._remember_collapsed)
+        self.tree.itemCollapsed.connect(self._remember_expanded)
         self.tree.customContextMenuRequested.connect(self._ask_menu)
         self.tree.entered_key.connect(self._enter)
         self.tree.dropped.connect(self._apply_drop)
@@ -244,11 +244,7 @@ class ModelTree(QWidget):
 
     def _remember_expanded(self, item: QTreeWidgetItem) -> None:
         if not self._is_filling:
-            self._expanded[str(item.data(0, _ID))] = True
-
-    def _remember_collapsed(self, item: QTreeWidgetItem) -> None:
-        if not self._is_filling:
-            self._expanded[str(item.data(0, _ID))] = False
+            self._expanded[str(item.data(0, _ID))] = item.isExpanded()
 
 
 def _branches(design: Design) -> _Branches:

@@ -29,7 +29,6 @@ class NotesPanel(QWidget):
     ) -> None:
         super().__init__(parent)
         self._controller = controller
-        self._context = context
         self.description = named(CommitArea(), "description", context.text(msg("Variant description")))
         TextLimit(self.description, context, Design, "description")
         hint = msg("Describe the purpose of this variant and the reasons for its design.")

@@ -19,10 +19,8 @@ class SizingTable(FactTable):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context, "sizing", msg("Links, CPUs, licences and costs"))
-        self._context = context
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        names = msg("Links and licences"), msg("Value"), msg("Basis")
-        self.facts.show(tuple(FactCell(context.text(name)) for name in names), ())
+        self.show_headings(msg("Links and licences"), msg("Value"), msg("Basis"))
         self.fit()
 
     def show_design(self, design: Design | None, prices: PriceList = NO_PRICES) -> None:

@@ -47,26 +47,10 @@ class VoteTable(QWidget):
         self._reasons: dict[str, Message] = {}
         """By fault expression."""
         self.members = FactTable(context, "vote-members", msg("Members and their votes"))
+        votes = msg_in("votes", "Configured"), msg_in("votes", "Current")
+        self.members.show_headings(msg("Member"), msg("Site"), *votes, numeric={2, 3})
         self.losses = FactTable(context, "vote-losses", msg("Votes left after a failure"))
-        text = context.text
-        self.members.facts.show(
-            (
-                FactCell(text(msg("Member"))),
-                FactCell(text(msg("Site"))),
-                FactCell(text(msg_in("votes", "Configured")), right=True),
-                FactCell(text(msg_in("votes", "Current")), right=True),
-            ),
-            (),
-        )
-        self.losses.facts.show(
-            (
-                FactCell(text(msg("Failure of"))),
-                FactCell(text(msg("Votes left")), right=True),
-                FactCell(text(msg("Needed")), right=True),
-                FactCell(text(msg("Outcome"))),
-            ),
-            (),
-        )
+        self.losses.show_headings(msg("Failure of"), msg("Votes left"), msg("Needed"), msg("Outcome"), numeric={1, 2})
         self.why = hint_label(context)
         self.why.setContentsMargins(PADDING, 4, PADDING, 6)
         self.why.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)

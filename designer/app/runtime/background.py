@@ -7,13 +7,7 @@ import logging
 import os
 import traceback
 from collections.abc import Callable
-from concurrent.futures import (
-    BrokenExecutor,
-    CancelledError,
-    Executor,
-    Future,
-    ThreadPoolExecutor,
-)
+from concurrent.futures import BrokenExecutor, CancelledError, Executor, Future, ThreadPoolExecutor
 from dataclasses import replace
 from functools import cache, partial
 from itertools import count
@@ -45,11 +39,6 @@ class JobOutcome(Generic[Result]):
     value: Result | None = None
     refusal: DesignerError | None = None
     fault: str | None = None
-
-    @property
-    def is_good(self) -> bool:
-        """Whether the job succeeded."""
-        return self.refusal is None and self.fault is None
 
     @property
     def is_cancelled(self) -> bool:

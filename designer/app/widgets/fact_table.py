@@ -1,6 +1,6 @@
 """Read-only tables: a model of styled cells, their delegate and the view."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -236,6 +236,7 @@ class FactTable(QTableView):
     def __init__(self, context: AppContext, name: str, title: Message | str = "") -> None:
         """``name`` is the object name and ``title`` the accessible name."""
         super().__init__()
+        self._context = context
         self.facts = FactModel(self)
         self.painter = FactDelegate(context, self)
         named(self, name, context.text(title))
@@ -259,6 +260,11 @@ class FactTable(QTableView):
         colours = self.palette()
         colours.setColor(QPalette.ColorRole.Highlight, context.colour(Role.PRIMARY_TINT))
         self.setPalette(colours)
+
+    def show_headings(self, *titles: Message, numeric: Container[int] = ()) -> None:
+        """Show these headings and no rows; those of the ``numeric`` columns are aligned to the right."""
+        cells = [FactCell(self._context.text(title), right=at in numeric) for at, title in enumerate(titles)]
+        self.facts.show(cells, ())
 
     def fit(self) -> None:
         """Adapt the columns and rows to a new width; subclasses do."""

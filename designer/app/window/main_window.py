@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QShowEvent
-from PySide6.QtWidgets import QMainWindow, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QMainWindow, QWidget
 
 from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
@@ -37,6 +37,7 @@ from designer.app.commands.removal_keys import RemovalGuard
 from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
+from designer.app.layouts import column, container, grows
 from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
@@ -204,15 +205,9 @@ class MainWindow(QMainWindow):
         self.variants.add_tool(self.platform)
         self.outlines = Outlines(self.canvas, controller, context)
         self._line = _line()
-        centre = QWidget()
-        column = self._column = QVBoxLayout(centre)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
         self.projects = ProjectTabs(context)
-        for widget in (self.projects, self.variants, self._line):
-            column.addWidget(widget)
-        column.addWidget(self.pages, 1)
-        self.setCentralWidget(centre)
+        self._column = column(self.projects, self.variants, self._line, grows(self.pages), spacing=0)
+        self.setCentralWidget(container(self._column))
         self.presenter = Presenter(self, self.projects)
 
     def _build_bars(self) -> None:

@@ -29,7 +29,7 @@ class DiscoveryPage(EnablerPage):
         headings: tuple[Message, ...] = (msg("Node"), msg("Site"), msg("Array"), msg("SAN paths"), msg("LUNs"))
         self.nodes = self._table(msg("Nodes"), headings, (3, 5, 7, 4, 6))
         headings = (msg("LUN"), msg("Size"), msg("Role"), msg("Access"), msg("Pair state"), msg("Other copy"))
-        self.luns = self._table(msg("LUNs"), headings, (5, 3, 2, 4, 4, 4), numeric=1)
+        self.luns = self._table(msg("LUNs"), headings, (5, 3, 2, 4, 4, 4), numeric={1})
         self.caption = ElidedLabel(role="dim")
         extend(self.column, grows(self.nodes, 2), self.caption, grows(self.luns, 3))
         self.nodes.selectionModel().currentRowChanged.connect(self._show_luns)

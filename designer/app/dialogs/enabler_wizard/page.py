@@ -1,6 +1,6 @@
 """Base class of the wizard's pages, and the parts that they share."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLabel, QPushButton, QWidget
@@ -56,13 +56,11 @@ class EnablerPage(QWidget):
         raise NotImplementedError
 
     def _table(
-        self, name: Message, headings: Sequence[Message], shares: Sequence[int], *, numeric: int | None = None
+        self, name: Message, headings: Sequence[Message], shares: Sequence[int], *, numeric: Container[int] = ()
     ) -> FactTable:
-        """Create an empty table; the heading of the ``numeric`` column is aligned to the right."""
+        """Create an empty table; the headings of the ``numeric`` columns are aligned to the right."""
         table = FactTable(self._context, "wizard-table", name)
-        table.facts.show(
-            [FactCell(self._context.text(text), right=at == numeric) for at, text in enumerate(headings)], ()
-        )
+        table.show_headings(*headings, numeric=numeric)
         ColumnShares(table, table.horizontalHeader(), shares)
         table.setMinimumHeight(80)
         return table

@@ -30,7 +30,6 @@ class BaselineMenu(QToolButton):
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
         super().__init__(parent)
         self._controller = controller
-        self._context = context
         self._side: DiffSide | None = None
         self.setObjectName("baselineMenu")
         self.setIcon(context.icon("flag"))
@@ -39,12 +38,9 @@ class BaselineMenu(QToolButton):
         self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         self.setToolTip(context.text(msg("Saves a snapshot of all variants, to compare with later")))
         menu = QMenu(self)
-        self.keep = menu.addAction(context.icon("flag"), context.text(msg("Save baseline…")))
-        self.restore = menu.addAction(context.icon("history"), context.text(msg("Restore this variant")))
-        self.remove = menu.addAction(context.icon("trash"), context.text(msg("Remove this baseline")))
-        self.keep.triggered.connect(self.keep_asked)
-        self.restore.triggered.connect(self._restore)
-        self.remove.triggered.connect(self._remove)
+        self.keep = menu.addAction(context.icon("flag"), context.text(msg("Save baseline…")), self.keep_asked.emit)
+        self.restore = menu.addAction(context.icon("history"), context.text(msg("Restore this variant")), self._restore)
+        self.remove = menu.addAction(context.icon("trash"), context.text(msg("Remove this baseline")), self._remove)
         self.setMenu(menu)
         self.show_side(None)
 

@@ -342,9 +342,8 @@ class ComparePage(QWidget):
 
     def _ask_scenario(self) -> None:
         dialog = JointScenarioDialog(self._context, self._controller.project, self._designs(), self)
-        dialog.finished.connect(lambda _result: dialog.deleteLater())
         dialog.accepted.connect(lambda: self._play_scenario(dialog.scenario))
-        dialog.open()
+        dialog.open_once()
 
     def _play_scenario(self, scenario: Scenario | None) -> None:
         if scenario is not None:

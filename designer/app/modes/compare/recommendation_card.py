@@ -274,9 +274,8 @@ class RecommendationCard(QWidget):
             translations_of(self._comparison, here, others),
             self,
         )
-        dialog.finished.connect(lambda _result: dialog.deleteLater())
         dialog.accepted.connect(lambda: self._record(dialog.command(project.priorities.weights)))
-        dialog.open()
+        dialog.open_once()
 
     def _record(self, command: AddRegisterEntry) -> None:
         if self._controller.run(command):

@@ -3,11 +3,12 @@
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QObject, QTimer
+from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QProgressDialog, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.file_names import stem_of_variant
+from designer.app.document.window_part import WindowPart
 from designer.app.modes.simulate.animation_job import AnimationOrder, write_animation
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.runtime.background import JobOutcome
@@ -22,15 +23,12 @@ _POLL_MS = 100
 _PERCENT = 100
 
 
-class AnimationExport(QObject):
+class AnimationExport(WindowPart):
     """Asks for a file and writes it in the format of its extension, in the window's language and theme."""
 
     def __init__(self, controller: DocumentController, context: AppContext, view: RunView, parent: QWidget) -> None:
-        super().__init__(parent)
-        self._controller = controller
-        self._context = context
+        super().__init__(controller, context, parent)
         self._view = view
-        self._parent = parent
         self.progress: QProgressDialog | None = None
         self._poll = QTimer(self, interval=_POLL_MS)
         self._poll.timeout.connect(self._show_progress)
@@ -44,7 +42,7 @@ class AnimationExport(QObject):
         stem = stem_of_variant(self._controller, self._view.title)
         suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
         filters = [f"{kind.upper()} (*.{kind})" for kind in KINDS]
-        ask_save_path(self._parent, self._context.text(msg("Export animation…")), suggested, filters, chosen=self.write)
+        ask_save_path(self._window, self._context.text(msg("Export animation…")), suggested, filters, chosen=self.write)
 
     def write(self, path: str) -> None:
         facts, target, context = self._view.facts, Path(path), self._context
@@ -65,7 +63,7 @@ class AnimationExport(QObject):
     def _open_progress(self, text: str) -> None:
         self._close_progress()
         cancel = self._context.text(msg_in("action", "Cancel"))
-        self.progress = QProgressDialog(text, cancel, 0, 0, self._parent)
+        self.progress = QProgressDialog(text, cancel, 0, 0, self._window)
         self.progress.setWindowTitle(self._context.text(msg("Export animation…")).removesuffix("…"))
         self.progress.setMinimumWidth(360)
         self.progress.setAutoReset(False)

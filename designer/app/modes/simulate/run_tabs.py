@@ -18,7 +18,6 @@ class RunTabs(QTabWidget):
 
     def __init__(self, context: AppContext, playback: Playback) -> None:
         super().__init__()
-        self._context = context
         self._playback = playback
         self._shown: tuple[RunFacts, Moment] | None = None
         self.setDocumentMode(True)

@@ -1,6 +1,6 @@
 """The widgets that show a run: the film, the transport row and, on request, the details."""
 
-from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QAction, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
@@ -34,9 +34,6 @@ _LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.
 
 class RunView(QWidget):
     """Keeps all its parts at the playback's cursor. The owner connects the buttons that start another run."""
-
-    moment_shown = Signal(object)
-    """The simulated time that is shown, in microseconds."""
 
     def __init__(self, context: AppContext, playback: FilmPlayback) -> None:
         super().__init__()
@@ -151,7 +148,6 @@ class RunView(QWidget):
         timeline, step = facts.timeline, self._playback.pace.step_of(cursor)
         opening = Moment(0, timeline.steps[0], timeline.start, ())
         self.moment = moment = opening if step < 0 else timeline.moment(step, cursor.time_us)
-        self.moment_shown.emit(moment.time_us)
         self.numbers.show_figures(facts.figures(cursor.step, moment))
         if step != self._step:
             self._step = step

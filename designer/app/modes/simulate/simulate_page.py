@@ -212,7 +212,6 @@ class SimulatePage(QWidget):
         self.scenarios.chosen.connect(self.run_scenario)
         self.scenarios.rows.installEventFilter(self.view)
         view = self.view
-        view.moment_shown.connect(self._controller.set_moment)
         view.film_screen.caption.next_action.clicked.connect(self._take_next_action)
         view.branch_list.chosen.connect(self._show_branch)
         self.canvas.clicked.connect(self._select_clicked)

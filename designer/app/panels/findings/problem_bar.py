@@ -1,6 +1,6 @@
 """The toolbar of the problems list: filters, grouping and actions on the selected finding."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction
@@ -26,10 +26,6 @@ def offers_wizard(finding: Finding) -> bool:
 
 class ProblemBar(QWidget):
     changed = Signal()
-    fix_asked = Signal()
-    wizard_asked = Signal()
-    accept_asked = Signal()
-    explain_asked = Signal()
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -43,12 +39,10 @@ class ProblemBar(QWidget):
         self.accepted = self._switch(msg("Accepted findings"))
         kinds = QPushButton(context.text(msg("Show")))
         kinds.setMenu(self._kinds)
-        self.wizard = self._button(msg("Wizard…"), msg("Open the Cluster Enabler wizard"), self.wizard_asked.emit)
-        self.fix = self._button(msg("Fix…"), msg("Preview the quick fix"), self.fix_asked.emit)
-        self.accept = self._button(
-            msg("Accept…"), msg("Accept the finding with a justification, or revoke its waiver"), self.accept_asked.emit
-        )
-        self.explain = self._button(msg("Explain"), msg("Show the remedy and sources (F1)"), self.explain_asked.emit)
+        self.wizard = self._button(msg("Wizard…"), msg("Open the Cluster Enabler wizard"))
+        self.fix = self._button(msg("Fix…"), msg("Preview the quick fix"))
+        self.accept = self._button(msg("Accept…"), msg("Accept the finding with a justification, or revoke its waiver"))
+        self.explain = self._button(msg("Explain"), msg("Show the remedy and sources (F1)"))
         buttons = (self.wizard, self.fix, self.accept, self.explain)
         self.setLayout(row(self.filter, kinds, self._build_grouping(), STRETCH, *buttons, margins=(8, 3), spacing=6))
         self.wizard.hide()
@@ -100,7 +94,7 @@ class ProblemBar(QWidget):
         action.toggled.connect(self.changed)
         return action
 
-    def _button(self, text: Message, tip: Message, slot: Callable[[], None]) -> QPushButton:
-        button = push_button(self._context, text, slot, tip=tip)
+    def _button(self, text: Message, tip: Message) -> QPushButton:
+        button = push_button(self._context, text, tip=tip)
         button.setEnabled(False)
         return button

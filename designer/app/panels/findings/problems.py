@@ -160,10 +160,10 @@ class ProblemsPanel(QWidget):
 
     def _connect_signals(self) -> None:
         self.bar.changed.connect(self._refresh)
-        self.bar.fix_asked.connect(self.ask_fix)
-        self.bar.wizard_asked.connect(self.wizard_asked)
-        self.bar.accept_asked.connect(self.ask_accept)
-        self.bar.explain_asked.connect(self.explain)
+        self.bar.fix.clicked.connect(self.ask_fix)
+        self.bar.wizard.clicked.connect(self.wizard_asked)
+        self.bar.accept.clicked.connect(self.ask_accept)
+        self.bar.explain.clicked.connect(self.explain)
         self.table.itemSelectionChanged.connect(self._update_actions)
         self.table.itemSelectionChanged.connect(self._show_chosen)
         self.table.itemClicked.connect(self._show_again)

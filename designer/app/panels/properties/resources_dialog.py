@@ -13,6 +13,7 @@ from designer.app.panels.dependencies.tree_canvas import DependencyCanvas
 from designer.app.panels.dependencies.tree_edits import MenuChoice, TreeEdits, fill_menu
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import secondary_button, show_or_hide, styled_label
 from designer.base.errors import DesignerError
@@ -35,13 +36,11 @@ class ResourcesDialog(Dialog):
     def __init__(
         self, controller: DocumentController, context: AppContext, group_id: str, parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "resources", size=(980, 680))
         self._controller = controller
         self._context = context
         self._group_id = group_id
         self._history = DialogHistory(controller, self)
-        self.setObjectName("resources")
-        self.resize(980, 680)
         self.canvas = DependencyCanvas(context)
         self._scroll = scroll_area(self.canvas, sideways=True)
         self._scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -146,9 +145,8 @@ class ResourcesDialog(Dialog):
         if further is None:
             self.kind.addItem(text(msg("built-in")))
         else:
-            for kind in FurtherKind:
-                self.kind.addItem(text(name_of_choice(kind)), kind.value)
-            self.kind.setCurrentIndex(self.kind.findData(further.kind.value))
+            names = {kind.value: name_of_choice(kind) for kind in FurtherKind}
+            set_choices(self.kind, self._context, names, further.kind.value)
         self.expression.setText(text(self.canvas.tree.expression(resource) or msg("No dependencies")))
         for widget in (self.name, self.kind, self.rename, self.remove):
             widget.setEnabled(further is not None)

@@ -73,7 +73,7 @@ def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
     assert page.facts.timeline.outcome is RunOutcome.STOPPED, "one vote of three is no majority"
 
 
-def test_stepping_moves_moment_table_and_card_together(page, controller):
+def test_stepping_moves_moment_table_and_card_together(page):
     page.run_scenario(MIGRATION)
     for _ in range(6):
         page.playback.step_forward()
@@ -82,7 +82,7 @@ def test_stepping_moves_moment_table_and_card_together(page, controller):
     assert page.moment.step is step
     assert page.view.tabs.events._shown[page.view.tabs.events.table.painter.marked_row] == 5
     assert page.view.card.what.text() == page._context.text(step.text)
-    assert controller.moment_us == step.time_us
+    assert page.moment.time_us == step.time_us
 
 
 def test_the_list_of_steps_wraps_its_texts_and_gives_times_without_trailing_zeros(page):

@@ -58,9 +58,8 @@ class ForkChooser(QObject):
         """Open the dialog with all events."""
         dialog = ForkDialog(self._context, design, scenario, at_ms, parent=self._window)
         dialog.accepted.connect(partial(self._on_accepted, dialog))
-        dialog.finished.connect(dialog.deleteLater)
         self.dialog = dialog
-        dialog.open()
+        dialog.open_once()
 
     def _on_accepted(self, dialog: "ForkDialog") -> None:
         action = dialog.action()

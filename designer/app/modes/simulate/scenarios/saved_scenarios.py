@@ -8,11 +8,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import row
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
-from designer.app.modes.simulate.scenarios.standard_scenarios import (
-    LONGEST_NAME,
-    has_same_events,
-    scenario_title,
-)
+from designer.app.modes.simulate.scenarios.standard_scenarios import LONGEST_NAME, has_same_events, scenario_title
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import PADDING, push_button
@@ -60,8 +56,7 @@ class SavedScenarios(QWidget):
         if design is not None and scenario is not None:
             dialog = ScenarioDialog(self._context, design, scenario, self._list.moves, parent=self)
             dialog.accepted.connect(partial(self._replace, dialog))
-            dialog.finished.connect(dialog.deleteLater)
-            dialog.open()
+            dialog.open_once()
 
     def _replace(self, dialog: ScenarioDialog) -> None:
         if self._controller.run(ReplaceScenario(dialog.scenario())):

@@ -24,13 +24,12 @@ class ScenarioDialog(Dialog):
     def __init__(
         self, context: AppContext, design: Design, scenario: Scenario, moves: Iterable[Movement], *, parent: QWidget
     ) -> None:
-        super().__init__(parent)
+        is_saved = scenario.id != AD_HOC_ID
+        title = msg("Saved scenario") if is_saved else msg("Combine failures")
+        super().__init__(parent, "scenario", context.text(title), size=(720, 660))
         self._context = context
-        self._is_saved = scenario.id != AD_HOC_ID
+        self._is_saved = is_saved
         self._original = scenario
-        self.setObjectName("scenario")
-        self.setWindowTitle(context.text(msg("Saved scenario") if self._is_saved else msg("Combine failures")))
-        self.resize(720, 660)
         self.name = QLineEdit(scenario.name)
         self.name.setMaxLength(LONGEST_NAME)
         self.note = QPlainTextEdit(scenario.note)

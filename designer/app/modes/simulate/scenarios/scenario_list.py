@@ -174,8 +174,7 @@ class ScenarioList(QWidget):
             dialog.accepted.connect(partial(self._choose_combined, dialog))
             if self._selected is not None:
                 dialog.rejected.connect(partial(self.select, self._selected))
-            dialog.finished.connect(dialog.deleteLater)
-            dialog.open()
+            dialog.open_once()
 
     def _choose_combined(self, dialog: ScenarioDialog) -> None:
         self._combined = dialog.scenario()

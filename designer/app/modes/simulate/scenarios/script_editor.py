@@ -42,7 +42,7 @@ class ScriptEditor(QWidget):
         self._design: Design | None = None
         self._actions: list[Action] = []
         self.chooser = EventChooser(context)
-        self.lines = QTableWidget(0, 2)
+        self.lines = named(QTableWidget(0, 2), "scriptLines", context.text(msg("Scenario events")))
         self._set_up_table()
         text = msg(
             "No events added: only the event selected above is simulated. Add events to combine several in one run."
@@ -135,9 +135,7 @@ class ScriptEditor(QWidget):
 
     def _set_up_table(self) -> None:
         heads = (msg("Time from start"), msg("Event"))
-        self.lines.setObjectName("scriptLines")
         self.lines.setHorizontalHeaderLabels([self._context.text(heading) for heading in heads])
-        self.lines.setAccessibleName(self._context.text(msg("Scenario events")))
         self.lines.verticalHeader().setDefaultSectionSize(32)
         set_up_for_reading(self.lines)
         self.lines.setMinimumHeight(100)

@@ -10,7 +10,6 @@ from itertools import accumulate, groupby
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import (
-    QFocusEvent,
     QFontMetricsF,
     QHelpEvent,
     QKeyEvent,
@@ -182,14 +181,6 @@ class PhaseRuler(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if not handle_playback_key(self._playback, event):
             super().keyPressEvent(event)
-
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        super().focusInEvent(event)
-        self.update()
-
-    def focusOutEvent(self, event: QFocusEvent) -> None:
-        super().focusOutEvent(event)
-        self.update()
 
     def event(self, event: QEvent) -> bool:
         """Show the tooltip of the band under the pointer."""

@@ -13,7 +13,6 @@ class StateTable(FactTable):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context, "stateTable")
-        self._context = context
 
     def clear(self) -> None:
         self.facts.show((), ())
