@@ -1,12 +1,24 @@
 """Element ids: short, readable and never random."""
 
-from collections.abc import Container
-from typing import Annotated
+from collections import Counter
+from collections.abc import Container, Iterable
+from typing import Annotated, Protocol, TypeVar
 
 from pydantic import StringConstraints
 
+from designer.base.errors import IntegrityBroken
+from designer.base.texts import msg
+
 ID_PATTERN = r"^[a-z0-9][a-z0-9-]{0,63}$"
 IdText = Annotated[str, StringConstraints(pattern=ID_PATTERN)]
+
+
+class _Identified(Protocol):
+    @property
+    def id(self) -> str: ...
+
+
+_Member = TypeVar("_Member", bound=_Identified)
 
 
 def next_id(prefix: str, taken: Container[str], *, digits: int = 0) -> str:
@@ -15,3 +27,17 @@ def next_id(prefix: str, taken: Container[str], *, digits: int = 0) -> str:
     while (candidate := f"{prefix}{number:0{digits}d}") in taken:
         number += 1
     return candidate
+
+
+def replace_by_id(members: Iterable[_Member], *replacements: _Member) -> tuple[_Member, ...]:
+    """Put each replacement in the place of the member that has its id."""
+    by_id = {replacement.id: replacement for replacement in replacements}
+    return tuple(by_id.get(member.id, member) for member in members)
+
+
+def check_unique(ids: Iterable[str]) -> None:
+    """Raise ``IntegrityBroken`` for the first id that is repeated."""
+    for repeated, count in Counter(ids).items():
+        if count > 1:
+            message = msg("The id “{id}” occurs {n} times in the project.", id=repeated, n=count)
+            raise IntegrityBroken("id-twice", message)

@@ -38,8 +38,7 @@ def print_changes(
         )
         return
     for old, new, changes, follows in compared:
-        console.line("")
-        console.say(msg("{label} since “{baseline}”:", label=new.label, baseline=baseline.name))
+        console.section(msg("{label} since “{baseline}”:", label=new.label, baseline=baseline.name))
         texts = _texts(old, new, changes, follows)
         for text in texts or [msg("no changes")]:
             console.item(text)

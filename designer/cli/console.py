@@ -59,6 +59,13 @@ class Console:
         """Add a paragraph, wrapped to the terminal width."""
         self._answer += _wrapped(self._sanitize(text), self.width) or [""]
 
+    def section(self, text: Message | str, items: Iterable[Message | str] = ()) -> None:
+        """Add an empty line, a paragraph, and the list that it introduces."""
+        self.line("")
+        self.say(text)
+        for item in items:
+            self.item(item)
+
     def item(self, text: Message | str) -> None:
         """Add a list item, wrapped with a hanging indent."""
         first, *more = _wrapped(self._sanitize(text), self.width - 2) or [""]

@@ -155,8 +155,7 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
         row for state in memory_figures(design) for row in (_memory_row(design, state, node) for node in state.nodes)
     ]
     if rows:
-        console.line("")
-        console.say(msg("Node memory:"))
+        console.section(msg("Node memory:"))
         titles = (msg("failed"), msg("node"), msg("assigned to VMs"), msg("available"), msg("pressure"), msg("state"))
         console.table(titles, rows)
     for state in memory_figures(design):
@@ -197,8 +196,7 @@ def _memory_row(design: Design, state: MemoryAfter, node: NodeMemory) -> tuple[M
 
 def _print_licences(design: Design, console: Console, prices: PriceList) -> None:
     processors = processor_count(design)
-    console.line("")
-    console.say(
+    console.section(
         msg(
             "CPUs: {sockets} with {cores} cores; up to {ratio} vCPUs per logical processor.",
             sockets=processors.sockets,

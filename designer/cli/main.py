@@ -211,8 +211,7 @@ def _print_help(console: Console) -> None:
     console.say(msg("Geocluster Designer: design, check, simulate, compare and document clusters across two sites."))
     console.line("")
     console.table((msg("command"), msg("description")), list(COMMANDS.items()))
-    console.line("")
-    console.say(msg("Run {line} for help on a command.", line=f"{PROGRAM} COMMAND --help"))
+    console.section(msg("Run {line} for help on a command.", line=f"{PROGRAM} COMMAND --help"))
 
 
 def _unknown_command(name: str) -> Message:

@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from itertools import combinations
 
 from designer.base.errors import EditRefused
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.editing.changes import ChangeSet, diff
@@ -218,9 +219,7 @@ def _short_resiliency_period(steps: FixBuilder, subjects: tuple[str, ...]) -> Me
 
 
 def _equal_votes_and_share(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
-    surplus = _surplus(steps.design)
-    for node in surplus:
-        steps.do(SetVote(steps.design_id, node.id, 0))
+    surplus = _remove_surplus_votes(steps)
     _share_at_third_site(steps)
     if not surplus:
         return msg("Put a witness at a third site")
@@ -229,23 +228,21 @@ def _equal_votes_and_share(steps: FixBuilder, subjects: tuple[str, ...]) -> Mess
 
 
 def _surplus_votes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
-    surplus = _surplus(steps.design)
-    for node in surplus:
-        steps.do(SetVote(steps.design_id, node.id, 0))
+    surplus = _remove_surplus_votes(steps)
     return msg("Remove the vote of {what}", what=steps.named(node.id for node in surplus)) if surplus else None
 
 
-def _surplus(design: Design) -> list[Node]:
-    """Return the last voting nodes by which one site outnumbers the other; empty unless two sites have votes."""
-    by_site: dict[str, list[Node]] = {}
-    for node in design.nodes:
-        by_site.setdefault(node.site, [])
-        if node.votes:
-            by_site[node.site].append(node)
-    if len(by_site) != 2 or not all(by_site.values()):
+def _remove_surplus_votes(steps: FixBuilder) -> list[Node]:
+    """Take the votes of the last nodes by which one of two voting sites outnumbers the other, and return these."""
+    by_site = group_by(steps.design.nodes, lambda node: node.site)
+    voters = [[node for node in nodes if node.votes] for nodes in by_site.values()]
+    if len(voters) != 2 or not all(voters):
         return []
-    fewer, more = sorted(by_site.values(), key=len)
-    return more[len(fewer) :]
+    fewer, more = sorted(voters, key=len)
+    surplus = more[len(fewer) :]
+    for node in surplus:
+        steps.do(SetVote(steps.design_id, node.id, 0))
+    return surplus
 
 
 def _third_site_share(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:

@@ -5,6 +5,7 @@ from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from designer.base.grouping import multimap
 from designer.model.array import LunPair
 from designer.model.link import SanLink
 from designer.model.node import Node
@@ -26,9 +27,7 @@ class Grouping:
     @cached_property
     def members(self) -> Mapping[str, tuple[str, ...]]:
         """The ids in each class, by representative."""
-        by_first: dict[str, list[str]] = {}
-        for member, first in self.of.items():
-            by_first.setdefault(first, []).append(member)
+        by_first = multimap((first, member) for member, first in self.of.items())
         return {first: tuple(members) for first, members in by_first.items()}
 
     @cached_property
@@ -103,10 +102,7 @@ class Classes:
 
     def _consistency_keys(self, users: Mapping[str, int]) -> dict[str, Hashable]:
         """Key each LUN by its consistency group's id or, for a group exclusive to one VM, by its members' positions."""
-        members: dict[str, list[str]] = {}
-        for lun in self._luns:
-            if lun.consistency_group is not None:
-                members.setdefault(lun.consistency_group, []).append(lun.id)
+        members = multimap((lun.consistency_group, lun.id) for lun in self._luns if lun.consistency_group is not None)
         beside = {lun_id: vm.luns for vm in self._vms for lun_id in vm.luns} if members else {}
         keys: dict[str, Hashable] = {}
         for group_id, lun_ids in members.items():

@@ -10,6 +10,7 @@ from pydantic import Field, model_validator
 
 from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
+from designer.base.grouping import group_by
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
 from designer.model.array import Array, ConsistencyGroup, LunPair
@@ -52,25 +53,26 @@ Element = (
 _Kind = TypeVar("_Kind", bound=Frozen)
 Link = ReplicationLink | NetworkLink | SanLink | WitnessPath
 
-COLLECTIONS: tuple[str, ...] = (
-    "sites",
-    "nodes",
-    "arrays",
-    "pools",
-    "mediators",
-    "luns",
-    "consistency_groups",
-    "vms",
-    "groups",
-    "networks",
-    "switches",
-    "replication_links",
-    "network_links",
-    "san_links",
-    "witness_paths",
-    "notes",
-)
+COLLECTION_TYPES: dict[str, type[Frozen]] = {
+    "sites": Site,
+    "nodes": Node,
+    "arrays": Array,
+    "pools": StoragePool,
+    "mediators": Mediator,
+    "luns": LunPair,
+    "consistency_groups": ConsistencyGroup,
+    "vms": VirtualMachine,
+    "groups": ResourceGroup,
+    "networks": Network,
+    "switches": Switch,
+    "replication_links": ReplicationLink,
+    "network_links": NetworkLink,
+    "san_links": SanLink,
+    "witness_paths": WitnessPath,
+    "notes": Note,
+}
 """The fields of :class:`Design` that hold elements in tuples, in the order the file and every listing use."""
+COLLECTIONS = tuple(COLLECTION_TYPES)
 
 
 class Design(Frozen):
@@ -242,10 +244,7 @@ class Design(Frozen):
 
     @cached_property
     def _san_links_by_node(self) -> dict[str, list[SanLink]]:
-        links: dict[str, list[SanLink]] = {}
-        for link in self.san_links:
-            links.setdefault(link.node, []).append(link)
-        return links
+        return group_by(self.san_links, lambda link: link.node)
 
     def elements(self) -> Iterator[Element]:
         """Every element, collection by collection in the order of :data:`COLLECTIONS`, the witness last."""

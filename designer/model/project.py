@@ -1,13 +1,12 @@
 """The project: the root value that is saved, undone, compared and printed."""
 
-from collections import Counter
 from typing import Self
 
 from pydantic import Field, model_validator
 
 from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
-from designer.base.ids import IdText
+from designer.base.ids import IdText, check_unique, replace_by_id
 from designer.base.texts import msg
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -45,17 +44,8 @@ class Project(Frozen):
 
     @model_validator(mode="after")
     def _check_integrity(self) -> Self:
-        for ids in (
-            [design.id for design in self.designs],
-            [scenario.id for scenario in self.scenarios],
-            [entry.id for entry in self.registers],
-            [baseline.id for baseline in self.kept_baselines],
-        ):
-            for identifier, count in Counter(ids).items():
-                if count > 1:
-                    raise IntegrityBroken(
-                        "id-twice", msg("The id “{id}” occurs {n} times in the project.", id=identifier, n=count)
-                    )
+        for members in (self.designs, self.scenarios, self.registers, self.kept_baselines):
+            check_unique(member.id for member in members)
         known = {design.id for design in self.designs}
         named = [self.recommended, *(scenario.design for scenario in self.scenarios)]
         for design_id in named:
@@ -94,7 +84,7 @@ class Project(Frozen):
 
     def with_design(self, design: Design) -> "Project":
         """A project in which ``design`` replaces the one with its id."""
-        return self.evolve(designs=tuple(design if other.id == design.id else other for other in self.designs))
+        return self.evolve(designs=replace_by_id(self.designs, design))
 
 
 def new_project(name: str, wording: DefaultNames, designs: tuple[Design, ...] = (), customer: str = "") -> Project:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.errors import DesignerError
+from designer.base.grouping import multimap
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import msg
@@ -334,9 +335,7 @@ def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
 
 def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMachine, ...]:
     """Distribute the VMs round-robin over the nodes of their site."""
-    nodes_by_site: dict[str, list[str]] = {}
-    for node in nodes:
-        nodes_by_site.setdefault(node.site, []).append(node.id)
+    nodes_by_site = multimap((node.site, node.id) for node in nodes)
     placed: dict[str, int] = dict.fromkeys(nodes_by_site, 0)
     vms = []
     for vm in design.vms:

@@ -1,12 +1,12 @@
 """Shorten long tables without losing a value, and move those that stay long to lettered appendices."""
 
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, zip_longest
 from math import ceil
 from string import ascii_uppercase
 
+from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.report.content import Block, Cell, Column, Facts, FigureOrigin, Paragraph, Section, Table, Text
 
@@ -61,9 +61,7 @@ def _merged(table: Table, rows: Sequence[Cells], render: Render) -> Table | None
     """Merge rows that differ only by name, keeping every name; None unless the table becomes short."""
     if any(column.least for column in table.columns):
         return None
-    names: defaultdict[Cells, list[str]] = defaultdict(list)
-    for name, *cells in rows:
-        names[tuple(cells)].append(render(_text(name)))
+    names = multimap((tuple(cells), render(_text(name))) for name, *cells in rows)
     merged = tuple(
         (", ".join(alike[start : start + _NAMES_IN_A_ROW]), *cells)
         for cells, alike in names.items()

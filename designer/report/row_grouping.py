@@ -1,11 +1,11 @@
 """Merge identical table rows and shorten name lists, so that large clusters stay readable."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count, pairwise, takewhile
 
+from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.report.content import Cell, Text
@@ -95,10 +95,7 @@ def merge_identical_rows(rows: Sequence[tuple[str, tuple[Cell | Text, ...]]]) ->
     if len(rows) <= _MOST_NODES_APART:
         yield from ((Cell(name, strong=True), *cells) for name, cells in rows)
         return
-    alike: defaultdict[tuple[Cell | Text, ...], list[str]] = defaultdict(list)
-    for name, cells in rows:
-        alike[cells].append(name)
-    for cells, names in alike.items():
+    for cells, names in multimap((cells, name) for name, cells in rows).items():
         yield (Cell(abbreviated_names(names), strong=True), *cells)
 
 
@@ -108,9 +105,7 @@ def merge_failure_rows(design: Design, rows: Sequence[Row]) -> Iterator[Row]:
     The merged row shows the longest outage. Small groups are left as they are, and so are groups whose rows differ in
     anything but duration.
     """
-    kinds: defaultdict[tuple[str, ...], list[Row]] = defaultdict(list)
-    for row in rows:
-        kinds[failed_sites(design, row)].append(row)
+    kinds = group_by(rows, lambda row: failed_sites(design, row))
     merged = {
         kind: alike
         for kind, alike in kinds.items()

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from designer.base.grouping import multimap
 from designer.runbook.quoting import listed
 
 Row = Mapping[str, str]
@@ -53,9 +54,7 @@ def repeated(rows: Sequence[Row], *body: str) -> str:
     varying = [name for name in others if name in used and any(row[name] != rows[0][name] for row in rows)]
     shared = {name: rows[0][name] for name in others if name not in varying}
     lines = [_filled(line, shared) for line in body]
-    alike: dict[tuple[str, ...], list[str]] = {}
-    for row in rows:
-        alike.setdefault(tuple(row[name] for name in varying), []).append(row[key])
+    alike = multimap((tuple(row[name] for name in varying), row[key]) for row in rows)
     if not varying:
         names = _array("Names", [row[key] for row in rows], _CELLS_PER_LINE)
         return "\n".join((*names, *_loop(key, "Names", lines)))

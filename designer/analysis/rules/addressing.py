@@ -5,8 +5,9 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
-from designer.model.addresses import Address, Subnet, subnets_in
+from designer.model.addresses import Subnet, subnets_in
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference.limits import Standing
@@ -17,10 +18,7 @@ from designer.topology.address_plan import AddressClaim, claims_of
 
 def duplicate_address(design: Design) -> Iterator[Observation]:
     """NE03: an address conflict keeps the second device off the network."""
-    owners: defaultdict[Address, list[AddressClaim]] = defaultdict(list)
-    for claim in claims_of(design):
-        owners[claim.address].append(claim)
-    for address, claims in owners.items():
+    for address, claims in group_by(claims_of(design), lambda claim: claim.address).items():
         if len(claims) > 1:
             known = tuple(dict.fromkeys(claim.owner for claim in claims if claim.owner is not None))
             whose: tuple[str | Message, ...] = named(design, known)

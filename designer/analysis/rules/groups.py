@@ -6,13 +6,14 @@ from itertools import combinations
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import groups_with_vm, ids, is_stretched, owner_sites, owners
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import seconds_text
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import ResourceGroup
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_of
 
@@ -223,10 +224,7 @@ def missing_anti_affinity(design: Design) -> Iterator[Observation]:
     """CL18: VMs of one service need anti-affinity wherever a site has several nodes."""
     if not any(len(design.nodes_in(site.id)) > 1 for site in design.sites):
         return
-    services: dict[str, list[tuple[ResourceGroup, VirtualMachine]]] = {}
-    for group, vm in groups_with_vm(design):
-        if vm.service.strip():
-            services.setdefault(vm.service.strip(), []).append((group, vm))
+    services = multimap((vm.service.strip(), (group, vm)) for group, vm in groups_with_vm(design) if vm.service.strip())
     for service, members in services.items():
         together = [pair for pair in combinations(members, 2) if not _kept_apart(pair[0][0], pair[1][0])]
         if together:

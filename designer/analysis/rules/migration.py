@@ -10,6 +10,7 @@ from designer.analysis.figures.migration_estimate import migration_mbit, moves_o
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, swaps_roles
 from designer.analysis.rule import MEMORY, WRITES, Observation, Rule, eras_before
+from designer.base.grouping import group_by
 from designer.base.texts import Decimal, msg, sentences
 from designer.base.units import (
     US_PER_MS,
@@ -80,10 +81,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
 
     Findings are merged per pair of sites to keep large designs readable.
     """
-    alike: dict[object, list[Node]] = {}
-    for node in design.nodes:
-        adapters = tuple((nic.network, nic.rate_mbit) for nic in node.nics)
-        alike.setdefault((node.site, adapters), []).append(node)
+    alike = group_by(design.nodes, lambda node: (node.site, *((nic.network, nic.rate_mbit) for nic in node.nics)))
     worst: dict[tuple[str, str], tuple[int, frozenset[str]]] = {}
     for some, others in combinations_with_replacement(alike.values(), 2):
         if some is others and len(some) < 2:

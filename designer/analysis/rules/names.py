@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.node import Node, computer_name
@@ -50,10 +51,7 @@ _Named = Node | VirtualMachine
 
 def _duplicates(keyed: Iterable[tuple[str, _Named]]) -> Iterator[list[_Named]]:
     """Yield the groups of elements that share a key, in order of first occurrence."""
-    by_name: dict[str, list[_Named]] = {}
-    for key, element in keyed:
-        by_name.setdefault(key, []).append(element)
-    return (alike for alike in by_name.values() if len(alike) > 1)
+    return (alike for alike in multimap(keyed).values() if len(alike) > 1)
 
 
 RULES: tuple[Rule, ...] = (

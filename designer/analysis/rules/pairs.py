@@ -6,6 +6,7 @@ from designer.analysis.bom.materials import needed_gib
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import group_by, multimap
 from designer.base.texts import msg, msg_n
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
@@ -21,7 +22,6 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import idle_vms
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.access import reachable_arrays
@@ -96,10 +96,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
 
 def shared_luns(design: Design) -> Iterator[Observation]:
     """ST06: without Cluster Shared Volumes, a LUN moves with one VM and disconnects the other VMs on it."""
-    by_lun: dict[str, list[VirtualMachine]] = {}
-    for _, vm in groups_with_vm(design):
-        for lun_id in vm.luns:
-            by_lun.setdefault(lun_id, []).append(vm)
+    by_lun = multimap((lun_id, vm) for _, vm in groups_with_vm(design) for lun_id in vm.luns)
     for lun in design.luns:
         users = by_lun.get(lun.id, [])
         if len(users) < 2 or lun.csv:
@@ -200,10 +197,8 @@ def rpo_target_missed(design: Design) -> Iterator[Observation]:
     target = design.cluster.recovery_targets(FailureCase.SITE).rpo_s
     if target is None:
         return
-    behind: dict[int, list[LunPair]] = {}
-    for lun in pairs(design):
-        if lun.mode is ReplicationMode.ASYNC:
-            behind.setdefault(limits.ASYNC_CYCLES.value * lun.cycle_s, []).append(lun)
+    asynchronous = (lun for lun in pairs(design) if lun.mode is ReplicationMode.ASYNC)
+    behind = group_by(asynchronous, lambda lun: limits.ASYNC_CYCLES.value * lun.cycle_s)
     for most, luns in behind.items():
         if most > target:
             yield Observation(
@@ -260,11 +255,7 @@ def long_group_names(design: Design) -> Iterator[Observation]:
 
 def device_in_two_mirrors(design: Design) -> Iterator[Observation]:
     """ST22: a device can belong to only one mirror; the model assumes a single secondary image."""
-    users: dict[tuple[str, str], list[LunPair]] = {}
-    for lun in pairs(design):
-        for copy in lun.copies:
-            if copy.device:
-                users.setdefault((copy.array, copy.device), []).append(lun)
+    users = multimap(((copy.array, copy.device), lun) for lun in pairs(design) for copy in lun.copies if copy.device)
     for (array, device), luns in users.items():
         if len(luns) > 1:
             yield Observation(

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.model.defaults.role_resources import IP_ADDRESS
 from designer.model.design import Design
@@ -32,11 +33,8 @@ def missing_network_name(design: Design) -> Iterator[Observation]:
 
 def duplicate_network_name(design: Design) -> Iterator[Observation]:
     """CL31: a network name is a computer object in the domain, like those of the nodes and the cluster."""
-    by_name: dict[str, list[VirtualMachine]] = {}
-    for role in _roles(design):
-        if role.network_name.strip():
-            by_name.setdefault(computer_name(role.network_name.strip()), []).append(role)
-    for name, roles in by_name.items():
+    with_name = (role for role in _roles(design) if role.network_name.strip())
+    for name, roles in group_by(with_name, lambda role: computer_name(role.network_name.strip())).items():
         subjects = (*ids(roles), *(node.id for node in design.nodes if computer_name(node.name) == name))
         owners: tuple[str | Message, ...] = named(design, subjects)
         if computer_name(design.cluster.name) == name:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import multimap
 from designer.base.texts import msg, msg_n
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -19,9 +20,7 @@ def setting_without_effect(design: Design) -> Iterator[Observation]:
     elements_by_path: dict[str, list[str]] = {}
     for setting in ignored_settings(design):
         elements_by_path.setdefault(setting.path, []).extend(filter(None, (setting.element,)))
-    paths_by_subjects: dict[tuple[str, ...], list[str]] = {}
-    for path, elements in elements_by_path.items():
-        paths_by_subjects.setdefault(tuple(elements), []).append(path)
+    paths_by_subjects = multimap((tuple(elements), path) for path, elements in elements_by_path.items())
     for subjects, paths in paths_by_subjects.items():
         yield Observation(
             subjects,

@@ -225,26 +225,21 @@ def _print_result(
     console.table((msg("cause"), msg("per year")), rows, right=(1,))
     warning = patching_warning(minutes)
     if warning is not None:
-        console.line("")
-        console.say(warning)
+        console.section(warning)
     if course is not None:
-        console.line("")
-        console.say(sentences(markov_check_text(minutes, course.minutes), markov_bound_text(course.high - course.low)))
+        console.section(
+            sentences(markov_check_text(minutes, course.minutes), markov_bound_text(course.high - course.low))
+        )
     _print_causes(availability, console)
     _print_components(availability, console)
     for text in plausibility_warnings(availability.study.reliability, reliability()):
-        console.line("")
-        console.say(text)
-    console.line("")
-    console.say(msg("Assumptions:"))
-    for text in assumption_texts(availability):
-        console.item(text)
+        console.section(text)
+    console.section(msg("Assumptions:"), assumption_texts(availability))
     _print_cross_check(availability, chance, console)
 
 
 def _print_cross_check(availability: Availability, chance: Estimate, console: Console) -> None:
-    console.line("")
-    console.say(exact_meaning())
+    console.section(exact_meaning())
     console.say(
         msg(
             "Exact: {exact}. Monte Carlo over {years} years: {mean}, between {low} and {high} at {sure} confidence.",
@@ -259,18 +254,13 @@ def _print_cross_check(availability: Availability, chance: Estimate, console: Co
 
 
 def _print_causes(availability: Availability, console: Console) -> None:
-    console.line("")
     if availability.single_points:
-        console.say(msg("Single points of failure (a VM is down until repair or manual intervention):"))
-        for cause in availability.single_points:
-            console.item(cause.sentence)
+        title = msg("Single points of failure (a VM is down until repair or manual intervention):")
+        console.section(title, (cause.sentence for cause in availability.single_points))
     else:
-        console.say(msg("No single failure takes a VM down until repair or manual intervention."))
+        console.section(msg("No single failure takes a VM down until repair or manual intervention."))
     if availability.pairs:
-        console.line("")
-        console.say(msg("Most likely double failures that do:"))
-        for cause in availability.pairs:
-            console.item(cause.sentence)
+        console.section(msg("Most likely double failures that do:"), (cause.sentence for cause in availability.pairs))
 
 
 def _print_components(availability: Availability, console: Console) -> None:

@@ -225,8 +225,7 @@ def _print_result(calibration: Calibration, console: Console) -> None:
         [*groups, _summary_cells(calibration.overall, "–", msg("overall"))],
         right=(0, 1, 2, 3),
     )
-    console.line("")
-    console.say(
+    console.section(
         msg(
             "{predicted} of {rows} predicted; errors refer to total migration time and are positive for overestimates.",
             predicted=sum(prediction.predicted_s is not None for prediction in calibration.predictions),

@@ -124,8 +124,7 @@ def _print_flips(change: VersionChange, console: Console) -> None:
         console.say(msg("No finding would appear or disappear on {os}.", os=facts(change.era).label))
     for title, findings in ((msg("Would appear:"), change.appear), (msg("Would disappear:"), change.disappear)):
         if findings:
-            console.line("")
-            console.say(title)
+            console.section(title)
             _print_table(findings, console)
 
 

@@ -177,8 +177,7 @@ def _print_overview(comparison: Comparison | Ranking, console: Console) -> None:
     cells = [[_answer_text(answer, width, console) for answer in row.answers] for row in rows]
     console.table(("", *labels), [(title, *texts) for title, texts in zip(titles, cells, strict=True)])
     for caveat in key_caveats(comparison):
-        console.line("")
-        console.say(caveat)
+        console.section(caveat)
 
 
 def _answer_text(answer: OverviewAnswer, width: int, console: Console) -> str:
@@ -201,17 +200,15 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
         _print_section(msg("Possible improvement:"), improvement.sentence, (), console)
     if recommendation.risks:
         risks = tuple(risk.sentence for risk in main_risks(recommendation.risks, _MOST_RISKS))
-        _print_section(msg("The worst risks that remain:"), None, risks, console)
+        console.section(msg("The worst risks that remain:"), risks)
     if choice := architects_choice(project, comparison):
         title = msg("The architect recommends {label}:", label=project.design(choice.design).label)
         _print_section(title, choice.reason or choice.paragraph, (*choice.better, *choice.worse), console)
 
 
-def _print_section(title: Message, text: Message | str | None, items: Sequence[Message], console: Console) -> None:
-    console.line("")
-    console.say(title)
-    if text is not None:
-        console.say(text)
+def _print_section(title: Message, text: Message | str, items: Sequence[Message], console: Console) -> None:
+    console.section(title)
+    console.say(text)
     for item in items:
         console.item(item)
 

@@ -115,8 +115,7 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
     console.table((msg("outcome"), msg("impact on the VMs")), _legend(design, rows))
     note = caveats_note(design, Result.RECOVERY)
     if note is not None:
-        console.line("")
-        console.say(note)
+        console.section(note)
 
 
 def _votes_by_cluster(design: Design) -> list[Message]:

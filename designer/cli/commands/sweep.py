@@ -149,8 +149,7 @@ def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
         msg("errors"),
     )
     console.table(head, [_row(sweep.points[index]) for index in sweep.front], right=(3, 4, 8))
-    console.line("")
-    console.say(sweep.price_reason)
+    console.section(sweep.price_reason)
 
 
 def _row(point: SweepPoint) -> tuple[Message | str, ...]:

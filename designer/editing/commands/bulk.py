@@ -4,10 +4,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import Value, replaced
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.lookups import captions, design_for_label, element_of
-from designer.model.design import COLLECTIONS, Design, Element
+from designer.editing.support.lookups import captions, element_of, with_element
+from designer.model.design import Design, Element
 from designer.model.project import Project
-from designer.model.witness import Witness
 
 
 @record
@@ -20,9 +19,8 @@ class SetProperties(DesignCommand):
     changes: tuple[tuple[str, str, Value], ...]
 
     def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        ids = tuple(dict.fromkeys(element_id for element_id, _, _ in self.changes))
-        return msg("Change {what}", what=captions(design, ids))
+        ids = dict.fromkeys(element_id for element_id, _, _ in self.changes)
+        return msg("Change {what}", what=self._captions(project, *ids))
 
     def _edit(self, design: Design) -> Design:
         """Refuse unknown elements, unknown fields and invalid values."""
@@ -30,11 +28,4 @@ class SetProperties(DesignCommand):
         for element_id, path, value in self.changes:
             element = changed.get(element_id) or element_of(design, element_id)
             changed[element_id] = replaced(element, path, value, captions(design, (element_id,)))
-        collections = {
-            name: tuple(changed.get(member.id, member) for member in getattr(design, name))
-            for name in COLLECTIONS
-            if any(member.id in changed for member in getattr(design, name))
-        }
-        witness = None if design.witness is None else changed.get(design.witness.id, design.witness)
-        assert witness is None or isinstance(witness, Witness)
-        return design.evolve(**collections, witness=witness)
+        return with_element(design, *changed.values())

@@ -7,14 +7,15 @@ from designer.editing.support.allowed_connections import ConnectionKind, lan_end
 from designer.editing.support.allowed_connections import refusal as joining_refusal
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
-    LINK_TYPES,
     captions,
+    check_is_link,
     design_for_label,
     element_of,
     with_element,
     with_new,
 )
-from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
+from designer.editing.support.naming import free_id, free_name, names_in
+from designer.editing.support.new_elements import new_witness_path
 from designer.editing.support.removal import without
 from designer.editing.undo.command import refusal
 from designer.model.design import Design, Link
@@ -49,8 +50,7 @@ class Connect(DesignCommand):
     b: str
 
     def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        return msg("Connect {a} and {b}", a=captions(design, (self.a,)), b=captions(design, (self.b,)))
+        return msg("Connect {a} and {b}", a=self._captions(project, self.a), b=self._captions(project, self.b))
 
     def _edit(self, design: Design) -> Design:
         """Refuse what :func:`designer.editing.support.allowed_connections.refusal` does not allow."""
@@ -87,7 +87,7 @@ class Connect(DesignCommand):
             case ConnectionKind.LAN:
                 return _lan(design, lan_end(first), lan_end(second))
             case _:
-                return _path(design, self.a if isinstance(first, Site) else self.b)
+                return new_witness_path(design, self.a if isinstance(first, Site) else self.b)
 
 
 @record
@@ -99,12 +99,8 @@ class MoveEnd(DesignCommand):
     to: str
 
     def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        return msg(
-            "Reconnect {line} to {element}",
-            line=captions(design, (self.link_id,)),
-            element=captions(design, (self.to,)),
-        )
+        line, element = self._captions(project, self.link_id), self._captions(project, self.to)
+        return msg("Reconnect {line} to {element}", line=line, element=element)
 
     def _edit(self, design: Design) -> Design:
         """Refuse if a new link of this type would not be allowed there."""
@@ -147,13 +143,12 @@ class Disconnect(DesignCommand):
     link_ids: tuple[str, ...]
 
     def label(self, project: Project) -> Message:
-        return msg("Disconnect {what}", what=self._captions(project, self.link_ids))
+        return msg("Disconnect {what}", what=self._captions(project, *self.link_ids))
 
     def _edit(self, design: Design) -> Design:
         """Refuse ids that are not links."""
         for link_id in self.link_ids:
-            if not isinstance(element_of(design, link_id), LINK_TYPES):
-                raise refusal("not-a-line", msg("{what} is not a link.", what=design.name_of(link_id)), link_id)
+            check_is_link(design, link_id)
         return without(design, self.link_ids)
 
 
@@ -216,9 +211,3 @@ def _lan(design: Design, a: str, b: str) -> NetworkLink:
         return link
     usual = template(platform_of(design)).network_links[0]
     return link.evolve(rate_mbit=usual.rate_mbit, rtt_us=usual.rtt_us, distance_km=usual.distance_km)
-
-
-def _path(design: Design, site_id: str) -> WitnessPath:
-    letter = ROLE_LETTERS[design.site(site_id).role]
-    name = free_name(f"Path {letter.upper()}", names_in(design))
-    return WitnessPath(id=free_id(f"path-{letter}", design.by_id), name=name, site=site_id)

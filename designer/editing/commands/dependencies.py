@@ -10,9 +10,10 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.resources import SetDependencies, allowed_dependencies
+from designer.editing.support.lookups import group_with_id
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.project import Project
-from designer.model.workload import ROLE_ADDRESS, Clause, ResourceGroup
+from designer.model.workload import ROLE_ADDRESS, Clause
 from designer.resilience.failover.dependencies import TreeResource, resources_of
 
 _SWITCHABLE = ("disk", "enabler")
@@ -100,10 +101,7 @@ class _Tree:
 
     def __init__(self, project: Project, design_id: str, group_id: str) -> None:
         design = project.design(design_id)
-        group = design.find(group_id)
-        if not isinstance(group, ResourceGroup):
-            message = msg("The design {design} has no element “{id}”.", design=design.label, id=group_id)
-            raise refusal("element-unknown", message, group_id)
+        group = group_with_id(design, group_id)
         self.group, self._design_id = group, design_id
         self._by_key = {resource.key: resource for resource in resources_of(design, group)}
         self.words = {resource.word: resource for resource in reversed(self._by_key.values())}

@@ -207,7 +207,7 @@ class RemoveElements(DesignCommand):
     element_ids: tuple[str, ...]
 
     def label(self, project: Project) -> Message:
-        return msg("Remove {what}", what=self._captions(project, self.element_ids))
+        return msg("Remove {what}", what=self._captions(project, *self.element_ids))
 
     def _edit(self, design: Design) -> Design:
         after = without(design, in_listing_order(design, self.element_ids))
@@ -221,7 +221,7 @@ class ClusterVm(DesignCommand):
     vm_id: str
 
     def label(self, project: Project) -> Message:
-        return msg("Make {vm} highly available", vm=self._captions(project, (self.vm_id,)))
+        return msg("Make {vm} highly available", vm=self._captions(project, self.vm_id))
 
     def _edit(self, design: Design) -> Design:
         """Return the same project if the VM already has a group."""

@@ -63,7 +63,7 @@ class SetReplicationCarrier(DesignCommand):
     on_routes: bool
 
     def label(self, project: Project) -> Message:
-        what = self._captions(project, (self.link_id,))
+        what = self._captions(project, self.link_id)
         if self.on_routes:
             return msg("Carry {what} over the routes", what=what)
         return msg("Give {what} dedicated circuits", what=what)

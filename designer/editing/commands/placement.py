@@ -20,8 +20,8 @@ from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
-    LINK_TYPES,
     captions,
+    check_is_link,
     design_for_label,
     element_of,
     in_design,
@@ -64,14 +64,14 @@ class MoveElements(DesignCommand):
         return ("move", self.design_id, self.element_ids)
 
     def label(self, project: Project) -> Message:
-        return msg("Move {what}", what=self._captions(project, self.element_ids))
+        return msg("Move {what}", what=self._captions(project, *self.element_ids))
 
     def _edit(self, design: Design) -> Design:
         return moved(design, self.element_ids, dx=self.dx, dy=self.dy)
 
 
 @record
-class MoveIntoSite(BaseCommand):
+class MoveIntoSite(DesignCommand):
     """Move nodes, arrays or the witness share into a site, shifting their symbols by an offset.
 
     SAN links that would cross sites are removed, and a node left without an array is cabled like its new neighbours. A
@@ -79,22 +79,17 @@ class MoveIntoSite(BaseCommand):
     are locked.
     """
 
-    design_id: str
     element_ids: tuple[str, ...]
     site_id: str
     dx: int = 0
     dy: int = 0
 
     def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        site = captions(design, (self.site_id,))
-        return msg("Move {what} to {site}", what=captions(design, self.element_ids), site=site)
+        site = self._captions(project, self.site_id)
+        return msg("Move {what} to {site}", what=self._captions(project, *self.element_ids), site=site)
 
-    def apply(self, project: Project) -> Project:
-        way = self.dx, self.dy
-        return in_design(
-            project, self.design_id, lambda design: moved_into_site(design, self.element_ids, self.site_id, way)
-        )
+    def _edit(self, design: Design) -> Design:
+        return moved_into_site(design, self.element_ids, self.site_id, (self.dx, self.dy))
 
 
 @record
@@ -112,7 +107,7 @@ class ResizeSite(DesignCommand):
         return ("resize", self.design_id, self.site_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Resize {what}", what=self._captions(project, (self.site_id,)))
+        return msg("Resize {what}", what=self._captions(project, self.site_id))
 
     def _edit(self, design: Design) -> Design:
         site_id = design.site(self.site_id).id
@@ -137,7 +132,7 @@ class ResizeNote(DesignCommand):
         return ("resize", self.design_id, self.note_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Resize {what}", what=self._captions(project, (self.note_id,)))
+        return msg("Resize {what}", what=self._captions(project, self.note_id))
 
     def _edit(self, design: Design) -> Design:
         if not isinstance(element_of(design, self.note_id), Note):
@@ -184,7 +179,7 @@ class AlignElements(DesignCommand):
     edge: Edge
 
     def label(self, project: Project) -> Message:
-        return msg("Align {what}", what=self._captions(project, self.element_ids))
+        return msg("Align {what}", what=self._captions(project, *self.element_ids))
 
     def _edit(self, design: Design) -> Design:
         """Refuse fewer than two symbols."""
@@ -269,12 +264,10 @@ class SetWaypoints(DesignCommand):
         return ("waypoints", self.design_id, self.link_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Reroute {what}", what=self._captions(project, (self.link_id,)))
+        return msg("Reroute {what}", what=self._captions(project, self.link_id))
 
     def _edit(self, design: Design) -> Design:
-        if not isinstance(element_of(design, self.link_id), LINK_TYPES):
-            what = design.name_of(self.link_id)
-            raise refusal("not-a-line", msg("{what} is not a link.", what=what), self.link_id)
+        check_is_link(design, self.link_id)
         route = Route(link=self.link_id, waypoints=tuple(Waypoint(x=x, y=y) for x, y in self.points))
         return design.evolve(layout=design.layout.with_route(route))
 
@@ -287,7 +280,7 @@ class SetLocked(DesignCommand):
     locked: bool
 
     def label(self, project: Project) -> Message:
-        what = self._captions(project, self.element_ids)
+        what = self._captions(project, *self.element_ids)
         return msg("Lock {what}", what=what) if self.locked else msg("Unlock {what}", what=what)
 
     def _edit(self, design: Design) -> Design:
@@ -481,11 +474,7 @@ def _carried_members(design: Design, element_id: str) -> tuple[str, ...]:
 
 
 def _frame(boxes: Iterable[Box]) -> Box:
-    listed = list(boxes)
-    frame = listed[0]
-    for box in listed[1:]:
-        frame = frame.around(box)
-    return frame
+    return reduce(Box.around, boxes)
 
 
 def _to_edge(box: Box, frame: Box, edge: Edge) -> tuple[int, int]:

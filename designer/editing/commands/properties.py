@@ -51,8 +51,7 @@ class SetProperty(DesignCommand):
         return ("property", self.design_id, self.element_id, self.path)
 
     def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        return msg("Set {field} of {what}", field=_label(self.path), what=captions(design, (self.element_id,)))
+        return msg("Set {field} of {what}", field=_label(self.path), what=self._captions(project, self.element_id))
 
     def _edit(self, design: Design) -> Design:
         """Refuse unknown fields and invalid values."""
@@ -169,7 +168,7 @@ class SetVote(DesignCommand):
     votes: int
 
     def label(self, project: Project) -> Message:
-        what = self._captions(project, (self.node_id,))
+        what = self._captions(project, self.node_id)
         return msg("Give {what} a vote", what=what) if self.votes else msg("Remove the vote of {what}", what=what)
 
     def _edit(self, design: Design) -> Design:
@@ -189,7 +188,7 @@ class SetMemory(DesignCommand):
         return ("memory", self.design_id, self.element_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Set memory of {what}", what=self._captions(project, (self.element_id,)))
+        return msg("Set memory of {what}", what=self._captions(project, self.element_id))
 
     def _edit(self, design: Design) -> Design:
         """Refuse anything but a node or a VM."""

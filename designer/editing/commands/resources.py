@@ -1,14 +1,15 @@
 """Commands for a group's additional cluster resources and for resource dependencies."""
 
 import itertools
-from collections.abc import Callable
+from abc import abstractmethod
 
-from designer.base.ids import next_id
+from designer.base.ids import next_id, replace_by_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.support.lookups import captions, design_for_label, in_design, with_element
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import captions, design_for_label, group_with_id, with_element
 from designer.editing.support.naming import free_name
-from designer.editing.undo.command import BaseCommand, MergeKey, refusal
+from designer.editing.undo.command import MergeKey, refusal
 from designer.model.defaults.role_resources import resource_names
 from designer.model.design import Design
 from designer.model.project import Project
@@ -28,35 +29,40 @@ _FIELDS = dict(
 
 
 @record
-class AddResource(BaseCommand):
+class _GroupCommand(DesignCommand):
+    """A command that edits one resource group."""
+
+    group_id: str
+
+    def _edit(self, design: Design) -> Design:
+        return with_element(design, self._edit_group(design, group_with_id(design, self.group_id)))
+
+    @abstractmethod
+    def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup: ...
+
+
+@record
+class AddResource(_GroupCommand):
     """Append a resource to a group, with a name unique in the group and no dependencies."""
 
-    design_id: str
-    group_id: str
     kind: FurtherKind
     name: str
 
     def label(self, project: Project) -> Message:
-        return msg("Add {what} to {group}", what=self.name, group=_group_name(project, self.design_id, self.group_id))
+        return msg("Add {what} to {group}", what=self.name, group=self._captions(project, self.group_id))
 
-    def apply(self, project: Project) -> Project:
+    def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup:
         """Refuse an empty name."""
-
-        def added(group: ResourceGroup) -> ResourceGroup:
-            role = project.design(self.design_id).vm(group.vm)
-            name = free_name(self.name.strip(), [*BUILT_IN_RESOURCE_NAMES, *resource_names(role, group).values()])
-            resource = FurtherResource(id=next_id("resource-", group.settings), name=name, kind=self.kind)
-            return group.evolve(further_resources=(*group.further_resources, resource))
-
-        return _in_group(project, self.design_id, self.group_id, added)
+        role = design.vm(group.vm)
+        name = free_name(self.name.strip(), [*BUILT_IN_RESOURCE_NAMES, *resource_names(role, group).values()])
+        resource = FurtherResource(id=next_id("resource-", group.settings), name=name, kind=self.kind)
+        return group.evolve(further_resources=(*group.further_resources, resource))
 
 
 @record
-class ReplaceResource(BaseCommand):
+class ReplaceResource(_GroupCommand):
     """Replace the additional resource that has the same id, e.g. to change its name or type."""
 
-    design_id: str
-    group_id: str
     resource: FurtherResource
 
     @property
@@ -64,28 +70,18 @@ class ReplaceResource(BaseCommand):
         return ("resource", self.design_id, self.group_id, self.resource.id)
 
     def label(self, project: Project) -> Message:
-        group = _group_name(project, self.design_id, self.group_id)
+        group = self._captions(project, self.group_id)
         return msg("Change {what} of {group}", what=self.resource.name, group=group)
 
-    def apply(self, project: Project) -> Project:
-
-        def changed(group: ResourceGroup) -> ResourceGroup:
-            _additional_resource(group, self.resource.id)
-            return group.evolve(
-                further_resources=tuple(
-                    self.resource if other.id == self.resource.id else other for other in group.further_resources
-                )
-            )
-
-        return _in_group(project, self.design_id, self.group_id, changed)
+    def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup:  # noqa: ARG002 - command interface
+        _additional_resource(group, self.resource.id)
+        return group.evolve(further_resources=replace_by_id(group.further_resources, self.resource))
 
 
 @record
-class RemoveResource(BaseCommand):
+class RemoveResource(_GroupCommand):
     """Remove an additional resource from its group and from all dependencies; clauses left empty are dropped."""
 
-    design_id: str
-    group_id: str
     resource_id: str
 
     def label(self, project: Project) -> Message:
@@ -95,51 +91,39 @@ class RemoveResource(BaseCommand):
         name = next((resource.name for resource in further if resource.id == self.resource_id), self.resource_id)
         return msg("Remove {what} from {group}", what=name, group=captions(design, (self.group_id,)))
 
-    def apply(self, project: Project) -> Project:
-
-        def removed(group: ResourceGroup) -> ResourceGroup:
-            _additional_resource(group, self.resource_id)
-            rest = tuple(resource for resource in group.further_resources if resource.id != self.resource_id)
-            freed = {name: _without(rules, self.resource_id) for name, rules in group.settings.items()}
-            return group.evolve(
-                further_resources=tuple(resource.evolve(settings=freed[resource.id]) for resource in rest),
-                **{field: freed[name] for name, field in _FIELDS.items()},
-            )
-
-        return _in_group(project, self.design_id, self.group_id, removed)
+    def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup:  # noqa: ARG002 - command interface
+        _additional_resource(group, self.resource_id)
+        rest = tuple(resource for resource in group.further_resources if resource.id != self.resource_id)
+        freed = {name: _without(rules, self.resource_id) for name, rules in group.settings.items()}
+        return group.evolve(
+            further_resources=tuple(resource.evolve(settings=freed[resource.id]) for resource in rest),
+            **{field: freed[name] for name, field in _FIELDS.items()},
+        )
 
 
 @record
-class SetDependencies(BaseCommand):
+class SetDependencies(_GroupCommand):
     """Set a resource's dependencies: an AND of clauses, each an OR of resources that must be online.
 
     ``resource`` is ``vm``, ``configuration``, ``disk``, ``enabler`` or the id of an additional resource. Empty clauses
     and duplicates are dropped.
     """
 
-    design_id: str
-    group_id: str
     resource: str
     clauses: tuple[Clause, ...]
 
     def label(self, project: Project) -> Message:
-        return msg("Change dependencies in {group}", group=_group_name(project, self.design_id, self.group_id))
+        return msg("Change dependencies in {group}", group=self._captions(project, self.group_id))
 
-    def apply(self, project: Project) -> Project:
+    def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup:  # noqa: ARG002 - command interface
         """Refuse resources outside the group and circular dependencies."""
         clauses = tuple(dict.fromkeys(tuple(dict.fromkeys(clause)) for clause in self.clauses if clause))
-
-        def required(group: ResourceGroup) -> ResourceGroup:
-            field = _FIELDS.get(self.resource)
-            if field is not None:
-                return group.evolve(**{field: group.settings[self.resource].evolve(depends_on=clauses)})
-            resource = _additional_resource(group, self.resource)
-            after = resource.evolve(settings=resource.settings.evolve(depends_on=clauses))
-            return group.evolve(
-                further_resources=tuple(after if other.id == after.id else other for other in group.further_resources)
-            )
-
-        return _in_group(project, self.design_id, self.group_id, required)
+        field = _FIELDS.get(self.resource)
+        if field is not None:
+            return group.evolve(**{field: group.settings[self.resource].evolve(depends_on=clauses)})
+        resource = _additional_resource(group, self.resource)
+        after = resource.evolve(settings=resource.settings.evolve(depends_on=clauses))
+        return group.evolve(further_resources=replace_by_id(group.further_resources, after))
 
 
 def allowed_dependencies(group: ResourceGroup, resource: str) -> tuple[str, ...]:
@@ -157,19 +141,6 @@ def allowed_dependencies(group: ResourceGroup, resource: str) -> tuple[str, ...]
     return tuple(name for name in group.settings if name not in barred)
 
 
-def _in_group(
-    project: Project, design_id: str, group_id: str, change: Callable[[ResourceGroup], ResourceGroup]
-) -> Project:
-    def changed(design: Design) -> Design:
-        group = design.find(group_id)
-        if not isinstance(group, ResourceGroup):
-            message = msg("The design {design} has no element “{id}”.", design=design.label, id=group_id)
-            raise refusal("element-unknown", message, group_id)
-        return with_element(design, change(group))
-
-    return in_design(project, design_id, changed)
-
-
 def _additional_resource(group: ResourceGroup, resource_id: str) -> FurtherResource:
     further = next((resource for resource in group.further_resources if resource.id == resource_id), None)
     if further is None:
@@ -182,7 +153,3 @@ def _without(rules: ResourceSettings, resource_id: str) -> ResourceSettings:
     kept = tuple(tuple(member for member in clause if member != resource_id) for clause in rules.depends_on)
     clauses = tuple(clause for clause in kept if clause)
     return rules if clauses == rules.depends_on else rules.evolve(depends_on=clauses)
-
-
-def _group_name(project: Project, design_id: str, group_id: str) -> Message | str:
-    return captions(design_for_label(project, design_id), (group_id,))

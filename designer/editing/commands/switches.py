@@ -23,7 +23,7 @@ class SetPeer(DesignCommand):
     peer_id: str | None
 
     def label(self, project: Project) -> Message:
-        what = self._captions(project, (self.switch_id,))
+        what = self._captions(project, self.switch_id)
         return msg("Set {field} of {what}", field=field_label("peer"), what=what)
 
     def _edit(self, design: Design) -> Design:

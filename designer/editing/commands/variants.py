@@ -1,12 +1,12 @@
 """Project-level commands for variants, scenarios, registers and waivers."""
 
 from designer.base.errors import DesignerError
-from designer.base.ids import next_id
+from designer.base.ids import next_id, replace_by_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.layout.bounds import positioned_ids
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.lookups import design_for_label, in_design, shortened
+from designer.editing.support.lookups import design_for_label, element_of, in_design, shortened
 from designer.editing.support.naming import copied_id, free_id, free_name
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.variant_labels import EMPTY_LABEL, free_label, is_named_by_shape, shape_label
@@ -241,11 +241,7 @@ class ReplaceScenario(BaseCommand):
 
     def apply(self, project: Project) -> Project:
         _scenario(project, self.scenario.id)
-        return project.evolve(
-            scenarios=tuple(
-                self.scenario if scenario.id == self.scenario.id else scenario for scenario in project.scenarios
-            )
-        )
+        return project.evolve(scenarios=replace_by_id(project.scenarios, self.scenario))
 
 
 @record
@@ -318,9 +314,7 @@ class ReplaceRegisterEntry(BaseCommand):
 
     def apply(self, project: Project) -> Project:
         _entry(project, self.entry.id)
-        return project.evolve(
-            registers=tuple(self.entry if entry.id == self.entry.id else entry for entry in project.registers)
-        )
+        return project.evolve(registers=replace_by_id(project.registers, self.entry))
 
 
 @record
@@ -348,9 +342,7 @@ class AddWaiver(DesignCommand):
     def _edit(self, design: Design) -> Design:
         """Refuse subjects that are not in the design."""
         for subject in self.waiver.subjects:
-            if subject not in design.by_id:
-                message = msg("The design {design} has no element “{id}”.", design=design.label, id=subject)
-                raise refusal("element-unknown", message, subject)
+            element_of(design, subject)
         others = tuple(
             waiver for waiver in design.waivers if not _is_about(waiver, self.waiver.rule, self.waiver.subjects)
         )

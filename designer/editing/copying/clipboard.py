@@ -17,11 +17,11 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.copying.cut_restore import Cutting, restore_cut
 from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
-from designer.editing.support.lookups import COLLECTION_TYPES, in_design, in_listing_order, shortened
+from designer.editing.support.lookups import in_design, in_listing_order, shortened
 from designer.editing.support.volumes import is_shared
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
-from designer.model.design import Design, Element
+from designer.model.design import COLLECTION_TYPES, Design, Element
 from designer.model.layout import Place, Route
 from designer.model.link import SanProtocol
 from designer.model.project import Project

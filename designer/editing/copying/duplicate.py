@@ -34,7 +34,7 @@ class PasteProperties(DesignCommand):
     text: str
 
     def label(self, project: Project) -> Message:
-        return msg("Paste properties to {what}", what=self._captions(project, self.element_ids))
+        return msg("Paste properties to {what}", what=self._captions(project, *self.element_ids))
 
     def _edit(self, design: Design) -> Design:
         """Refuse if no copied element has the type of any target."""

@@ -11,8 +11,8 @@ from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support import auto_storage
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
-from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
-from designer.editing.support.new_elements import new_site, new_witness, with_witness
+from designer.editing.support.naming import free_id, free_name, names_in
+from designer.editing.support.new_elements import new_site, new_witness, with_paths_from, with_witness
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.undo.command import refusal
@@ -20,7 +20,6 @@ from designer.model.array import Array
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.layout import Place
-from designer.model.link import WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
@@ -88,13 +87,7 @@ def with_witness_paths(design: Design) -> Design:
     homes |= set() if witness is None or witness.kind is WitnessKind.DISK else {witness.site}
     if homes <= {site.id for site in sites}:
         return design
-    for site in sites:
-        if all(path.site != site.id for path in design.witness_paths):
-            letter = ROLE_LETTERS[site.role]
-            name = free_name(f"Path {letter.upper()}", names_in(design))
-            path = WitnessPath(id=free_id(f"path-{letter}", design.by_id), name=name, site=site.id)
-            design = with_new(design, [path])
-    return design
+    return with_paths_from(design, (site.id for site in sites))
 
 
 def _with_site(before: Design, design: Design, site: Site) -> Design:

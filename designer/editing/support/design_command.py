@@ -1,7 +1,6 @@
 """The base class of the commands that change one design and nothing else."""
 
 from abc import abstractmethod
-from collections.abc import Sequence
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -24,5 +23,5 @@ class DesignCommand(BaseCommand):
     def _edit(self, design: Design) -> Design:
         """Return the edited design. Raises ``EditRefused`` or an error of the model."""
 
-    def _captions(self, project: Project, element_ids: Sequence[str]) -> Message | str:
+    def _captions(self, project: Project, *element_ids: str) -> Message | str:
         return captions(design_for_label(project, self.design_id), element_ids)

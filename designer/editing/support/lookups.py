@@ -2,47 +2,24 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from designer.base.frozen import Frozen
+from designer.base.errors import EditRefused
+from designer.base.grouping import group_by
+from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout.shifting import pinned
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.own_site import with_separate_clusters
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import refusal
-from designer.model.array import Array, ConsistencyGroup, LunPair
-from designer.model.design import Design, Element
-from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
-from designer.model.mediator import Mediator
-from designer.model.node import Node
+from designer.model.design import COLLECTION_TYPES, Design, Element
+from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.note import Note
-from designer.model.pool import StoragePool
 from designer.model.project import Project
-from designer.model.site import Site
-from designer.model.switch import Switch
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import ResourceGroup
 from designer.planning.network.layouts import with_following_network
 
-COLLECTION_TYPES: dict[str, type[Frozen]] = {
-    "sites": Site,
-    "nodes": Node,
-    "arrays": Array,
-    "pools": StoragePool,
-    "mediators": Mediator,
-    "luns": LunPair,
-    "consistency_groups": ConsistencyGroup,
-    "vms": VirtualMachine,
-    "groups": ResourceGroup,
-    "networks": Network,
-    "switches": Switch,
-    "replication_links": ReplicationLink,
-    "network_links": NetworkLink,
-    "san_links": SanLink,
-    "witness_paths": WitnessPath,
-    "notes": Note,
-}
-"""The type of the elements in each collection of a design."""
-
 LINK_TYPES = (ReplicationLink, NetworkLink, SanLink, WitnessPath)
+_Merge = Callable[[Sequence[Element], Sequence[Element]], tuple[Element, ...]]
 _COLLECTION_OF: dict[type, str] = {kind: name for name, kind in COLLECTION_TYPES.items()}
 
 
@@ -63,9 +40,26 @@ def element_of(design: Design, element_id: str) -> Element:
     """Return the element with this id; raises ``EditRefused``."""
     element = design.find(element_id)
     if element is None:
-        message = msg("The design {design} has no element “{id}”.", design=design.label, id=element_id)
-        raise refusal("element-unknown", message, element_id)
+        raise _unknown(design, element_id)
     return element
+
+
+def group_with_id(design: Design, group_id: str) -> ResourceGroup:
+    """Return the resource group with this id; raises ``EditRefused``."""
+    group = design.find(group_id)
+    if not isinstance(group, ResourceGroup):
+        raise _unknown(design, group_id)
+    return group
+
+
+def check_is_link(design: Design, element_id: str) -> None:
+    if not isinstance(element_of(design, element_id), LINK_TYPES):
+        raise refusal("not-a-line", msg("{what} is not a link.", what=design.name_of(element_id)), element_id)
+
+
+def _unknown(design: Design, element_id: str) -> EditRefused:
+    message = msg("The design {design} has no element “{id}”.", design=design.label, id=element_id)
+    return refusal("element-unknown", message, element_id)
 
 
 def collection_of(element: Element) -> str | None:
@@ -75,28 +69,20 @@ def collection_of(element: Element) -> str | None:
 
 def with_element(design: Design, *elements: Element) -> Design:
     """Replace the elements that have the same ids."""
-    changes: dict[str, Element | tuple[Element, ...]] = {}
-    for element in elements:
-        name = collection_of(element)
-        if name is None:
-            changes["witness"] = element
-        else:
-            members = changes.get(name, getattr(design, name))
-            changes[name] = tuple(element if other.id == element.id else other for other in members)
-    return design.evolve(**changes)
+    return _merged(design, elements, lambda members, changed: replace_by_id(members, *changed))
 
 
 def with_new(design: Design, elements: Iterable[Element]) -> Design:
     """Append the elements to their collections in a single update."""
-    added: dict[str, list[Element]] = {}
-    changes: dict[str, object] = {}
-    for element in elements:
-        name = collection_of(element)
-        if name is None:
-            changes["witness"] = element
-        else:
-            added.setdefault(name, []).append(element)
-    changes |= {name: (*getattr(design, name), *members) for name, members in added.items()}
+    return _merged(design, elements, lambda members, added: (*members, *added))
+
+
+def _merged(design: Design, elements: Iterable[Element], merge: _Merge) -> Design:
+    """Merge the elements into their collections; a witness takes the place of the design's."""
+    changes = {
+        name or "witness": merge(getattr(design, name), own) if name else own[-1]
+        for name, own in group_by(elements, collection_of).items()
+    }
     return design.evolve(**changes)
 
 

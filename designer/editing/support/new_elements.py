@@ -244,12 +244,21 @@ def with_mediator_paths(design: Design) -> Design:
     sites = dict.fromkeys(array.site for array in design.arrays)
     if design.mediator is None or design.mediator.site in sites:
         return design
-    for site_id in sites:
+    return with_paths_from(design, sites)
+
+
+def with_paths_from(design: Design, site_ids: Iterable[str]) -> Design:
+    """Give a witness path to each of these sites that has none."""
+    for site_id in site_ids:
         if all(path.site != site_id for path in design.witness_paths):
-            letter = ROLE_LETTERS[design.site(site_id).role]
-            path_id, name = free_id(f"path-{letter}", design.by_id), _name(design, f"Path {letter.upper()}")
-            design = with_new(design, [WitnessPath(id=path_id, name=name, site=site_id)])
+            design = with_new(design, [new_witness_path(design, site_id)])
     return design
+
+
+def new_witness_path(design: Design, site_id: str) -> WitnessPath:
+    letter = ROLE_LETTERS[design.site(site_id).role]
+    name = _name(design, f"Path {letter.upper()}")
+    return WitnessPath(id=free_id(f"path-{letter}", design.by_id), name=name, site=site_id)
 
 
 def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str) -> Witness:

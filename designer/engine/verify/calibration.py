@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterable, Sequence
 from statistics import fmean, median
 
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, mib_per_second
@@ -180,10 +181,7 @@ _XEN = _Platform(rounds=29, max_factor=3.0)
 def calibrate(measurements: Iterable[Measurement]) -> Calibration:
     """Predict each measurement and compute the error statistics."""
     predictions = tuple(predict(row) for row in measurements)
-    members: dict[MeasurementGroup, list[Prediction]] = {}
-    for prediction in predictions:
-        for group in prediction.groups:
-            members.setdefault(group, []).append(prediction)
+    members = multimap((group, prediction) for prediction in predictions for group in prediction.groups)
     groups = tuple((group, _figures(members[group])) for group in sorted(members, key=lambda group: group.id))
     return Calibration(predictions, _figures(predictions), groups)
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.base.grouping import group_by
 from designer.base.texts import msg
 from designer.base.units import memory_text, percent_text
 from designer.help.choice_labels import name_of_choice
@@ -23,9 +24,8 @@ _MS_PER_HOUR = 3_600_000
 
 def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """Yield the checks of every VM and role, then the VMs that the design lacks."""
-    machines: dict[str, list[CollectedProperties]] = {}
-    for seen in sorted(collected.vms or (), key=lambda vm: not vm.flag("IsClustered")):
-        machines.setdefault(seen.name.casefold(), []).append(seen)
+    clustered_first = sorted(collected.vms or (), key=lambda vm: not vm.flag("IsClustered"))
+    machines = group_by(clustered_first, lambda vm: vm.name.casefold())
     groups = {(group.text("VMId") or group.name).casefold(): group for group in collected.groups or ()}
     for vm in design.vms:
         of, group, machine = ElementChecker(CheckTopic.VMS, vm.name), design.group_of(vm.id), CollectedProperties()

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.inventory.diagrams import vocabulary
 from designer.inventory.diagrams.diagram import Diagram, DiagramShape, ShapeBounds, title_of
@@ -59,9 +60,8 @@ class _Naming:
             return
         drawn.sort(key=lambda shape: shape.box.area)
         self._holder = {shape.id: _holder(shape, drawn) for shape in (*texts, *drawn)}
-        self._texts: dict[str | None, list[DiagramShape]] = {}
-        for text in sorted(texts, key=lambda text: (text.box.y, text.box.x)):
-            self._texts.setdefault(self._holder[text.id], []).append(text)
+        in_reading_order = sorted(texts, key=lambda text: (text.box.y, text.box.x))
+        self._texts = group_by(in_reading_order, lambda text: self._holder[text.id])
         frames = {self._holder[shape.id] for shape in drawn}
         leaves = [shape for shape in blank if shape.id not in frames]
         for shape in leaves:

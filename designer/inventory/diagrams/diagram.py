@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from math import hypot
 
+from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.inventory.parsing.errors import MOST_LEVELS
 
@@ -150,9 +151,7 @@ def containers_of(shapes: tuple[DiagramShape, ...]) -> dict[str, list[str]]:
     Raises ``NestedTooDeeply``.
     """
     known = {shape.id: shape for shape in shapes}
-    neighbours: dict[str | None, list[DiagramShape]] = {}
-    for shape in sorted(shapes, key=lambda candidate: candidate.box.area):
-        neighbours.setdefault(shape.container, []).append(shape)
+    neighbours = group_by(sorted(shapes, key=lambda shape: shape.box.area), lambda shape: shape.container)
     holder_of: dict[str, str | None] = {}
     for together in neighbours.values():
         for place, shape in enumerate(together):

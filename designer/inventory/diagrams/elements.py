@@ -5,37 +5,11 @@ from typing import Any, TypeVar
 
 from designer.base.frozen import Frozen
 from designer.help.field_labels import field_error_of
-from designer.model.array import Array, ConsistencyGroup, LunPair
-from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
-from designer.model.mediator import Mediator
-from designer.model.node import Node
-from designer.model.note import Note
-from designer.model.pool import StoragePool
-from designer.model.site import Site
-from designer.model.switch import Switch
+from designer.model.design import COLLECTION_TYPES
 from designer.model.witness import Witness
-from designer.model.workload import ResourceGroup, VirtualMachine
 
 Raw = dict[str, Any]
-TYPES: dict[str, type[Frozen]] = {
-    "sites": Site,
-    "nodes": Node,
-    "arrays": Array,
-    "pools": StoragePool,
-    "mediators": Mediator,
-    "luns": LunPair,
-    "consistency_groups": ConsistencyGroup,
-    "vms": VirtualMachine,
-    "groups": ResourceGroup,
-    "networks": Network,
-    "switches": Switch,
-    "replication_links": ReplicationLink,
-    "network_links": NetworkLink,
-    "san_links": SanLink,
-    "witness_paths": WitnessPath,
-    "witness": Witness,
-    "notes": Note,
-}
+TYPES: dict[str, type[Frozen]] = {**COLLECTION_TYPES, "witness": Witness}
 """Element types by design collection; the witness is treated as a collection."""
 _TEXTS = frozenset({"id", "name", "text"})
 _GONE = object()

@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import count
 
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.inventory.diagrams import vocabulary
@@ -49,10 +50,7 @@ class _Extractor:
         self._diagram = diagram
         self._shapes = {shape.id: shape for shape in diagram.shapes}
         self._above = containers_of(diagram.shapes)
-        self._inside: dict[str, list[DiagramShape]] = {}
-        for shape in diagram.shapes:
-            for holder in self._above[shape.id]:
-                self._inside.setdefault(holder, []).append(shape)
+        self._inside = multimap((holder, shape) for shape in diagram.shapes for holder in self._above[shape.id])
         self._drawn = {shape.id for shape in diagram.shapes if not is_text(shape) and not is_group(shape)}
         drawn = [shape for shape in diagram.shapes if shape.id in self._drawn]
         offered = [shape for shape in drawn if shape.label.strip() or vocabulary.kind_of(shape) in _MACHINES]

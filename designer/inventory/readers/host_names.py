@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from dataclasses import replace
 from itertools import starmap
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg_n
 from designer.inventory.inventory import Host, Inventory
 
@@ -85,8 +86,9 @@ def _aliases(unlisted: Sequence[Host], hosts: Sequence[Host], busy: Set[str]) ->
         matched = {place(host) for host in hosts if host.name in busy}
         waiting = _grouped(place, (alias for alias in unlisted if alias.name not in aliases))
         for key, free in _grouped(place, idle.values()).items():
-            pairs = list(zip(waiting[key], free, strict=False))
-            if key not in matched and len(pairs) == len(waiting[key]) and not any(starmap(_are_apart, pairs)):
+            unmatched = waiting.get(key, [])
+            pairs = list(zip(unmatched, free, strict=False))
+            if key not in matched and len(pairs) == len(unmatched) and not any(starmap(_are_apart, pairs)):
                 aliases |= {alias.name: idle.pop(host.name).name for alias, host in pairs}
     return aliases
 
@@ -102,11 +104,8 @@ def _are_apart(alias: Host, host: Host) -> bool:
     return any(own and other and own != other for own, other in places)
 
 
-def _grouped(place: Callable[[Host], object], hosts: Iterable[Host]) -> defaultdict[object, list[Host]]:
-    groups = defaultdict(list)
-    for host in sorted(hosts, key=lambda host: (len(host.name), host.name)):
-        groups[place(host)].append(host)
-    return groups
+def _grouped(place: Callable[[Host], object], hosts: Iterable[Host]) -> dict[object, list[Host]]:
+    return group_by(sorted(hosts, key=lambda host: (len(host.name), host.name)), place)
 
 
 def _notes(aliases: int, further: int) -> Iterator[Message]:

@@ -1,13 +1,12 @@
 """Baselines: named snapshots of the variants, for example at an offer or a review."""
 
-from collections import Counter
 from typing import Self
 
 from pydantic import Field, model_validator
 
-from designer.base.errors import IntegrityBroken, UnknownElement
+from designer.base.errors import UnknownElement
 from designer.base.frozen import Frozen
-from designer.base.ids import IdText
+from designer.base.ids import IdText, check_unique
 from designer.base.texts import msg
 from designer.model.design import Design
 
@@ -26,11 +25,7 @@ class Baseline(Frozen):
 
     @model_validator(mode="after")
     def _check_unique_ids(self) -> Self:
-        for design_id, count in Counter(design.id for design in self.designs).items():
-            if count > 1:
-                raise IntegrityBroken(
-                    "id-twice", msg("The id “{id}” occurs {n} times in the project.", id=design_id, n=count)
-                )
+        check_unique(design.id for design in self.designs)
         return self
 
     def design(self, design_id: str) -> Design:

@@ -1,16 +1,14 @@
 """Registers of the document: requirements, constraints, assumptions, risks, decisions."""
 
-from collections import Counter
 from collections.abc import Iterable
 from enum import StrEnum
 from typing import Self
 
 from pydantic import Field, model_validator
 
-from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
-from designer.base.ids import IdText
-from designer.base.texts import Message, Translator, msg, msg_in
+from designer.base.ids import IdText, check_unique
+from designer.base.texts import Message, Translator, msg_in
 from designer.model.project_data.authoring import (
     MAX_MARKDOWN,
     ChapterText,
@@ -133,16 +131,9 @@ class DocumentDetails(Frozen):
 
     @model_validator(mode="after")
     def _check_unique(self) -> Self:
-        for keys in (
-            [text.chapter for text in self.chapters],
-            [outline.profile for outline in self.outlines],
-            [image.name for image in self.images],
-        ):
-            for key, count in Counter(keys).items():
-                if count > 1:
-                    raise IntegrityBroken(
-                        "id-twice", msg("The id “{id}” occurs {n} times in the project.", id=key, n=count)
-                    )
+        check_unique(text.chapter for text in self.chapters)
+        check_unique(outline.profile for outline in self.outlines)
+        check_unique(image.name for image in self.images)
         return self
 
     @model_validator(mode="after")

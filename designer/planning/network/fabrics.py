@@ -6,6 +6,7 @@ from enum import StrEnum
 from itertools import chain, cycle, repeat
 from string import ascii_uppercase
 
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.model.array import Array
 from designer.model.design import Design
@@ -135,9 +136,7 @@ def inter_switch_links(design: Design) -> tuple[InterSwitchLink, ...]:
 
 def fabric_switches(design: Design) -> tuple[FabricSwitch, ...]:
     """Return a switch for each fabric and site that has a port in use, such as "FC P-A"."""
-    rates: dict[tuple[str, str], list[int]] = {}
-    for port in san_ports(design):
-        rates.setdefault((port.site, port.fabric), []).append(port.rate_mbit)
+    rates = multimap(((port.site, port.fabric), port.rate_mbit) for port in san_ports(design))
     for circuit in inter_switch_links(design):
         for site_id in circuit.sites:
             rates.setdefault((site_id, circuit.fabric), []).append(circuit.rate_mbit)

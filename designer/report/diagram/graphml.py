@@ -7,6 +7,7 @@ that any program can read.
 from collections.abc import Iterable
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
+from designer.base.grouping import multimap
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts
 from designer.report.diagram.look import colour, look_of, stroke_of
 
@@ -49,11 +50,7 @@ def graphml(diagram: Diagram) -> bytes:
 
 def _declare(root: Element, owner: str, listed: Iterable[Facts]) -> None:
     """Declare a key for every property, typed as int or boolean if all its values are."""
-    texts: dict[str, list[str]] = {}
-    for facts in listed:
-        for name, text in facts:
-            texts.setdefault(name, []).append(text)
-    for name, values in texts.items():
+    for name, values in multimap(fact for facts in listed for fact in facts).items():
         kind = "string"
         if all(text.isdecimal() and text.isascii() and len(text) <= _MOST_DIGITS for text in values):
             kind = "int"

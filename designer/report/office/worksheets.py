@@ -21,17 +21,11 @@ from designer.report.sections.inventory.storage import lun_map
 from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
+from designer.report.sections.registers import KIND_TITLES
 from designer.report.terms import PRIORITY
 from designer.storage.capacity.usage import volume_usage
 
 _MIB_PER_GIB = 1024
-_KINDS = {
-    RegisterKind.REQUIREMENT: msg("Requirement"),
-    RegisterKind.CONSTRAINT: msg("Constraint"),
-    RegisterKind.ASSUMPTION: msg("Assumption"),
-    RegisterKind.RISK: msg("Risk"),
-    RegisterKind.DECISION: msg("Decision"),
-}
 _FIELDS = {
     "text": msg("Description"),
     "reason": msg("Reason"),
@@ -129,7 +123,7 @@ def _registers(project: Project) -> Table:
     entries = [entry for kind in RegisterKind for entry in project.registers if entry.kind is kind]
     titles: tuple[Message, ...] = (msg("ID"), msg("Type"), *_FIELDS.values(), msg("Options"))
     rows = tuple(
-        (entry.id, _KINDS[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS), _options(entry))
+        (entry.id, KIND_TITLES[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS), _options(entry))
         for entry in entries
     )
     return Table("", tuple(map(Column, titles)), rows)

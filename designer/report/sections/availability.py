@@ -176,8 +176,8 @@ def _components_table(availability: Availability) -> Table:
     rows: tuple[Row, ...] = tuple(
         (
             Cell(entry.part.title, capital=True, strong=True),
-            _hours_cell(entry.mttf_h),
-            _hours_cell(entry.mttr_h),
+            Cell(hours_text(entry.mttf_h)),
+            Cell(hours_text(entry.mttr_h)),
             Cell(origin_text(entry.part)),
             _minutes_cell(entry.minutes_per_year),
         )
@@ -275,7 +275,3 @@ def _reliability_row(title: Message, figures: PartFigures) -> Row:
 def _spread_cell(spread: Spread) -> Cell:
     """The base value, with its range on a second line."""
     return Cell(msg("{base}\n{range}", base=hours_text(spread.base), range=hours_range_text(spread.low, spread.high)))
-
-
-def _hours_cell(value: float) -> Cell:
-    return Cell(hours_text(value))

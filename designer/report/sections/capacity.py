@@ -156,14 +156,8 @@ def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] =
                     str(len(vms)),
                     memory_text(node.memory_mib),
                     memory_text(node.available_mib),
-                    Cell(
-                        _sum_text(memory.needed_mib),
-                        Tone.CAUTION if memory.needed_mib > memory.available_mib else Tone.PLAIN,
-                    ),
-                    Cell(
-                        _sum_text(memory.wanted_mib),
-                        Tone.CAUTION if memory.wanted_mib > memory.available_mib else Tone.PLAIN,
-                    ),
+                    _sum_cell(memory.needed_mib, memory.available_mib),
+                    _sum_cell(memory.wanted_mib, memory.available_mib),
                     Cell(
                         "–" if highest is None else percent_text(highest),
                         Tone.CAUTION if (highest or 0) > _SHORT_OF_MEMORY else Tone.PLAIN,
@@ -179,8 +173,8 @@ def _has_dynamic_memory(design: Design) -> bool:
     return any(vm.memory.is_dynamic for vm in design.vms)
 
 
-def _sum_text(mib: int) -> Message | str:
-    return memory_text(mib) if mib else "–"
+def _sum_cell(mib: int, available_mib: int) -> Cell:
+    return Cell(memory_text(mib) if mib else "–", Tone.CAUTION if mib > available_mib else Tone.PLAIN)
 
 
 def _left_off(design: Design, off: tuple[str, ...]) -> Message:

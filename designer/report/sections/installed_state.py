@@ -1,9 +1,9 @@
 """The as-built chapter that sets the design beside the collector's output, or beside a column to fill in."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
+from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, msg_n
 from designer.inventory.as_built.checks import Check, CheckTopic
 from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
@@ -24,7 +24,6 @@ from designer.report.content import (
     Row,
     Section,
     Table,
-    Text,
     Tone,
 )
 from designer.report.row_grouping import abbreviated_names
@@ -149,10 +148,7 @@ def _differences(checks: Sequence[Check]) -> Block:
 def _settings(checks: Sequence[Check], *, by_hand: bool) -> Table:
     rows: list[Row] = []
     for topic in CheckTopic:
-        by_item: defaultdict[Text, list[Check]] = defaultdict(list)
-        for check in checks:
-            if check.topic is topic:
-                by_item[check.item].append(check)
+        by_item = multimap((check.item, check) for check in checks if check.topic is topic)
         rows += [GroupRow(topic.label)] if by_item else []
         for same in by_item.values():
             rows += _setting_rows(same, by_hand=by_hand)
@@ -174,9 +170,7 @@ def _setting_rows(checks: Sequence[Check], *, by_hand: bool) -> Iterator[Row]:
 
 def _by_values(checks: Sequence[Check]) -> list[tuple[Check, list[str]]]:
     """Group the checks that differ only in their subject; return the first of each group with all its subjects."""
-    groups: defaultdict[tuple[object, ...], list[Check]] = defaultdict(list)
-    for check in checks:
-        groups[check.item, check.designed, check.found, check.is_equal].append(check)
+    groups = group_by(checks, lambda check: (check.item, check.designed, check.found, check.is_equal))
     return [(group[0], list(dict.fromkeys(check.subject for check in group))) for group in groups.values()]
 
 

@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
@@ -80,14 +81,8 @@ class PhaseSpan:
 
 def phases_of(timeline: Timeline) -> tuple[PhaseSpan, ...]:
     """Split a migration into consecutive phases; each lasts until the next begins."""
-    blocks: list[list[Step]] = []
-    for step in timeline.steps:
-        if step.phase not in MOVEMENT_PHASES:
-            continue
-        if blocks and blocks[-1][0].phase is step.phase:
-            blocks[-1].append(step)
-        else:
-            blocks.append([step])
+    moving = (step for step in timeline.steps if step.phase in MOVEMENT_PHASES)
+    blocks = [list(steps) for _, steps in groupby(moving, key=lambda step: step.phase)]
     starts = [block[0].time_us for block in blocks]
     last = max((step.end_us for step in blocks[-1]), default=0) if blocks else 0
     ends = [*starts[1:], last]
@@ -165,40 +160,32 @@ def _intro(variant: AnalysedDesign, timeline: Timeline) -> Message:
     design = variant.design
     scenario = typical_migration(design)
     movement = scenario.movement if scenario is not None else None
-    vm = design.name_of(movement.vm or "") if movement is not None else "–"
-    target = design.name_of(movement.to or "") if movement is not None else "–"
+    figures: dict[str, Param] = {
+        "vm": design.name_of(movement.vm or "") if movement is not None else "–",
+        "target": design.name_of(movement.to or "") if movement is not None else "–",
+        "total": duration_text(timeline.total_us),
+        "sent": Decimal(timeline.data_sent_mib, 0),
+        "rounds": msg_n("{n} round", "{n} rounds", len(timeline.rounds)),
+    }
     if timeline.is_lasting:
         return msg(
             "This chapter follows a simulated live migration of {vm} to {target}. The run ends after {total}, with a "
             "previously running VM still down. {sent}\u00a0MiB are transferred over the migration network in {rounds}.",
-            vm=vm,
-            target=target,
-            total=duration_text(timeline.total_us),
-            sent=Decimal(timeline.data_sent_mib, 0),
-            rounds=msg_n("{n} round", "{n} rounds", len(timeline.rounds)),
+            **figures,
         )
+    figures["blackout"] = duration_text(timeline.blackout_us)
     if all(step.phase is not Phase.ROLE_CHANGE for step in timeline.steps):
         return msg(
             "This chapter follows a simulated live migration of {vm} to {target}. The migration takes {total}, "
             "including a blackout of {blackout}; the storage does not move. {sent}\u00a0MiB are transferred over the "
             "migration network in {rounds}.",
-            vm=vm,
-            target=target,
-            total=duration_text(timeline.total_us),
-            blackout=duration_text(timeline.blackout_us),
-            sent=Decimal(timeline.data_sent_mib, 0),
-            rounds=msg_n("{n} round", "{n} rounds", len(timeline.rounds)),
+            **figures,
         )
     return msg(
         "This chapter follows a simulated live migration of {vm} to {target}. The migration takes {total}, including "
         "a blackout of {blackout} while the disk moves to the other site. {sent}\u00a0MiB are transferred over the "
         "migration network in {rounds}.",
-        vm=vm,
-        target=target,
-        total=duration_text(timeline.total_us),
-        blackout=duration_text(timeline.blackout_us),
-        sent=Decimal(timeline.data_sent_mib, 0),
-        rounds=msg_n("{n} round", "{n} rounds", len(timeline.rounds)),
+        **figures,
     )
 
 

@@ -8,7 +8,7 @@ from designer.report.content import Cell, Column, Row, Section, Table, Text, Ton
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table
 
-_TEXT_TITLES: dict[RegisterKind, Message] = {
+KIND_TITLES: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirement"),
     RegisterKind.CONSTRAINT: msg("Constraint"),
     RegisterKind.ASSUMPTION: msg("Assumption"),
@@ -49,7 +49,7 @@ def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...]) -> Table:
     titles = _FIELDS | ({"reason": REQUIREMENT_ANSWER} if is_requirement else {})
     columns = (
         Column(msg("ID")),
-        Column(_TEXT_TITLES[kind], share=4),
+        Column(KIND_TITLES[kind], share=4),
         *(Column(titles[name], share=3 if name in _WIDE else 1) for name in used),
     )
     return Table("", columns, tuple(_row(entry, used) for entry in entries))

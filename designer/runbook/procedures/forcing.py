@@ -47,19 +47,29 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
             owner=StaffRole.LEAD,
             is_condition=True,
         ),
+        *forcing_steps(
+            dialect, msg("one running node of the chosen site"), msg("Every node that can reach the chosen site is Up.")
+        ),
+    )
+    return RunbookProcedure("Quorum", FORCE_QUORUM, (WHEN_QUORUM,), steps)
+
+
+def forcing_steps(dialect: Dialect, first_node: Message, joined: Message) -> tuple[RunbookStep, ...]:
+    """Force quorum on ``first_node``, then start the other nodes until ``joined`` is seen."""
+    return (
         RunbookStep(
             msg("Force quorum on one node"),
             (cmdlets.force_local_quorum(dialect),),
             seen=msg("Get-ClusterNode shows this node as Up."),
             notes=(msg("Its copy of the cluster configuration becomes authoritative."),),
-            runs_on=msg("one running node of the chosen site"),
+            runs_on=first_node,
             is_condition=True,
         ),
         RunbookStep(
             msg("Join the other running nodes"),
             (cmdlets.join_locally(dialect),),
             (cmdlets.show_nodes(), _GROUPS),
-            msg("Every node that can reach the chosen site is Up."),
+            joined,
             notes=(
                 *cmdlets.joining_notes(dialect),
                 msg("After the repair, enable the Cluster service of each returning node and start it likewise."),
@@ -67,7 +77,6 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
             ),
         ),
     )
-    return RunbookProcedure("Quorum", FORCE_QUORUM, (WHEN_QUORUM,), steps)
 
 
 def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
@@ -135,12 +144,18 @@ def promotion_step(
     design: Design, dialect: Dialect, site: Site, mirrors: tuple[storage.Mirrors, ...], *notes: Message
 ) -> RunbookStep:
     words = storage.take_over(mirrors, dialect, design.cluster.name)
+    return writable_step(site, mirrors, words, msg("Skip copies that are already writable."), *notes)
+
+
+def writable_step(
+    site: Site, mirrors: tuple[storage.Mirrors, ...], words: storage.StorageCommands, *notes: Message
+) -> RunbookStep:
     return RunbookStep(
         msg("Make the copies at {site} writable", site=site.name),
         words.commands,
         seen=msg("Hosts at {site} can write to them.", site=site.name),
         points=words.points,
-        notes=(msg("Skip copies that are already writable."), *notes, *words.notes),
+        notes=(*notes, *words.notes),
         owner=StaffRole.STORAGE,
         runs_on=storage.consoles_of(mirrors),
         is_condition=True,

@@ -8,7 +8,6 @@ from designer.base.units import duration_text
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import Site
-from designer.model.workload import ResourceGroup
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.network.migration_options import saving_note
@@ -109,46 +108,30 @@ def _move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ..
 
 
 def move_step(design: Design, dialect: Dialect, move: RehearsedMove) -> RunbookStep:
-    """Build the step that live-migrates one VM, or explains why it cannot be migrated."""
+    """Build the step that live-migrates a VM or moves another role offline, or explains why it cannot be moved."""
     group = design.group_of(move.vm.id)
     assert group is not None
-    if not move.vm.is_vm:
-        return _role_step(move, group)
     if move.refused is not None:
-        return RunbookStep(
-            msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name),
-            reverse_manually(design, move.vm, move.to),
-            notes=(move.refused, msg("Resolve this first, or shut the VM down beforehand.")),
-        )
-    blackout = msg("This includes a blackout of {time}.", time=duration_text(move.blackout_us))
+        title = msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name)
+        if not move.vm.is_vm:
+            return RunbookStep(title, notes=(move.refused,))
+        advice = msg("Resolve this first, or shut the VM down beforehand.")
+        return RunbookStep(title, reverse_manually(design, move.vm, move.to), notes=(move.refused, advice))
+    blackout = duration_text(move.blackout_us)
+    if move.vm.is_vm:
+        command = cmdlets.live_migrate(group, move.to, dialect)
+        notes = (msg("This includes a blackout of {time}.", time=blackout),) if move.blackout_us else ()
+    else:
+        command = cmdlets.move_group(group, move.to)
+        notes = (msg("The role cannot be live-migrated. It is offline for {time}; notify its users.", time=blackout),)
     return RunbookStep(
         msg("Move {vm} to {node}", vm=move.vm.name, node=move.to.name),
-        (cmdlets.live_migrate(group, move.to, dialect),),
+        (command,),
         (cmdlets.show_groups((group,)),),
         msg("{vm} is Online on {node}.", vm=group.name, node=move.to.name),
         move.time_us,
-        notes=(blackout,) if move.blackout_us else (),
-        series=msg("Move the VMs one at a time"),
-    )
-
-
-def _role_step(move: RehearsedMove, group: ResourceGroup) -> RunbookStep:
-    """Build the step that moves a role other than a VM, which takes it offline."""
-    if move.refused is not None:
-        return RunbookStep(
-            msg("{vm} cannot be moved to {node}", vm=move.vm.name, node=move.to.name), notes=(move.refused,)
-        )
-    offline = msg(
-        "The role cannot be live-migrated. It is offline for {time}; notify its users.",
-        time=duration_text(move.blackout_us),
-    )
-    return RunbookStep(
-        msg("Move {vm} to {node}", vm=move.vm.name, node=move.to.name),
-        (cmdlets.move_group(group, move.to),),
-        (cmdlets.show_groups((group,)),),
-        msg("{vm} is Online on {node}.", vm=group.name, node=move.to.name),
-        move.time_us,
-        notes=(offline,),
+        notes=notes,
+        series=msg("Move the VMs one at a time") if move.vm.is_vm else None,
     )
 
 

@@ -11,9 +11,10 @@ from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
+from designer.runbook.procedures.forcing import writable_step
 from designer.runbook.products import storage
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import RunbookCommand, RunbookStep, StaffRole
+from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.timing.rehearsal import copies_at
 from designer.storage.lookup import kind_of
 from designer.storage.selection import configured_kind
@@ -79,17 +80,7 @@ def _stop(groups: list[ResourceGroup], volumes: list[str]) -> RunbookStep:
 def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -> RunbookStep:
     arrays = copies_at(design, luns, home)
     mirrors = storage.mirrors_of(design, arrays, arrays)
-    words = storage.fail_back(mirrors, dialect, design.cluster.name)
-    return RunbookStep(
-        msg("Make the copies at {site} writable", site=home.name),
-        words.commands,
-        seen=msg("Hosts at {site} can write to them.", site=home.name),
-        points=words.points,
-        notes=words.notes,
-        owner=StaffRole.STORAGE,
-        runs_on=storage.consoles_of(mirrors),
-        is_condition=True,
-    )
+    return writable_step(home, mirrors, storage.fail_back(mirrors, dialect, design.cluster.name))
 
 
 def _moves(design: Design, home: Site, luns: Iterable[LunPair], places: dict[str, str]) -> Iterator[str]:

@@ -8,7 +8,7 @@ from designer.base.units import US_PER_MS
 from designer.model.design import Design
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
-from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE
+from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE, forcing_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
@@ -100,25 +100,7 @@ def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
             owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        RunbookStep(
-            msg("Force quorum on one node"),
-            (cmdlets.force_local_quorum(dialect),),
-            seen=msg("Get-ClusterNode shows this node as Up."),
-            notes=(msg("Its copy of the cluster configuration becomes authoritative."),),
-            runs_on=msg("the chosen node"),
-            is_condition=True,
-        ),
-        RunbookStep(
-            msg("Join the other running nodes"),
-            (cmdlets.join_locally(dialect),),
-            (cmdlets.show_nodes(), _GROUPS),
-            msg("Every node that can reach the chosen one is Up."),
-            notes=(
-                *cmdlets.joining_notes(dialect),
-                msg("After the repair, enable the Cluster service of each returning node and start it likewise."),
-                msg("If VMs stay off, continue with “{procedure}”.", procedure=FORCE_STORAGE),
-            ),
-        ),
+        *forcing_steps(dialect, msg("the chosen node"), msg("Every node that can reach the chosen one is Up.")),
     )
     about = [msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")]
     if design.replica:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair
@@ -156,9 +157,7 @@ def _multipath_step(design: Design, dialect: Dialect) -> RunbookStep:
 
 def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:
     """Group the volumes by product and preferred array, so that each step has one procedure and one direction."""
-    batches: dict[tuple[str, str], list[LunPair]] = {}
-    for lun in luns:
-        batches.setdefault((product_of(design, lun).id, lun.writable_array), []).append(lun)
+    batches = group_by(luns, lambda lun: (product_of(design, lun).id, lun.writable_array))
     return list(map(tuple, batches.values()))
 
 

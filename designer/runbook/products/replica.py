@@ -5,6 +5,7 @@ The design holds no drive letters or volume paths, so the commands contain place
 
 from collections.abc import Iterable, Iterator
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_H, US_PER_MS, duration_text
 from designer.model.array import LunPair, ReplicationMode
@@ -341,9 +342,7 @@ def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) ->
 
 def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
     """Group the LUNs by partnership: one per consistency group or standalone LUN."""
-    groups: dict[str, list[LunPair]] = {}
-    for lun in replica_volumes(design):
-        groups.setdefault(lun.consistency_group or lun.id, []).append(lun)
+    groups = group_by(replica_volumes(design), lambda lun: lun.consistency_group or lun.id)
     return tuple(tuple(luns) for luns in groups.values())
 
 

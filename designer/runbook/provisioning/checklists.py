@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg
 from designer.runbook.loops import MOST_LINES
 
@@ -19,9 +20,7 @@ def merged(items: Iterable[tuple[Message | str, Message]], everything: Message |
 
     ``everything`` replaces a long list of names if all of them share one text.
     """
-    alike: dict[Message, list[Message | str]] = {}
-    for name, text in items:
-        alike.setdefault(text, []).append(name)
+    alike = multimap((text, name) for name, text in items)
     for text, names in alike.items():
         is_everything = everything is not None and len(alike) == 1 and len(names) > MOST_LINES
         yield msg("{name}: {value}", name=everything if is_everything and everything else _joined(names), value=text)

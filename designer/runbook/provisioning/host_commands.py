@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from designer.base.grouping import multimap
 from designer.model.addresses import Address
 from designer.model.design import Design
 from designer.model.era import Era
@@ -32,9 +33,7 @@ _CLASS_NAMES = {Traffic.CLUSTER: "Cluster", Traffic.SMB_DIRECT: "SMB Direct"}
 
 def on_each(hosts: Sequence[HostNetwork], lines_of: Callable[[HostNetwork], Iterable[str]]) -> str:
     """Return one text for all nodes. Where their commands differ, each node picks its own by its name."""
-    alike: dict[str, list[str]] = {}
-    for host in hosts:
-        alike.setdefault("\n".join(filter(None, lines_of(host))), []).append(computer_name(host.node.name))
+    alike = multimap(("\n".join(filter(None, lines_of(host))), computer_name(host.node.name)) for host in hosts)
     if len(alike) == 1:
         return next(iter(alike))
     return "\n".join(

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.workload import FurtherKind, ResourceGroup, ResourceSettings, RestartAction
@@ -72,10 +73,8 @@ def _assignments(row: Row, *, is_restricted: bool) -> list[str]:
 def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iterator[RunbookCommand]:
     rows = []
     for group, chain in chains:
-        types: dict[ResourceSettings, list[str]] = {}
-        for key in (VM, CONFIGURATION, DISK):
-            if key in chain.keys:
-                types.setdefault(chain.settings[key], []).append(chain.type_of(key))
+        keys = (key for key in (VM, CONFIGURATION, DISK) if key in chain.keys)
+        types = multimap((chain.settings[key], chain.type_of(key)) for key in keys)
         rows += [
             {"Name": quoted(group.name), "Types": array_of(names), **_row(design, group, settings)}
             for settings, names in types.items()

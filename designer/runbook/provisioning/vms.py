@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
@@ -71,9 +72,7 @@ def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualM
 
 
 def _creation(design: Design, members: Sequence[_Member]) -> RunbookStep:
-    kinds: dict[bool, list[_Member]] = {}
-    for vm, group in members:
-        kinds.setdefault(design.lun(vm.luns[0]).csv, []).append((vm, group))
+    kinds = multimap((design.lun(vm.luns[0]).csv, (vm, group)) for vm, group in members)
     commands = [
         RunbookCommand(_create(design, same, is_shared=is_shared), _SOURCES) for is_shared, same in kinds.items()
     ]

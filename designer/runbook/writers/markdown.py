@@ -1,7 +1,7 @@
 """Write the runbook as a Markdown checklist."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from designer.base.texts import Message, Translator, msg, msg_in
@@ -24,7 +24,7 @@ _NUMBERED = re.compile(r"^(\d+)([.)])(?= |$)")
 
 
 def markdown(runbook: Runbook, translator: Translator) -> str:
-    return "\n".join(_Writer(runbook, translator).lines()) + "\n"
+    return "\n\n".join(_Writer(runbook, translator).blocks())
 
 
 class _Writer:
@@ -34,28 +34,25 @@ class _Writer:
         self._runbook = runbook
         self._translator = translator
 
-    def lines(self) -> Iterator[str]:
+    def blocks(self) -> Iterator[str]:
+        """Yield the headings, paragraphs, lists, tables and code blocks."""
         runbook = self._runbook
         yield f"# {self._text(msg('Runbook for {cluster}', cluster=runbook.subject))}"
-        yield ""
         head, *facts = runbook.facts
-        yield from self._table(head, facts)
+        yield self._table(head, facts)
         yield self._text(msg("Times come from the simulation of this design. They are estimates, not guarantees."))
-        yield ""
         yield self._text(WHERE)
-        yield ""
         if runbook.dialect.preamble:
             yield self._text(PREAMBLE)
-            yield ""
-            yield from _code(runbook.dialect.preamble)
+            yield _code(runbook.dialect.preamble)
         if runbook.errors:
-            yield from self._heading(2, msg("Prerequisites"))
+            yield self._heading(msg("Prerequisites"))
             yield from self._points(runbook.errors)
-        yield from self._heading(2, msg("Procedures"))
-        yield from self._table((msg("Procedure"), msg("Steps"), msg("Expected time")), self._procedures())
-        yield from self._heading(2, msg("Roles and contacts"))
+        yield self._heading(msg("Procedures"))
+        yield self._table((msg("Procedure"), msg("Steps"), msg("Expected time")), self._procedures())
+        yield self._heading(msg("Roles and contacts"))
         columns = (msg("Role"), msg_in("person", "Name"), msg("Telephone"), msg("Alternate contact"))
-        yield from self._table(columns, ((role.label, "", "", "") for role in StaffRole))
+        yield self._table(columns, ((role.label, "", "", "") for role in StaffRole))
         yield from self._vms()
         built = sum(procedure.word.startswith("Build") for procedure in runbook.procedures)
         for number, procedure in enumerate(runbook.procedures, start=1):
@@ -73,59 +70,46 @@ class _Writer:
 
     def _procedure(self, number: int, procedure: RunbookProcedure) -> Iterator[str]:
         yield f"## {number} {self._text(procedure.title)}"
-        yield ""
-        for about in procedure.about:
-            yield self._text(about)
-            yield ""
+        yield from map(self._text, procedure.about)
         if procedure is self._runbook.procedures[0] and self._runbook.blanks:
             yield self._text(msg("Set these variables in every new session:"))
-            yield ""
             blanks = (f"{blank.assignment}  # {self._translator.render(blank.about)}" for blank in self._runbook.blanks)
-            yield from _code("\n".join(blanks))
+            yield _code("\n".join(blanks))
         for place, step in enumerate(procedure.steps, start=1):
             yield from self._step(f"{number}.{place}", step)
 
     def _step(self, number: str, step: RunbookStep) -> Iterator[str]:
         yield f"### {number} {self._text(step.title)}"
-        yield ""
         here = next(iter(step.places), None)
         if here is not None:
             yield self._text(where_text(here))
-            yield ""
-        for note in step.notes:
-            yield self._text(note)
-            yield ""
+        yield from map(self._text, step.notes)
         yield from self._points(step.points)
         kinds = groupby((*step.commands, *step.looks), key=lambda it: (it.source, it.by_hand, step.place_of(it)))
         for (source, by_hand, place), commands in kinds:
             if place != here:
                 here = place
                 yield self._text(where_text(place))
-                yield ""
             if by_hand:
                 yield self._text(msg("Run manually; the script only displays this:"))
-                yield ""
-            yield from _code("\n".join(command.text for command in commands))
+            yield _code("\n".join(command.text for command in commands))
             yield f"*{self._text(source)}*"
-            yield ""
         cited = {reference for command in (*step.commands, *step.looks) for reference in command.references}
         if further := tuple(reference for reference in step.references if reference not in cited):
             yield f"*{self._text(source_of(further))}*"
-            yield ""
         if step.is_done:
             time = "" if step.time_us is None else duration_text(step.time_us)
             columns = (msg("Exit criteria"), msg("Expected time"), msg("Performed by"), msg("Completed at"))
-            yield from self._table(columns, ((step.exit_criteria, time, step.owner.label, ""),))
+            yield self._table(columns, ((step.exit_criteria, time, step.owner.label, ""),))
         if step.wait is not None:
             yield self._text(step.wait.text)
-            yield ""
 
     def _vms(self) -> Iterator[str]:
         design = self._runbook.design
         if not design.vms:
             return
         only_vms = all(vm.is_vm for vm in design.vms)
-        yield from self._heading(2, msg("VMs and their storage") if only_vms else msg("Roles and their storage"))
+        yield self._heading(msg("VMs and their storage") if only_vms else msg("Roles and their storage"))
         rows = []
         for vm in design.vms:
             luns = [design.lun(lun_id) for lun_id in vm.luns]
@@ -134,46 +118,38 @@ class _Writer:
             rows.append((vm.name, design.name_of(vm.node), *(cell or "–" for cell in cells)))
         columns = (msg("VM") if only_vms else msg("Role"), msg("Runs on"), msg("LUNs"), msg("Consistency group"))
         width = len(columns) if design.is_stretched else len(columns) - 1
-        yield from self._table(columns[:width], (row[:width] for row in rows))
+        yield self._table(columns[:width], (row[:width] for row in rows))
 
     def _acceptance_tests(self) -> Iterator[str]:
-        yield from self._heading(2, msg("Acceptance tests"))
+        yield self._heading(msg("Acceptance tests"))
         yield self._text(rules_of(self._runbook.design))
-        yield ""
         columns = (msg("ID"), msg("Step"), msg("Expected"), msg("Pass limit"), msg("Result"), msg("Tester, date"))
         rows = ((test.id, test.title, test.expected, test.limit) for test in self._runbook.trials)
-        yield from self._table(columns, ((*map(self._sentence, row), "", "") for row in rows))
+        yield self._table(columns, ((*map(self._sentence, row), "", "") for row in rows))
 
     def _sentence(self, text: Message | str) -> str:
         words = self._translator.render(text).replace("\n", ". ")
         return words[:1].upper() + words[1:]
 
     def _log(self) -> Iterator[str]:
-        yield from self._heading(2, msg("Drills"))
+        yield self._heading(msg("Drills"))
         columns = (msg("Date"), msg("Procedure"), msg("Expected time"), msg("Measured time"), msg("Follow-up actions"))
-        yield from self._table(columns, (("", "", "", "", "") for _ in range(3)))
+        yield self._table(columns, (("", "", "", "", "") for _ in range(3)))
 
     def _sources(self) -> Iterator[str]:
-        yield from self._heading(2, msg_in("publications", "Sources"))
-        yield from (f"- {plain(line)}" for line in publications_of(self._runbook))
+        yield self._heading(msg_in("publications", "Sources"))
+        yield "".join(f"- {plain(line)}\n" for line in publications_of(self._runbook))
 
-    def _heading(self, level: int, text: Message) -> Iterator[str]:
-        yield f"{'#' * level} {self._text(text)}"
-        yield ""
+    def _heading(self, text: Message) -> str:
+        return f"## {self._text(text)}"
 
-    def _points(self, points: Iterable[Message]) -> Iterator[str]:
-        listed = [f"- [ ] {self._text(point)}" for point in points]
-        yield from listed
-        if listed:
-            yield ""
+    def _points(self, points: Sequence[Message]) -> Iterator[str]:
+        if points:
+            yield "\n".join(f"- [ ] {self._text(point)}" for point in points)
 
-    def _table(self, columns: Iterable[Message | str], rows: Iterable[tuple[Message | str, ...]]) -> Iterator[str]:
-        head = [self._text(column) for column in columns]
-        yield f"| {' | '.join(head)} |"
-        yield f"|{'---|' * len(head)}"
-        for row in rows:
-            yield f"| {' | '.join(self._text(cell) for cell in row)} |"
-        yield ""
+    def _table(self, columns: Sequence[Message | str], rows: Iterable[tuple[Message | str, ...]]) -> str:
+        head, *body = (f"| {' | '.join(map(self._text, row))} |" for row in (columns, *rows))
+        return "\n".join((head, f"|{'---|' * len(columns)}", *body))
 
     def _text(self, text: Message | str) -> str:
         return plain(self._translator.render(text))
@@ -184,11 +160,8 @@ def plain(text: str) -> str:
     return _NUMBERED.sub(r"\1\\\2", _SPECIAL.sub(r"\\\1", " ".join(text.split())))
 
 
-def _code(text: str) -> Iterator[str]:
-    """Yield a code block whose fence is longer than any run of backticks inside it."""
+def _code(text: str) -> str:
+    """Return a code block whose fence is longer than any run of backticks inside it."""
     longest = max((len(run) for run in re.findall("`+", text)), default=0)
     fence = "`" * max(3, longest + 1)
-    yield f"{fence}powershell"
-    yield from text.split("\n")
-    yield fence
-    yield ""
+    return f"{fence}powershell\n{text}\n{fence}"

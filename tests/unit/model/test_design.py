@@ -4,9 +4,8 @@ import pytest
 from pydantic import ValidationError
 
 from designer.base.errors import IntegrityBroken, UnknownElement
-from designer.editing.support.lookups import COLLECTION_TYPES
 from designer.model.array import LunCopy
-from designer.model.design import COLLECTIONS, Design, check_integrity
+from designer.model.design import COLLECTION_TYPES, Design, check_integrity
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Nic
@@ -105,7 +104,7 @@ def test_elements_are_listed_collection_by_collection_and_found_by_id():
     assert list(_DESIGN.by_id) == ids
     assert _DESIGN.find("p1") is _DESIGN.nodes[0]
     assert _DESIGN.find("nobody") is None
-    assert tuple(COLLECTION_TYPES) == COLLECTIONS
+    assert all(Design.model_fields[name].annotation == tuple[kind, ...] for name, kind in COLLECTION_TYPES.items())
 
 
 def test_lookups_by_kind_refuse_other_kinds():

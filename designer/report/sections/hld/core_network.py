@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.analysis.bom.materials import mediator_host
 from designer.analysis.figures.replication_link import independent_paths
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text, rate_text
 from designer.help.network_names import networks_text
@@ -92,9 +93,7 @@ def _wan(design: Design) -> Message:
 
 def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
     """Give the one latency, or each with the links that have it."""
-    names: dict[int, list[str]] = {}
-    for link in links:
-        names.setdefault(link.rtt_us, []).append(link.name)
+    names = multimap((link.rtt_us, link.name) for link in links)
     if len(names) == 1:
         return milliseconds_text(links[0].rtt_us)
     each = (msg("{value} ({origin})", value=milliseconds_text(rtt), origin=tuple(own)) for rtt, own in names.items())

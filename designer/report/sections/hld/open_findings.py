@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import RULES
+from designer.base.grouping import group_by
 from designer.base.texts import msg
 from designer.report.content import Cell, Column, Row, Table, Text, Tone
 from designer.report.terms import date_text
@@ -27,11 +28,8 @@ def _open_rows(findings: Sequence[Finding]) -> Iterator[Row]:
         (Severity.ERROR, msg("Error"), Tone.BAD),
         (Severity.WARNING, msg("Warning"), Tone.CAUTION),
     ):
-        by_rule: dict[str, list[Finding]] = {}
-        for finding in findings:
-            if finding.severity is severity and not finding.waived:
-                by_rule.setdefault(finding.rule, []).append(finding)
-        for first, *others in by_rule.values():
+        still_open = (finding for finding in findings if finding.severity is severity and not finding.waived)
+        for first, *others in group_by(still_open, lambda finding: finding.rule).values():
             title = msg("{title}: {value}", title=name, value=_title(first))
             if others:
                 title = msg("{value} ({origin})", value=title, origin=f"{len(others) + 1}×")

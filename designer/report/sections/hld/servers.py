@@ -9,6 +9,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import shortage
 from designer.assessment.survivors import survivors_after
+from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.help.role_texts import role_counts
@@ -58,9 +59,7 @@ def _nodes_table(design: Design) -> Table:
 
 
 def _vms_table(design: Design) -> Table:
-    alike: defaultdict[tuple[Text, Text], list[VirtualMachine]] = defaultdict(list)
-    for vm in design.vms:
-        alike[str(vm.vcpus), _memory_range(vm)].append(vm)
+    alike = group_by(design.vms, lambda vm: (str(vm.vcpus), _memory_range(vm)))
     sizes = sorted(alike.items(), key=lambda size: -_needed_mib(design, size[1]))
     if len(sizes) > _MOST_SIZES:
         others = [vm for _, vms in sizes[_MOST_SIZES - 1 :] for vm in vms]

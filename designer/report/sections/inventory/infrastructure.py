@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from itertools import compress
 
 from designer.assessment.settings import ChangedSetting
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import (
     US_PER_S,
@@ -76,9 +77,7 @@ def node_records_section(studied: AnalysedDesign) -> Section:
     """One configuration record per node; in a large cluster, one for all nodes that are configured alike."""
     design = studied.design
     if len(design.nodes) > _MOST_RECORDS or len(design.vms) > MOST_ROWS:
-        alike: defaultdict[_Record, list[str]] = defaultdict(list)
-        for node in design.nodes:
-            alike[_record(design, node)].append(node.name)
+        alike = multimap((_record(design, node), node.name) for node in design.nodes)
         records = tuple(_shared_record(record, names) for record, names in alike.items())
     else:
         records = tuple(
@@ -311,9 +310,7 @@ def _guests(design: Design) -> list[VirtualMachine]:
 
 def vm_sizes(design: Design) -> Table:
     """Count the VMs of each size, most frequent first."""
-    sizes: defaultdict[tuple[Text, ...], list[str]] = defaultdict(list)
-    for vm in _guests(design):
-        sizes[str(vm.vcpus), *memory_cells(vm), PRIORITY[vm.priority]].append(vm.name)
+    sizes = multimap(((str(vm.vcpus), *memory_cells(vm), PRIORITY[vm.priority]), vm.name) for vm in _guests(design))
     by_count = sorted(sizes.items(), key=lambda size: -len(size[1]))
     rows: list[Row] = [
         (Cell(str(len(names)), strong=True), abbreviated_names(names), *cells)

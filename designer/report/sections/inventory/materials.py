@@ -1,6 +1,6 @@
 """The bill of materials (BOM) chapter for the chosen variant."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from designer.analysis.bom.costs import CostFigure, costs, marked_as_example, missing_prices, money_text
@@ -32,6 +32,7 @@ from designer.analysis.bom.parts import (
     witness_text,
 )
 from designer.analysis.figures.replication_link import paths_text
+from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text, rate_text
@@ -253,10 +254,7 @@ def _switches(design: Design) -> Iterator[_Item]:
 
 def _fabric_switches(design: Design) -> Iterator[_Item]:
     every = fabric_switches(design) if design.switches else ()
-    lots: defaultdict[tuple[int, int], list[FabricSwitch]] = defaultdict(list)
-    for switch in every:
-        lots[switch.ports, switch.rate_mbit].append(switch)
-    for (ports, rate), alike in lots.items():
+    for (ports, rate), alike in group_by(every, lambda switch: (switch.ports, switch.rate_mbit)).items():
         what = msg_n(
             "Fibre Channel switch with {n} port, {rate}: {names}",
             "Fibre Channel switch with {n} ports, {rate}: {names}",

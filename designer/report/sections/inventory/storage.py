@@ -1,11 +1,10 @@
 """The storage chapter: the product, arrays, replication links and the LUN map."""
 
-from collections import defaultdict
-
 from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.figures.replication_link import full_copy_text, paths_text
 from designer.analysis.rules.products import figures_note
 from designer.assessment.demand import Demand, StorageDemand
+from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.model.array import Array, LunPair, PairState
@@ -79,9 +78,9 @@ def lun_map(design: Design) -> Table:
 
 def lun_sizes(design: Design) -> Table:
     """Summarise the LUNs by arrays, replication mode and pair state."""
-    kinds: defaultdict[tuple[Text, ...], list[LunPair]] = defaultdict(list)
-    for lun in design.luns:
-        kinds[*_copy_cells(design, lun, with_devices=False), *_pair_cells(design, lun)].append(lun)
+    kinds = group_by(
+        design.luns, lambda lun: (*_copy_cells(design, lun, with_devices=False), *_pair_cells(design, lun))
+    )
     rows = tuple(
         (
             Cell(str(len(luns)), strong=True),

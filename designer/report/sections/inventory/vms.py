@@ -1,8 +1,8 @@
 """The list of VMs, in which equal VMs share a row."""
 
-from collections import defaultdict
 from collections.abc import Callable, Sequence
 
+from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import memory_text
 from designer.model.design import Design
@@ -55,7 +55,4 @@ def _size(vm: VirtualMachine) -> _Cells:
 
 
 def _rows(vms: Sequence[VirtualMachine], cells_of: Callable[[VirtualMachine], _Cells]) -> tuple[Row, ...]:
-    alike: defaultdict[_Cells, list[str]] = defaultdict(list)
-    for vm in vms:
-        alike[cells_of(vm)].append(vm.name)
-    return rows_of_equals(alike)
+    return rows_of_equals(multimap((cells_of(vm), vm.name) for vm in vms))

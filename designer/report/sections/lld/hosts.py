@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text, rate_text
 from designer.model.design import Design
@@ -57,9 +58,7 @@ def host_networking_section(design: Design) -> Section | None:
 
 def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
     node = host.node
-    cards: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
-    for port in node.ports:
-        cards[port.card, port.rate_mbit].append(port.name)
+    cards = multimap(((port.card, port.rate_mbit), port.name) for port in node.ports)
     ports = tuple(
         msg("{ports} (card {card}, {rate})", ports=", ".join(names), card=card, rate=rate_text(rate))
         for (card, rate), names in cards.items()

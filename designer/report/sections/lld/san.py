@@ -4,8 +4,9 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 from functools import reduce
 
+from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, sentences
-from designer.model.array import Array, ArrayFamily
+from designer.model.array import ArrayFamily
 from designer.model.design import Design
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.array_ports import array_ports
@@ -129,19 +130,14 @@ def _zone_row(design: Design, zones: list[Zone]) -> Row:
 
 
 def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
-    ports: defaultdict[str, list[str]] = defaultdict(list)
-    for target in targets:
-        ports[target.element].append(target.name)
+    ports = multimap((target.element, target.name) for target in targets)
     parts = [msg("{name}: {value}", name=design.name_of(key), value=", ".join(names)) for key, names in ports.items()]
     return reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts) if parts else "–"
 
 
 def _multipathing(design: Design) -> Iterator[Message]:
     yield msg("Every node needs multipathing, or it sees each path as a disk of its own.")
-    families: defaultdict[ArrayFamily, list[Array]] = defaultdict(list)
-    for array in design.arrays:
-        families[array.family].append(array)
-    for family, arrays in families.items():
+    for family, arrays in group_by(design.arrays, lambda array: array.family).items():
         names = named(design, (array.id for array in arrays))
         if family in _POLICIES:
             policy, source = _POLICIES[family]
