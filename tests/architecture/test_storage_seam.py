@@ -27,6 +27,10 @@ MEMBERS = set(ReplicationTechnology.__members__) - {"ARRAY"}
 IDS = {product.id for product in catalogue.PRODUCTS}
 
 
+def sources() -> dict[str, str]:
+    return {path.relative_to(PACKAGE).as_posix(): path.read_text("utf-8") for path in PACKAGE.rglob("*.py")}
+
+
 def mentions(source: str) -> Iterator[tuple[int, str]]:
     """Yield the line and name of each technology, product constant and product id in the source."""
     nodes = list(ast.walk(ast.parse(source)))
@@ -55,11 +59,10 @@ def test_the_search_finds_each_way_to_name_a_product() -> None:
 
 
 def test_no_module_outside_the_catalogue_names_a_product() -> None:
-    sources = {path.relative_to(PACKAGE).as_posix(): path.read_text("utf-8") for path in PACKAGE.rglob("*.py")}
     words = (ReplicationTechnology.__name__, "catalogue", *IDS)
     found = [
         f"{name}:{line} {what}"
-        for name, source in sorted(sources.items())
+        for name, source in sorted(sources().items())
         if not name.startswith(EXEMPT) and any(word in source for word in words)
         for line, what in mentions(source)
     ]
@@ -102,12 +105,13 @@ def asks_for_racks(node: ast.AST) -> bool:
     return isinstance(node, ast.Name | ast.Attribute) and ast.unparse(node).rpartition(".")[2] in RACKS
 
 
-def modules_with(asks: Callable[[ast.AST], bool]) -> list[str]:
-    paths = {path.relative_to(PACKAGE).as_posix(): path for path in PACKAGE.rglob("*.py")}
+def modules_with(asks: Callable[[ast.AST], bool], words: set[str]) -> list[str]:
+    """Only a source that holds one of the ``words`` can ask, so the others are not parsed."""
     return sorted(
         name
-        for name, path in paths.items()
-        if not name.startswith("compat/") and any(map(asks, ast.walk(ast.parse(path.read_text("utf-8")))))
+        for name, source in sources().items()
+        if not name.startswith("compat/") and any(word in source for word in words)
+        if any(map(asks, ast.walk(ast.parse(source))))
     )
 
 
@@ -129,7 +133,7 @@ def test_the_search_finds_each_way_to_ask_for_the_kind(source: str) -> None:
 
 
 def test_few_modules_know_the_kind_of_storage() -> None:
-    modules = modules_with(asks_for_kind)
+    modules = modules_with(asks_for_kind, NAMES | ATTRIBUTES | {"storage.kinds"})
 
     assert traits()
     assert "storage/lookup.py" in modules
@@ -137,6 +141,6 @@ def test_few_modules_know_the_kind_of_storage() -> None:
 
 
 def test_few_modules_ask_about_racks() -> None:
-    modules = modules_with(asks_for_racks)
+    modules = modules_with(asks_for_racks, RACKS)
 
     assert 0 < len(modules) <= 15, "\n".join(modules)
