@@ -41,6 +41,10 @@ class Finding:
     waiver: Waiver | None = None
 
     @property
+    def is_open_error(self) -> bool:
+        return self.severity is Severity.ERROR and not self.waived
+
+    @property
     def source(self) -> str:
         """The rule's source in English, for JSON and logs."""
         return str(self.source_text)

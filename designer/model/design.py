@@ -327,6 +327,11 @@ class Design(Frozen):
     def nodes_in(self, site_id: str) -> tuple[Node, ...]:
         return tuple(node for node in self.nodes if node.site == site_id)
 
+    def node_count(self, role: SiteRole) -> int:
+        """Count the nodes of the site with this role; 0 if there is no such site."""
+        site = self.site_with_role(role)
+        return 0 if site is None else len(self.nodes_in(site.id))
+
     def arrays_in(self, site_id: str) -> tuple[Array, ...]:
         return tuple(array for array in self.arrays if array.site == site_id)
 

@@ -40,7 +40,7 @@ def arrange(design: Design) -> Layout:
     """
     lanes = [site for site in design.sites if site.role is not SiteRole.THIRD]
     thirds = [site for site in design.sites if site.role is SiteRole.THIRD]
-    below = [site for site in thirds if _arbiters(design, site.id) and _witness_site(design) != site.id]
+    below = [site for site in thirds if _arbiters(design, site.id) and witness_site(design) != site.id]
     above = [site for site in thirds if site not in below]
     rows = max((ceil(len(design.nodes_in(site.id)) / _columns(design, site)) for site in lanes), default=0)
     has_arrays = any(design.arrays_in(site.id) for site in lanes)
@@ -134,7 +134,7 @@ def _row_width(columns: int) -> int:
     return columns * NODE_WIDTH + max(columns - 1, 0) * COLUMN_GAP
 
 
-def _witness_site(design: Design) -> str | None:
+def witness_site(design: Design) -> str | None:
     """Return the witness's site, or that of the array that holds a disk witness."""
     witness = design.witness
     if witness is None:
@@ -147,11 +147,11 @@ def _witness_site(design: Design) -> str | None:
 def _arbiters(design: Design, site_id: str) -> list[str]:
     """Return the ids of the mediator and the witness, top first, if they are at this site."""
     ids = [mediator.id for mediator in design.mediators if mediator.site == site_id]
-    return [*ids, design.witness.id] if design.witness is not None and _witness_site(design) == site_id else ids
+    return [*ids, design.witness.id] if design.witness is not None and witness_site(design) == site_id else ids
 
 
 def _has_external_witness(design: Design) -> bool:
-    return design.witness is not None and _witness_site(design) is None
+    return design.witness is not None and witness_site(design) is None
 
 
 def _third_height(design: Design, site: Site) -> int:

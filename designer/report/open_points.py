@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 
-from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
 from designer.base.record import record
@@ -37,7 +36,7 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
     errors = tuple(
         msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
         for finding in findings
-        if finding.severity is Severity.ERROR and not finding.waived
+        if finding.is_open_error
     )
     unfinished = [*_missing(project), *_placeholders(project, profile)]
     if (unexplained := unexplained_choice(project, first)) is not None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
 from designer.base.errors import ReportFailed
@@ -141,7 +140,7 @@ def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
             names=patterns,
         )
     for finding in analyse(design, on):
-        if finding.severity is Severity.ERROR and not finding.waived:
+        if finding.is_open_error:
             yield sentences(finding.message, finding.remedy)
 
 

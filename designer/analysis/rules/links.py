@@ -19,7 +19,7 @@ from designer.analysis.figures.replication_link import (
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
 from designer.analysis.rule import Observation, Rule
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import milliseconds_text
 from designer.model.array import SRDF_FAMILIES, LunPair, ReplicationMode
 from designer.model.design import Design
@@ -194,25 +194,19 @@ def single_replication_path(design: Design) -> Iterator[Observation]:
         if count >= limits.MIN_REPLICATION_PATHS.value:
             continue
         between = msg("{first} and {second}", first=design.name_of(arrays[0]), second=design.name_of(arrays[1]))
+        names: dict[str, Param] = {"arrays": between, "luns": named(design, ids(luns))}
         yield Observation(
             tuple(link.id for link in links) or arrays,
             msg(
                 "All replication paths between {arrays} share one route. A single failure stops replication of {luns}.",
-                arrays=between,
-                luns=named(design, ids(luns)),
+                **names,
             )
             if sum(link.paths for link in links) > count
             else msg(
-                "{arrays} are connected by one replication path. A single failure stops replication of {luns}.",
-                arrays=between,
-                luns=named(design, ids(luns)),
+                "{arrays} are connected by one replication path. A single failure stops replication of {luns}.", **names
             )
             if count
-            else msg(
-                "{arrays} have no replication link, so {luns} cannot be replicated.",
-                arrays=between,
-                luns=named(design, ids(luns)),
-            ),
+            else msg("{arrays} have no replication link, so {luns} cannot be replicated.", **names),
             msg("Add a second replication path over a diverse route.")
             if count
             else msg("Draw a replication link between the arrays."),

@@ -92,6 +92,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             sites = (min(first.site, second.site), max(first.site, second.site))
             best, ends = worst.get(sites, (mbit, frozenset[str]()))
             worst[sites] = (min(best, mbit), ends.union(ids(some), ids(others)))
+    needed = rate_text(limits.MIGRATION_MBIT.value)
     for sites, (mbit, ends) in worst.items():
         concerned = [node.id for node in design.nodes if node.id in ends]
         links = ip_between(design, *sites) if sites[0] != sites[1] else ()
@@ -100,7 +101,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             msg(
                 "There is no live migration network of {needed} between {nodes}; the fastest has {rate}.",
                 nodes=named(design, concerned),
-                needed=rate_text(limits.MIGRATION_MBIT.value),
+                needed=needed,
                 rate=rate_text(mbit),
             )
             if mbit
@@ -110,13 +111,10 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             ),
             msg(
                 "Provide a live migration network of at least {needed} on these nodes and on the inter-site link.",
-                needed=rate_text(limits.MIGRATION_MBIT.value),
+                needed=needed,
             )
             if design.is_stretched
-            else msg(
-                "Provide a live migration network of at least {needed} on these nodes.",
-                needed=rate_text(limits.MIGRATION_MBIT.value),
-            ),
+            else msg("Provide a live migration network of at least {needed} on these nodes.", needed=needed),
         )
 
 

@@ -7,7 +7,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by, multimap
-from designer.base.texts import msg, msg_n
+from designer.base.texts import Param, msg, msg_n
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     DiskType,
@@ -101,29 +101,21 @@ def shared_luns(design: Design) -> Iterator[Observation]:
         users = by_lun.get(lun.id, [])
         if len(users) < 2 or lun.csv:
             continue
-        if not configured_kind(lun).needs_enabler:
-            yield Observation(
-                (lun.id, *ids(users)),
-                msg(
-                    "{lun} is used by {n} groups: {vms}. Only a Cluster Shared Volume can serve several nodes at once.",
-                    lun=lun.name,
-                    n=len(users),
-                    vms=named(design, ids(users)),
-                ),
-                msg("Make it a Cluster Shared Volume, or give each VM its own LUN."),
+        usage: dict[str, Param] = {"lun": lun.name, "n": len(users), "vms": named(design, ids(users))}
+        if configured_kind(lun).needs_enabler:
+            text = msg(
+                "{lun} is used by {n} groups: {vms}. The Cluster Enabler cannot move the LUN with one VM without "
+                "disconnecting the others.",
+                **usage,
             )
+            remedy = msg("Give each VM its own LUN.")
         else:
-            yield Observation(
-                (lun.id, *ids(users)),
-                msg(
-                    "{lun} is used by {n} groups: {vms}. The Cluster Enabler cannot move the LUN with one VM without "
-                    "disconnecting the others.",
-                    lun=lun.name,
-                    n=len(users),
-                    vms=named(design, ids(users)),
-                ),
-                msg("Give each VM its own LUN."),
+            text = msg(
+                "{lun} is used by {n} groups: {vms}. Only a Cluster Shared Volume can serve several nodes at once.",
+                **usage,
             )
+            remedy = msg("Make it a Cluster Shared Volume, or give each VM its own LUN.")
+        yield Observation((lun.id, *ids(users)), text, remedy)
 
 
 def dynamic_disks(design: Design) -> Iterator[Observation]:

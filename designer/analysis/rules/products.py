@@ -19,7 +19,6 @@ from designer.model.array import (
     ReplicationMode,
 )
 from designer.model.design import Design
-from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
     mediator_of,
@@ -320,17 +319,10 @@ def conflicting_lun_control(design: Design) -> Iterator[Observation]:
 def _shared_volumes(design: Design, support: limits.Support, remedy: Message) -> Iterator[Observation]:
     shared = [lun for lun in array_volumes(design) if lun.csv]
     enabler = design.cluster.enabler
-    eras = sorted({node.os for node in design.nodes}, key=list(Era).index)
     if not shared or enabler.product is EnablerProduct.NONE:
         return
-    known = [limits.shared_volume_support(enabler.version, era) for era in eras]
-    worst = (
-        limits.Support.NO
-        if limits.Support.NO in known
-        else limits.Support.PARTIAL
-        if limits.Support.PARTIAL in known
-        else None
-    )
+    known = {limits.shared_volume_support(enabler.version, era) for era in design.eras}
+    worst = next((level for level in (limits.Support.NO, limits.Support.PARTIAL) if level in known), None)
     if worst is not support:
         return
     product = PRODUCT_LABELS[enabler.product]

@@ -61,7 +61,7 @@ def run(arguments: Namespace, console: Console) -> int:
             print_figures(design, console, project.prices)
         if other is not None:
             _print_flips(other, console)
-    return int(any(finding.severity is Severity.ERROR and not finding.waived for finding in findings))
+    return int(any(finding.is_open_error for finding in findings))
 
 
 def _facts(finding: Finding, console: Console) -> dict[str, object]:

@@ -195,7 +195,7 @@ class AlignElements(DesignCommand):
         carried = {member for key in element_ids for member in _carried_members(design, key)}
         firm = [boxes[key] for key in element_ids if known[key].locked and key not in carried]
         movable = _movable_boxes(design, element_ids, least=1 if firm else 2)
-        frame = _frame(firm or movable.values())
+        frame = bounds.bounding_box(firm or movable.values())
         ways = {key: _to_edge(box, frame, self.edge) for key, box in movable.items()}
         return _uncovered(shifted(design, _spaced_out(design, movable, ways, across=is_row)), movable, across=is_row)
 
@@ -248,7 +248,7 @@ class DistributeElements(BaseCommand):
 
     def _extent(self, design: Design) -> int:
         """Return the extent of the symbols along the axis."""
-        frame = _frame(_movable_boxes(design, self.element_ids, least=3).values())
+        frame = bounds.bounding_box(_movable_boxes(design, self.element_ids, least=3).values())
         return frame.width if self.axis is LayoutAxis.HORIZONTAL else frame.height
 
 
@@ -471,10 +471,6 @@ def _movable_boxes(design: Design, element_ids: tuple[str, ...], *, least: int) 
 
 def _carried_members(design: Design, element_id: str) -> tuple[str, ...]:
     return bounds.members_of(design, element_id) if isinstance(design.by_id[element_id], Site) else ()
-
-
-def _frame(boxes: Iterable[Box]) -> Box:
-    return reduce(Box.around, boxes)
 
 
 def _to_edge(box: Box, frame: Box, edge: Edge) -> tuple[int, int]:

@@ -22,7 +22,7 @@ from designer.editing.layout.spacing import collision_free_offset, with_free_pos
 from designer.editing.support import allowed_connections
 from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
-from designer.editing.support.lookups import with_new
+from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import (
     copied_id,
     free_computer_name,
@@ -112,9 +112,8 @@ def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None
     after = cabled(with_new(design, added), receiver.newcomers(fragment.elements))
     if any(isinstance(element, Mediator) for element in added):
         after = with_mediator_paths(after)
-    whole = {lun.id: lun for lun in receiver.made_whole(fragment.halves)}
-    if whole:
-        after = after.evolve(luns=tuple(whole.get(lun.id, lun) for lun in after.luns))
+    if whole := tuple(receiver.made_whole(fragment.halves)):
+        after = with_element(after, *whole)
     if new_nodes:
         grown = groups_with_owners(design, [after.node(node_id) for node_id in new_nodes])
         after = after.evolve(groups=(*grown, *after.groups[len(grown) :]))

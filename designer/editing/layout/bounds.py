@@ -3,6 +3,9 @@
 Symbols without a stored position use that of the automatic layout. Units are points; y grows downwards.
 """
 
+from collections.abc import Iterable
+from functools import reduce
+
 from designer.base.record import record
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -28,6 +31,7 @@ from designer.planning.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
     arrange,
+    witness_site,
 )
 
 _POSITIONED_TYPES = (Site, Node, Array, Witness, Mediator, Note)
@@ -66,6 +70,10 @@ class Box:
         """Return the bounding box of both rectangles."""
         x, y = min(self.x, other.x), min(self.y, other.y)
         return Box(x, y, max(self.right, other.right) - x, max(self.bottom, other.bottom) - y)
+
+
+def bounding_box(boxes: Iterable[Box]) -> Box:
+    return reduce(Box.around, boxes)
 
 
 def has_place(element: Element) -> bool:
@@ -150,16 +158,6 @@ def members_of(design: Design, site_id: str) -> tuple[str, ...]:
     if design.witness is not None and witness_site(design) == site_id:
         inside.append(design.witness.id)
     return (*inside, *(mediator.id for mediator in design.mediators if mediator.site == site_id))
-
-
-def witness_site(design: Design) -> str | None:
-    """Return the id of the site that hosts the witness share or disk; None if no site does."""
-    witness = design.witness
-    if witness is None:
-        return None
-    if witness.site is None and witness.array is not None:
-        return design.array(witness.array).site
-    return witness.site
 
 
 def with_disk(design: Design, element_ids: tuple[str, ...], site_id: str) -> tuple[str, ...]:

@@ -181,7 +181,9 @@ def free_space_for(
             ]
             nodes = [boxes[node.id] for node in design.nodes_in(home) if node.id not in gone]
             standing += (
-                [_bounding_box(nodes)] if design.replica and nodes and isinstance(design.by_id[key], Witness) else []
+                [bounds.bounding_box(nodes)]
+                if design.replica and nodes and isinstance(design.by_id[key], Witness)
+                else []
             )
         else:
             standing = [boxes[card] for card in cards]
@@ -192,20 +194,13 @@ def free_space_for(
         return FreeSpace(pairs)
     frame = bounds.frame_without(design, target, tuple(gone))
     neighbours = [boxes[site] for site in members if site != target]
-    return FreeSpace(pairs, frame=frame, block=_bounding_box([boxes[key] for key in moving]), neighbours=neighbours)
+    return FreeSpace(pairs, frame=frame, block=bounds.bounding_box(boxes[key] for key in moving), neighbours=neighbours)
 
 
 def _in_spans(spans: Sequence[tuple[int, int]], y: int) -> bool:
     """Whether the offset is inside one of the spans, which are disjoint and sorted."""
     at = bisect_left(spans, (y, y)) - 1
     return at >= 0 and y < spans[at][1]
-
-
-def _bounding_box(boxes: Sequence[Box]) -> Box:
-    whole = boxes[0]
-    for box in boxes[1:]:
-        whole = whole.around(box)
-    return whole
 
 
 def _site_header(site: Box) -> Box:

@@ -25,6 +25,7 @@ from designer.planning.auto_layout import (
     STORAGE_GAP,
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
+    witness_site,
 )
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
@@ -61,7 +62,7 @@ def slot_of(design: Design, element_id: str) -> Box | None:
             return _above(_row(design), _THIRD_SITE.width, _THIRD_SITE.height)
         case Site():
             return _lane_slot(design, element)
-        case Witness() if bounds.witness_site(design) is None:
+        case Witness() if witness_site(design) is None:
             return _above(_row(design), WITNESS_WIDTH, WITNESS_HEIGHT)
         case Mediator(site=None):
             row = _row(design)

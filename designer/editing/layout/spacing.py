@@ -12,7 +12,7 @@ from designer.editing.layout.slots import slot_of
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import Site, SiteRole
-from designer.planning.auto_layout import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
+from designer.planning.auto_layout import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING, witness_site
 
 _DEPTH_COST = 3
 """Weight of vertical growth: a site should grow sideways rather than down towards its arrays."""
@@ -105,7 +105,7 @@ def _clamp_cards(design: Design, moved: Sequence[str], beyond: Box, side: int, *
 
 def _witness_outside(after: Design, old: Mapping[str, Box]) -> Design:
     witness = after.witness
-    if witness is None or bounds.witness_site(after) is not None or bounds.places(after)[witness.id].locked:
+    if witness is None or witness_site(after) is not None or bounds.places(after)[witness.id].locked:
         return after
     boxes = bounds.boxes(after)
     under = [site.id for site in after.sites if boxes[site.id].meets(boxes[witness.id])]
@@ -138,9 +138,7 @@ def collision_free_offset(design: Design, element_ids: tuple[str, ...]) -> tuple
     if not element_ids:
         return 0, 0
     boxes = bounds.boxes(design)
-    block = boxes[element_ids[0]]
-    for element_id in element_ids[1:]:
-        block = block.around(boxes[element_id])
+    block = bounds.bounding_box(boxes[element_id] for element_id in element_ids)
     frame, obstacles = surroundings(design, element_ids)
     return free_offset(block, obstacles, frame)
 
@@ -148,9 +146,7 @@ def collision_free_offset(design: Design, element_ids: tuple[str, ...]) -> tuple
 def offset_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) -> tuple[int, int]:
     """Return the common offset that puts the symbols at a free position in the site."""
     boxes = bounds.boxes(design)
-    block = boxes[element_ids[0]]
-    for element_id in element_ids[1:]:
-        block = block.around(boxes[element_id])
+    block = bounds.bounding_box(boxes[element_id] for element_id in element_ids)
     frame = boxes[site_id]
     inner = bounds.padded(block)
     dx, dy = frame.x - inner.x, frame.y - inner.y
@@ -250,7 +246,7 @@ def _new_site_offset(design: Design, site_id: str) -> tuple[int, int]:
     """
     boxes = bounds.boxes(design)
     others = [boxes[site.id] for site in design.sites if site.id != site_id]
-    if design.witness is not None and bounds.witness_site(design) is None:
+    if design.witness is not None and witness_site(design) is None:
         others.append(boxes[design.witness.id])
     own, is_lane = boxes[site_id], design.site(site_id).role is not SiteRole.THIRD
     room = FreeSpace([(own, other) for other in others], gaps=(SITE_GAP if is_lane else MARGIN, MARGIN))

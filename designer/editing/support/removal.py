@@ -16,7 +16,9 @@
 """
 
 from collections.abc import Sequence
+from typing import TypeVar
 
+from designer.base.frozen import Frozen
 from designer.editing.support.lookups import element_of
 from designer.editing.support.volumes import is_shared
 from designer.model.array import LunPair
@@ -28,6 +30,8 @@ from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, change_by_class
 
+_Owner = TypeVar("_Owner", bound=Frozen)
+
 
 def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     """Remove the elements and their dependants; the module docstring lists the rules."""
@@ -38,19 +42,15 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     kept["nodes"] = tuple(_node_without(node, gone) for node in kept["nodes"])
     kept["luns"] = tuple(_lun_without(lun, gone) for lun in kept["luns"])
     kept["vms"] = tuple(_vm_without(design, vm, gone) for vm in kept["vms"])
-    kept["notes"] = tuple(note.evolve(about=None) if note.about in gone else note for note in kept["notes"])
-    kept["mediators"] = tuple(
-        mediator.evolve(hosted_by=None) if mediator.hosted_by in gone else mediator for mediator in kept["mediators"]
-    )
+    kept["notes"] = tuple(_cleared(note, "about", gone) for note in kept["notes"])
+    kept["mediators"] = tuple(_cleared(mediator, "hosted_by", gone) for mediator in kept["mediators"])
     cluster = (
         design.cluster if kept["mediators"] or not design.mediators else design.cluster.evolve(metro_witness=False)
     )
     kept["groups"] = change_by_class(kept["groups"], lambda group: _group_without(group, gone))
-    kept["replication_links"] = tuple(
-        link.evolve(carried_by=None) if link.carried_by in gone else link for link in kept["replication_links"]
-    )
+    kept["replication_links"] = tuple(_cleared(link, "carried_by", gone) for link in kept["replication_links"])
     kept["network_links"] = tuple(_link_without(design, link, gone) for link in kept["network_links"])
-    kept["switches"] = tuple(switch.evolve(peer=None) if switch.peer in gone else switch for switch in kept["switches"])
+    kept["switches"] = tuple(_cleared(switch, "peer", gone) for switch in kept["switches"])
     return design.evolve(
         **kept,
         witness=_witness_without(design.witness, gone),
@@ -136,17 +136,14 @@ def _link_without(design: Design, link: NetworkLink, gone: set[str]) -> NetworkL
 
 def _node_without(node: Node, gone: set[str]) -> Node:
     if any(port.switch in gone for port in node.ports):
-        node = node.evolve(
-            ports=tuple(port.evolve(switch=None) if port.switch in gone else port for port in node.ports)
-        )
+        node = node.evolve(ports=tuple(_cleared(port, "switch", gone) for port in node.ports))
     if not any(nic.network in gone for nic in node.nics):
         return node
     return node.evolve(nics=tuple(nic for nic in node.nics if nic.network not in gone))
 
 
 def _lun_without(lun: LunPair, gone: set[str]) -> LunPair:
-    if lun.consistency_group in gone:
-        lun = lun.evolve(consistency_group=None)
+    lun = _cleared(lun, "consistency_group", gone)
     if lun.arrays.isdisjoint(gone):
         return lun
     left = tuple(copy for copy in lun.copies if copy.array not in gone)
@@ -180,21 +177,19 @@ def _group_without(group: ResourceGroup, gone: set[str]) -> ResourceGroup:
 
 
 def _witness_without(witness: Witness | None, gone: set[str]) -> Witness | None:
-    if witness is None or witness.id in gone:
-        return None
-    return witness.evolve(hosted_by=None) if witness.hosted_by in gone else witness
+    return None if witness is None or witness.id in gone else _cleared(witness, "hosted_by", gone)
 
 
 def _cluster_without(cluster: ClusterSettings, gone: set[str], *, witness_goes: bool) -> ClusterSettings:
-    quorum = cluster.quorum
-    if {quorum.preferred_site, quorum.core_group_site} & gone:
-        quorum = quorum.evolve(
-            preferred_site=None if quorum.preferred_site in gone else quorum.preferred_site,
-            core_group_site=None if quorum.core_group_site in gone else quorum.core_group_site,
-        )
+    quorum = _cleared(_cleared(cluster.quorum, "preferred_site", gone), "core_group_site", gone)
     if witness_goes:
         quorum = quorum.evolve(mode=QuorumMode.NODE_MAJORITY)
     return cluster if quorum is cluster.quorum else cluster.evolve(quorum=quorum)
+
+
+def _cleared(owner: _Owner, field: str, gone: set[str]) -> _Owner:
+    """Clear an optional reference if its target is removed."""
+    return owner.evolve(**{field: None}) if getattr(owner, field) in gone else owner
 
 
 def _remaining(ids: tuple[str, ...], gone: set[str]) -> tuple[str, ...]:

@@ -15,8 +15,7 @@ _NUMBER = re.compile(r" \(\d+\)$")
 
 def shape_label(design: Design, words: DefaultNames = ENGLISH_NAMES) -> str:
     """Return the node counts of the primary and the secondary site, or the label of a variant without nodes."""
-    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    primary, secondary = (0 if site is None else len(design.nodes_in(site.id)) for site in sites)
+    primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
     if primary and is_unstretched(design) and (secondary or design.is_single_site):
         return label_of(primary, secondary, is_replica=design.replica is not None, words=words)
     return f"{primary}+{secondary}" if primary or secondary else EMPTY_LABEL

@@ -1,6 +1,5 @@
 """Cover, document control and contents."""
 
-from designer.analysis.finding import Severity
 from designer.assets.translations import others_than
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
@@ -121,9 +120,7 @@ def watermark(details: DocumentDetails) -> Message | str:
 
 def _sign_off_warning(evidence: Evidence) -> tuple[Callout, ...]:
     """Warn if a final document still has errors without a waiver."""
-    errors = [
-        finding for finding in evidence.chosen.findings if finding.severity is Severity.ERROR and not finding.waived
-    ]
+    errors = [finding for finding in evidence.chosen.findings if finding.is_open_error]
     if evidence.project.document.status is not DocumentStatus.FINAL or not errors:
         return ()
     rules = tuple(dict.fromkeys(finding.rule for finding in errors))

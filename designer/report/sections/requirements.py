@@ -1,6 +1,5 @@
 """The compliance table: each target of the assessment beside the design's result."""
 
-from designer.analysis.finding import Severity
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
@@ -57,9 +56,7 @@ def errors_note(variant: Assessment) -> Message | None:
 
 def error_caveat(evidence: Evidence) -> Message | None:
     """Warn that open errors undermine the availability and recovery figures; None without such errors."""
-    chosen = evidence.chosen
-    errors = (finding for finding in chosen.findings if finding.severity is Severity.ERROR and not finding.waived)
-    rules = tuple(dict.fromkeys(finding.rule for finding in errors))
+    rules = tuple(dict.fromkeys(finding.rule for finding in evidence.chosen.findings if finding.is_open_error))
     if not rules:
         return None
     return msg("These figures cannot be relied on until the design errors ({rules}) are corrected.", rules=rules)

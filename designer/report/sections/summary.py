@@ -208,8 +208,7 @@ def _layout(design: Design) -> Message:
         return layout_text(design)
     if design.is_single_site:
         return msg("{servers} at one site", servers=servers_text(design))
-    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    primary, secondary = (0 if site is None else len(design.nodes_in(site.id)) for site in sites)
+    primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
     if primary == secondary:
         at_sites = msg_n("{n} server at each site", "{n} servers at each site", primary)
         in_racks = msg_n("{n} server in each rack", "{n} servers in each rack", primary)

@@ -138,11 +138,7 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
 def _nodes(design: Design) -> str:
     if design.is_single_site:
         return str(len(design.nodes))
-    counts = []
-    for role in (SiteRole.PRIMARY, SiteRole.SECONDARY):
-        site = design.site_with_role(role)
-        counts.append(0 if site is None else len(design.nodes_in(site.id)))
-    return f"{counts[0]}\u2009+\u2009{counts[1]}"
+    return f"{design.node_count(SiteRole.PRIMARY)}\u2009+\u2009{design.node_count(SiteRole.SECONDARY)}"
 
 
 def alt_text(design: Design) -> Text:
@@ -171,8 +167,7 @@ def layout_sentences(design: Design) -> Message:
             msg("The design is {servers} at one site.", servers=servers_text(design)), site_loss_text(design)
         )
     primary, secondary = (
-        msg_n("{n} node", "{n} nodes", 0 if site is None else len(design.nodes_in(site.id)))
-        for site in map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
+        msg_n("{n} node", "{n} nodes", design.node_count(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
     )
     parts = {"primary": primary, "secondary": secondary, "witness": witness_phrase(design)}
     return SiteText(

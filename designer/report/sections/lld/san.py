@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from functools import reduce
 
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, sentences
@@ -15,6 +14,7 @@ from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.lld.hosts import vlan_text
+from designer.report.sections.topics import clauses
 from designer.resilience.evaluation.name_lists import named
 from designer.topology.iscsi import iscsi_networks
 
@@ -132,7 +132,7 @@ def _zone_row(design: Design, zones: list[Zone]) -> Row:
 def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
     ports = multimap((target.element, target.name) for target in targets)
     parts = [msg("{name}: {value}", name=design.name_of(key), value=", ".join(names)) for key, names in ports.items()]
-    return reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts) if parts else "–"
+    return clauses(*parts) if parts else "–"
 
 
 def _multipathing(design: Design) -> Iterator[Message]:
