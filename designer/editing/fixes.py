@@ -100,12 +100,6 @@ def fixable_rules() -> frozenset[str]:
 # --- Cluster and groups -----------------------------------------------------------------------------------------------
 
 
-def _install_enabler(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    for node in subjects_of_type(steps, subjects, Node):
-        steps.set(node.id, "cluster_enabler_installed", value=True)
-    return msg("Install the Cluster Enabler on {what}", what=steps.named(subjects))
-
-
 def _add_enabler_dependency(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
     if steps.design.cluster.enabler.product is EnablerProduct.NONE:
         families = {array.family for array in replicating_arrays(steps.design)}
@@ -388,12 +382,6 @@ def _memory_ranges(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     return msg("Bring the memory settings of {what} within range", what=steps.named(subjects))
 
 
-def _compatible_processors(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    for node in subjects_of_type(steps, subjects, Node):
-        steps.set(node.id, "processor_compatibility", value=True)
-    return msg("Enable processor compatibility mode for {what}", what=steps.named(subjects))
-
-
 def _set_host_record_ttl(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
     best = limits.HOST_RECORD_TTL_S.value
     steps.set_cluster("access_point.host_record_ttl_s", best)
@@ -443,7 +431,9 @@ _FIXES: dict[str, MakeFix] = {
     "SD03": equalise_nodes,
     "SD13": equalise_nodes,
     "SD08": _third_site_share,
-    "CL07": _install_enabler,
+    "CL07": set_all(
+        Node, "cluster_enabler_installed", True, lambda what: msg("Install the Cluster Enabler on {what}", what=what)
+    ),
     "CL08": _add_enabler_dependency,
     "CL10": _peer_owners,
     "CL11": _local_owners_first,
@@ -481,7 +471,12 @@ _FIXES: dict[str, MakeFix] = {
     "QU21": first_of(add_lan, _link_sites, add_missing_nodes),
     "ME05": _static_memory,
     "ME06": _memory_ranges,
-    "MG02": _compatible_processors,
+    "MG02": set_all(
+        Node,
+        "processor_compatibility",
+        True,
+        lambda what: msg("Enable processor compatibility mode for {what}", what=what),
+    ),
     "MG03": add_lan,
     "MG08": _set_host_record_ttl,
     "MG09": _registered_addresses,

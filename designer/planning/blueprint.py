@@ -142,11 +142,8 @@ def build(blueprint: Blueprint) -> Design:
     design = _on_own_luns(blueprint)
     storage = blueprint.storage
     if not blueprint.secondary:
-        storage = (
-            StorageChoice(unstretched_product(has_standby=False))
-            if storage is None
-            else replace(storage, product=unstretched_product(has_standby=False))
-        )
+        product = unstretched_product(has_standby=False)
+        storage = StorageChoice(product) if storage is None else replace(storage, product=product)
     if storage is None:
         return design.evolve(layout=arrange(design))
     design = with_storage(_with_advised_settings(design, blueprint, storage), storage, blueprint.wording)
@@ -251,17 +248,16 @@ def _word(count: int) -> str:
     return f"{_TENS[tens - 2]}-{_WORDS[ones]}" if ones else _TENS[tens - 2]
 
 
-def _check(blueprint: Blueprint) -> None:
-    for count in (blueprint.primary, blueprint.secondary or 1):
+def check_node_counts(code: str, *counts: int) -> None:
+    """Raise a ``DesignerError`` with this code unless a site can have each of these numbers of nodes."""
+    for count in counts:
         if not 1 <= count <= MAX_NODES_PER_SITE:
-            raise DesignerError(
-                "blueprint-nodes",
-                msg(
-                    "A site must have 1 to {most} nodes, not {count}.",
-                    most=MAX_NODES_PER_SITE,
-                    count=count,
-                ),
-            )
+            message = msg("A site must have 1 to {most} nodes, not {count}.", most=MAX_NODES_PER_SITE, count=count)
+            raise DesignerError(code, message)
+
+
+def _check(blueprint: Blueprint) -> None:
+    check_node_counts("blueprint-nodes", blueprint.primary, blueprint.secondary or 1)
     if not 0 <= blueprint.vms <= MAX_VMS:
         raise DesignerError(
             "blueprint-vms",
@@ -488,9 +484,6 @@ def _witness(place: WitnessPlace) -> Witness | None:
             return Witness(name="Witness disk", kind=WitnessKind.DISK, array=ARRAY_P, size_mib=1024)
         case WitnessPlace.CLOUD:
             return Witness(name="Cloud witness", kind=WitnessKind.CLOUD)
-        case WitnessPlace.THIRD:
-            return Witness(name="File share witness", site=THIRD)
-        case WitnessPlace.PRIMARY:
-            return Witness(name="File share witness", site=PRIMARY)
-        case WitnessPlace.SECONDARY:
-            return Witness(name="File share witness", site=SECONDARY)
+        case WitnessPlace.THIRD | WitnessPlace.PRIMARY | WitnessPlace.SECONDARY:
+            sites = {WitnessPlace.THIRD: THIRD, WitnessPlace.PRIMARY: PRIMARY, WitnessPlace.SECONDARY: SECONDARY}
+            return Witness(name="File share witness", site=sites[place])

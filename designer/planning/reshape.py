@@ -24,10 +24,10 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.advice import products_for, usual_witness_of, witnesses_for
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import (
-    MAX_NODES_PER_SITE,
     QUORUM_MODES,
     Blueprint,
     WitnessPlace,
+    check_node_counts,
     design_id_of,
     site_misfit,
 )
@@ -82,7 +82,7 @@ def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequ
     has equal racks and no disk witness. Raises ``DesignerError`` for a node count out of range, and for a product that
     is unknown or needs a later Windows version.
     """
-    _check_counts(most_primary, most_secondary)
+    check_node_counts("shape-nodes", most_primary, most_secondary)
     if is_unstretched(design):
         message = msg("Only stretched clusters can be explored, and {design} is not one.", design=design.label)
         raise DesignerError("shape-sites", message, subjects=(design.id,))
@@ -134,7 +134,7 @@ def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -
     round-robin; owner lists follow, local nodes first. Raises ``DesignerError`` unless its sites have nodes and the
     counts are in range. Without secondary nodes the result is a single site.
     """
-    _check_counts(shape.primary, shape.secondary or 1)
+    check_node_counts("shape-nodes", shape.primary, shape.secondary or 1)
     _main_sites(design)
     product = product_after(design, shape)
     if (reason := site_misfit(product, shape.secondary, shape.witness)) is not None:
@@ -252,15 +252,6 @@ def _with_fitting_lan(before: Design, design: Design) -> Design:
     return design if usual == wanted else design.evolve(network_links=tuple(links))
 
 
-def _check_counts(*counts: int) -> None:
-    for count in counts:
-        if not 1 <= count <= MAX_NODES_PER_SITE:
-            raise DesignerError(
-                "shape-nodes",
-                msg("A site must have 1 to {most} nodes, not {count}.", most=MAX_NODES_PER_SITE, count=count),
-            )
-
-
 _MainSites = tuple[Site, ...]
 """The primary site and, unless it is the only one, the secondary."""
 
@@ -308,11 +299,7 @@ def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[No
 
 def _next_name(model: str, taken: set[str]) -> str:
     stem = model.rstrip("0123456789") or model
-    width = len(model) - len(stem)
-    number = 1
-    while (name := f"{stem}{number:0{width}d}") in taken:
-        number += 1
-    return name
+    return next_id(stem, taken, digits=len(model) - len(stem))
 
 
 def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretched, oldest_era, site_pairs, swaps_roles
 from designer.analysis.rule import MEMORY, Observation, Rule, eras_before
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -44,8 +45,7 @@ def edition_without_clustering(design: Design) -> Iterator[Observation]:
 def edition_that_does_not_exist(design: Design) -> Iterator[Observation]:
     """CL23: Enterprise ended with 2008 R2, the free Hyper-V Server with 2019."""
     wrong = [node for node in design.nodes if not has_edition(node.os, node.edition)]
-    for edition in dict.fromkeys(node.edition for node in wrong):
-        nodes = [node for node in wrong if node.edition is edition]
+    for nodes in group_by(wrong, lambda node: node.edition).values():
         yield Observation(
             ids(nodes),
             msg(
@@ -155,25 +155,23 @@ def one_node_each(design: Design) -> Iterator[Observation]:
     """CL06: with one node per site (1+1), every node failure causes a cross-site failover."""
     sites = cluster_sites(design)
     if len(sites) > 1 and all(len(design.nodes_in(site.id)) == 1 for site in sites):
-        if not swaps_roles(design):
-            yield Observation(
-                ids(design.nodes),
-                msg(
-                    "Each site has one node ({nodes}). Every node failure or restart moves its VMs to the other site.",
-                    nodes=named(design, ids(design.nodes)),
-                ),
-                msg("Add a second node at the primary site, so that VMs can fail over within the site."),
-            )
-            return
-        yield Observation(
-            ids(design.nodes),
-            msg(
+        nodes = named(design, ids(design.nodes))
+        if swaps_roles(design):
+            text = msg(
                 "Each site has one node ({nodes}). Every node failure or restart moves its VMs to the other site and "
                 "fails over the storage.",
-                nodes=named(design, ids(design.nodes)),
-            ),
-            msg("Add a second node at the primary site, so that VMs can fail over locally without an R1/R2 swap."),
-        )
+                nodes=nodes,
+            )
+            remedy = msg(
+                "Add a second node at the primary site, so that VMs can fail over locally without an R1/R2 swap."
+            )
+        else:
+            text = msg(
+                "Each site has one node ({nodes}). Every node failure or restart moves its VMs to the other site.",
+                nodes=nodes,
+            )
+            remedy = msg("Add a second node at the primary site, so that VMs can fail over within the site.")
+        yield Observation(ids(design.nodes), text, remedy)
 
 
 def enabler_missing(design: Design) -> Iterator[Observation]:

@@ -51,9 +51,7 @@ class AddShape(BaseCommand):
             design = reshape(project.design(self.design_id), self.shape)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
-        label = free_label(project, self.label_text.strip() or self.shape.label)
-        named = design.evolve(id=self.new_id(project), label=label)
-        return project.evolve(designs=(*project.designs, named))
+        return AddDerivedDesign(design, self.label_text.strip() or self.shape.label).apply(project)
 
     def new_id(self, project: Project) -> str:
         taken = {design.id for design in project.designs}

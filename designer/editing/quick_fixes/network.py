@@ -75,10 +75,7 @@ def _change_teaming(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     return msg("Use the teaming method of the Windows version on {what}", what=steps.named(subjects))
 
 
-def _enable_pfc(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    for switch in subjects_of_type(steps, subjects, Switch):
-        steps.set(switch.id, "pfc", value=True)
-    return msg("Enable PFC and ETS on {what}", what=steps.named(subjects))
+_enable_pfc = set_all(Switch, "pfc", True, lambda what: msg("Enable PFC and ETS on {what}", what=what))
 
 
 def _tag_networks(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:

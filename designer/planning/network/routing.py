@@ -57,6 +57,10 @@ def transits_of(design: Design, network: Network) -> tuple[str, ...]:
     return ()
 
 
+def routed_by(design: Design, router: Router) -> list[Network]:
+    return [network for network in planned_networks(design) if router_of(design, network) is router]
+
+
 def planned_networks(design: Design) -> tuple[Network, ...]:
     """Return the design's networks, then those of the arrays' replication and of routing, where they are needed."""
     vlans = {network.vlan for network in design.networks}

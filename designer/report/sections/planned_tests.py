@@ -18,7 +18,7 @@ def planned_tests(variant: AnalysedDesign) -> tuple[PlannedTest, ...]:
 
 def plan_section(studied: AnalysedDesign) -> Landscape:
     """All tests, with blank cells for the result."""
-    return Landscape((Section(msg("Test plan"), (Paragraph(rules_of(studied.design)), plan_table(studied))),))
+    return Landscape((_section(studied, plan_table(studied)),))
 
 
 def plan_table(variant: AnalysedDesign) -> Table:
@@ -34,10 +34,7 @@ def merged_plan_section(variant: AnalysedDesign) -> Section:
         is_shared = test.event.startswith(("node:", "switch:"))
         alike[(test.method, test.expected, test.limit) if is_shared else test.id].append(test)
     rows: tuple[Row, ...] = tuple((*_cells(_joined(variant, tests)), _BLANK) for tests in alike.values())
-    return Section(
-        msg("Test plan"),
-        (Paragraph(rules_of(variant.design)), Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows)),
-    )
+    return _section(variant, Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows))
 
 
 def _joined(variant: AnalysedDesign, tests: list[PlannedTest]) -> PlannedTest:
@@ -59,9 +56,11 @@ def brief_plan_section(variant: AnalysedDesign) -> Section | None:
     note = (
         msg("The low-level design adds the tests that repeat these on further nodes.") if len(rows) < len(tests) else ""
     )
-    return Section(
-        msg("Test plan"), (Paragraph(rules_of(variant.design)), Table(msg("Acceptance tests"), _columns(), rows, note))
-    )
+    return _section(variant, Table(msg("Acceptance tests"), _columns(), rows, note))
+
+
+def _section(variant: AnalysedDesign, table: Table) -> Section:
+    return Section(msg("Test plan"), (Paragraph(rules_of(variant.design)), table))
 
 
 def _columns() -> tuple[Column, ...]:

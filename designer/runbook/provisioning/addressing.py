@@ -8,7 +8,7 @@ from designer.model.design import Design
 from designer.model.link import Network
 from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan
 from designer.planning.network.hosts import host_networks
-from designer.planning.network.routing import TRANSIT, Router, planned_networks, router_of, transits_of
+from designer.planning.network.routing import TRANSIT, Router, planned_networks, routed_by, transits_of
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
@@ -114,10 +114,6 @@ def _by_name(addresses: list[tuple[str, Address]]) -> dict[str, tuple[str, ...]]
     return {name: tuple(dict.fromkeys(str(it) for own, it in addresses if own == name)) for name, _ in addresses}
 
 
-def _routed_by(design: Design, router: Router) -> list[Network]:
-    return [network for network in planned_networks(design) if router_of(design, network) is router]
-
-
 def _gateway(network: Network, address: Address | None, subnet: Subnet) -> Message:
     return sentences(
         msg("interface {address} for {network}.", address=_interface(address, subnet), network=network.name),
@@ -131,7 +127,7 @@ def _route(subnets: list[Subnet], router: Address | None) -> Message:
 
 
 def _switch_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[str, Message]]:
-    routed = _routed_by(design, Router.SWITCHES)
+    routed = routed_by(design, Router.SWITCHES)
     for site in dict.fromkeys(site for _, site in plan.next_hops):
         pair = " + ".join(switch.name for switch in design.switches_in(site)) or design.name_of(site)
         for network in routed:
@@ -149,11 +145,11 @@ def _switch_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[str, Me
 
 def _core_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[Message, Message]]:
     core = msg("Core routers")
-    for network in _routed_by(design, Router.CORE):
+    for network in routed_by(design, Router.CORE):
         own = {plan.subnets[key].subnet: router for key, router in plan.routers.items() if key[0] == network.id}
         shared = msg("A router at each site holds it.") if network.stretched and design.is_stretched else None
         yield from ((core, sentences(_gateway(network, router, subnet), shared)) for subnet, router in own.items())
-    if reached := [network for network in _routed_by(design, Router.SWITCHES) if network.gateway]:
+    if reached := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:
         for (via, site), hop in plan.next_hops.items():
             if via == TRANSIT:
                 yield core, _route([plan.subnets[network.id, site].subnet for network in reached], hop)

@@ -14,7 +14,7 @@ from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
-from designer.planning.network.routing import Router, has_ring, planned_networks, router_of
+from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
@@ -100,12 +100,8 @@ def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
     return msg("{items}", items=tuple(each))
 
 
-def _routed_by(design: Design, router: Router) -> list[Network]:
-    return [network for network in planned_networks(design) if router_of(design, network) is router]
-
-
 def _gateways(design: Design) -> Iterator[_Row]:
-    by_core = _routed_by(design, Router.CORE)
+    by_core = routed_by(design, Router.CORE)
     for networks, holder in (
         (
             [network for network in by_core if network.stretched],
@@ -113,7 +109,7 @@ def _gateways(design: Design) -> Iterator[_Row]:
         ),
         ([network for network in by_core if not network.stretched], msg("each site's core router, for its own subnet")),
         (
-            _routed_by(design, Router.SWITCHES),
+            routed_by(design, Router.SWITCHES),
             msg(
                 "each site's switches (VRRP), for their own subnet. They route to the other site and the core over "
                 "the transit VLAN, and need nothing of a lost site"
@@ -166,11 +162,11 @@ def _networks_on(design: Design, cable: Cable) -> list[Network]:
 
 
 def _routing(design: Design) -> Iterator[_Row]:
-    if networks := _routed_by(design, Router.CORE):
+    if networks := routed_by(design, Router.CORE):
         names = networks_text(networks)
         at_each = msg("A router at each site for {networks}.", networks=names)
         yield msg("Gateways"), msg("A router for {networks}.", networks=names) if design.is_single_site else at_each
-    if behind := [network for network in _routed_by(design, Router.SWITCHES) if network.gateway]:
+    if behind := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:
         text = msg(
             "A route to each site's subnet of {networks}, through that site's switches on the transit VLAN.",
             networks=networks_text(behind),
