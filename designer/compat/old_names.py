@@ -454,11 +454,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "editing.copying.clipboard": {"machines_along": "vms_cut_with"},
     "editing.copying.cut_restore": {"returned": "restore_cut"},
     "editing.copying.paste": {"stays_out": "count_skipped"},
-    "editing.layout.bounds": {
-        "is_firm": "is_fully_locked",
-        "standing_ids": "positioned_ids",
-        "witness_site": "planning.auto_layout:witness_site",
-    },
+    "editing.layout.bounds": {"is_firm": "is_fully_locked", "standing_ids": "positioned_ids"},
     "editing.layout.collision": {"Room": "FreeSpace", "room_for": "free_space_for"},
     "editing.layout.spacing": {
         "free_way": "collision_free_offset",
