@@ -30,7 +30,10 @@ def memoize(
         @wraps(compute)
         def memoized(*arguments: object, **named: object) -> _Result:
             if named:
-                arguments = signature(compute).bind(*arguments, **named).args
+                bound = signature(compute).bind(*arguments, **named)
+                if bound.kwargs:
+                    raise TypeError(f"{compute.__name__} is memoized, so {sorted(bound.kwargs)} must have a position")
+                arguments = bound.args
             answers, question = answers_of(arguments[0]), (memoized, key(*arguments))
             answer: _Result = answers.get(question, _UNKNOWN)
             if answer is _UNKNOWN:

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from operator import is_
 
 from designer.base.errors import EditRefused
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.commands.drawing import LinkSites, WireStorage
@@ -63,6 +65,11 @@ def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES, *, vms: int 
 
     The last, playing a live migration, is no edit and never done. The design is whole when no other is due.
     """
+    return _steps(design, words, vms)
+
+
+@memoize(same=is_)  # the guide and the outlines both follow every edit
+def _steps(design: Design, words: DefaultNames, vms: int) -> tuple[NextStep, ...]:
     play = msg("Play a planned failover") if design.replica else msg("Play a live migration")
     last = NextStep("migration", play, is_done=False, button=play)
     if is_unstretched(design):

@@ -1,8 +1,10 @@
 """Commands that add, remove and rename elements."""
 
 from functools import partial
+from operator import is_
 
 from designer.base.errors import DesignerError
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout import bounds
@@ -90,14 +92,15 @@ class AddElement(BaseCommand):
         return msg("{step} {name}", step=what, name=shortened(name))
 
     def apply(self, project: Project) -> Project:
-        added = in_design(project, self.design_id, lambda design: kept_level(design, self._added(design)))
+        added = in_design(project, self.design_id, lambda design: _with_addition(design, self))
         return in_design(added, self.design_id, partial(kept_over_gap, project.design(self.design_id)))
 
     def new_id(self, project: Project) -> str:
         """Return the id that the element will get; for a VM with its LUN and group, the VM's id."""
         return _new_id(project.design(self.design_id), self.apply(project).design(self.design_id), self.kind)
 
-    def _added(self, design: Design) -> Design:
+    def added_to(self, design: Design) -> Design:
+        """Return the design with the element, before the sites are levelled."""
         if not self.wired:
             return self._placed(design)
         design = auto_wiring.prepared(design)
@@ -178,6 +181,11 @@ class AddElement(BaseCommand):
     @property
     def _point(self) -> tuple[int, int] | None:
         return None if self.x is None or self.y is None else (self.x, self.y)
+
+
+@memoize(same=is_)  # ``new_id``, ``apply`` and ``label`` are called in succession
+def _with_addition(design: Design, command: AddElement) -> Design:
+    return kept_level(design, command.added_to(design))
 
 
 def _new_id(before: Design, after: Design, kind: ElementKind) -> str:

@@ -3,6 +3,8 @@
 import weakref
 from operator import is_
 
+import pytest
+
 from designer.base.memoize import memoize
 
 
@@ -66,3 +68,12 @@ def test_old_answers_of_a_recent_owner_are_dropped():
         scaled(owner, factor)
 
     assert calls == [*range(100), 0]
+
+
+def test_a_keyword_only_argument_is_refused_instead_of_dropped():
+    @memoize(same=is_)
+    def scaled(owner, *, factor=1):
+        return owner.size * factor
+
+    with pytest.raises(TypeError, match="factor"):
+        scaled(Owner(2), factor=3)
