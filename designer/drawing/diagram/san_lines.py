@@ -1,6 +1,6 @@
 """Host paths: a dotted bus from the nodes of a site to their array, and those to the other site where they matter."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
 
@@ -100,23 +100,37 @@ def _bus_paths(wiring: LinkPainter, array_id: str, links: Sequence[SanLink]) -> 
 
 def _wire_bus(wiring: LinkPainter, paths: dict[SanLink, _Path]) -> None:
     """Draw each path as far as the first that it meets, so that no dotted lines lie on each other."""
-    drawn: list[_Path] = []
+    drawn = _DrawnPieces()
     for link, path in sorted(paths.items(), key=lambda item: length_of(item[1])):
-        own = _until_joined(path, drawn)
-        drawn.append(own)
+        own = drawn.until_joined(path)
+        drawn.add(own)
+        wiring.router.take(own)
         cut = point_along(path[:2], 0.5)
         wiring.items.append(san_item(wiring, link, polyline(path), shown=polyline(own), cut=cut))
-    for piece in drawn:
-        wiring.router.take(piece)
 
 
-def _until_joined(path: _Path, drawn: Sequence[_Path]) -> _Path:
-    for number, (a, b) in enumerate(pairwise(path), start=1):
-        met = [point for other in drawn for point in other if _lies_on(point, a, b)]
-        met += [b] if any(_lies_on(b, *piece) for other in drawn for piece in pairwise(other)) else []
-        if met:
-            return (*path[:number], min(met, key=lambda point: distance(a, point)))
-    return path
+class _DrawnPieces:
+    """The level and upright pieces of a bus, filed under the columns and rows of their ends."""
+
+    def __init__(self) -> None:
+        self._columns: defaultdict[float, set[_Path]] = defaultdict(set)
+        self._rows: defaultdict[float, set[_Path]] = defaultdict(set)
+
+    def add(self, path: _Path) -> None:
+        for piece in pairwise(path):
+            for end in piece:
+                self._columns[end.x].add(piece)
+                self._rows[end.y].add(piece)
+
+    def until_joined(self, path: _Path) -> _Path:
+        """Return the path as far as the first point that it shares with a piece."""
+        for number, (a, b) in enumerate(pairwise(path), start=1):
+            in_line = self._columns[b.x] | self._rows[b.y]
+            met = [end for piece in in_line for end in piece if _lies_on(end, a, b)]
+            met += [b] if any(_lies_on(b, *piece) for piece in in_line) else []
+            if met:
+                return (*path[:number], min(met, key=lambda point: distance(a, point)))
+        return path
 
 
 def _lies_on(point: Point, a: Point, b: Point) -> bool:
