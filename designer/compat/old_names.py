@@ -439,6 +439,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "drawing.charts.scatter": {"Field": "PlotAxes"},
     "drawing.diagram.drag_preview": {"Moving": "DragPreview"},
     "drawing.diagram.links": {"Wiring": "LinkPainter"},
+    "drawing.diagram.placement": {"home_of_witness": "planning.auto_layout:witness_site"},
     "drawing.graphics.xml_text": {"legal": "xml_safe"},
     "drawing.overlays.badges": {"Judged": "FindingLike"},
     "drawing.overlays.differences": {"shift_between": "compat.retired:shift_between"},

@@ -3,13 +3,14 @@
 from collections.abc import Iterable
 
 from designer.base.record import record
-from designer.drawing.diagram.placement import home_of_witness, places_of
+from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, Act, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
+from designer.planning.auto_layout import witness_site
 
 PADDING = 12.0
 NODE_WIDTH = 256.0
@@ -122,11 +123,11 @@ def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayo
     storage_top = _SITE_HEAD + node_height + _SAN_LENGTH
     storage_height = LUN_TOP + min(max(len(design.vm(migration.vm).luns), 1), MAX_LUNS) * LUN_PITCH + 6
     height = storage_top + storage_height + PADDING
-    witness_site = home_of_witness(design)
+    witness_site_id = witness_site(design)
 
     def column(site_id: str) -> float:
         has_others = any(node.id not in {left.id, right.id} for node in design.nodes_in(site_id))
-        return _COLUMN_WIDTH + _MARGIN if has_others or witness_site == site_id else 0.0
+        return _COLUMN_WIDTH + _MARGIN if has_others or witness_site_id == site_id else 0.0
 
     def box(site_id: str, start: float, end: float, *, others: tuple[float, float], storage: Rect) -> SiteBox:
         return SiteBox(
@@ -162,7 +163,7 @@ def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayo
     inset = 4.0 if is_local else PADDING + 4
     witness = Rect((first.right + second.x) / 2 - 62, -44 if is_local else 4, 124, 36)
     bounds = Rect(0, 0, width, height + _LEGEND_HEIGHT)
-    if design.witness is not None and all(site.id != witness_site for site in sites):
+    if design.witness is not None and all(site.id != witness_site_id for site in sites):
         bounds = bounds.united(witness)
     return CloseupLayout(
         nodes=((left.id, first), (right.id, second)),

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.diagram.placement import home_of_witness
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
@@ -17,6 +16,7 @@ from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.film.closeup_layout import PADDING, CloseupLayout, SiteBox, item
 from designer.help.role_texts import counted, has_only_vms
 from designer.model.design import Design
+from designer.planning.auto_layout import witness_site
 
 FAILED = msg_in("state of an element", "failed")
 NODE_FAULTS = {
@@ -46,11 +46,11 @@ def surroundings(
     design: Design, layout: CloseupLayout, state: ClusterState, lettering: Lettering
 ) -> Iterator[SceneItem]:
     """Draw the sites, the nodes that take no part in the migration, and the witness."""
-    witness, witness_site, witness_card = design.witness, home_of_witness(design), None
+    witness, witness_site_id, witness_card = design.witness, witness_site(design), None
     for site in layout.sites:
         yield _site_item(design, site, lettering)
         slots = int((site.others.height + _SMALL_PITCH - _SMALL_HEIGHT) // _SMALL_PITCH)
-        if witness_site == site.id:
+        if witness_site_id == site.id:
             slots -= 1
             witness_card = _slot(site, slots)
         yield from _other_nodes(design, layout, site, state, lettering=lettering, slots=slots)

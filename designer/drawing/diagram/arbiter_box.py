@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
-from designer.drawing.diagram.placement import Placing, home_of_witness
+from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -21,7 +21,7 @@ from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH, witness_site
 
 _LEAST_WIDTH = WITNESS_WIDTH + 2 * SITE_PADDING
 _INSET = 12.0
@@ -49,14 +49,14 @@ def arbiter_box(design: Design) -> ArbiterBox | None:
     """Return the design's box; None if its witness and mediator each have a card of their own."""
 
     def arbiters_at(site_id: str | None) -> tuple[Witness | Mediator, ...]:
-        witness = (design.witness,) if design.witness is not None and home_of_witness(design) == site_id else ()
+        witness = (design.witness,) if design.witness is not None and witness_site(design) == site_id else ()
         return (*witness, *(mediator for mediator in design.mediators[:1] if mediator.site == site_id))
 
     third = design.site_with_role(SiteRole.THIRD)
     if third is not None and arbiters_at(third.id) and not (design.nodes_in(third.id) or design.arrays_in(third.id)):
         return ArbiterBox(third, arbiters_at(third.id))
     is_in_cloud = design.witness is not None and design.witness.kind is WitnessKind.CLOUD
-    return ArbiterBox(None, arbiters_at(None)) if is_in_cloud and home_of_witness(design) is None else None
+    return ArbiterBox(None, arbiters_at(None)) if is_in_cloud and witness_site(design) is None else None
 
 
 def is_boxed(design: Design, element_id: str) -> bool:

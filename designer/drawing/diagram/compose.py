@@ -13,7 +13,7 @@ from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
-from designer.drawing.diagram.placement import Placing, home_of_witness, places_of
+from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.graphics.geometry import Rect, Transform, around, rectangle
@@ -48,6 +48,7 @@ from designer.model.note import Note
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.auto_layout import witness_site
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.votes import (
@@ -191,17 +192,17 @@ class _SceneBuilder:
 
     def _witnesses(self, witness: Witness) -> Iterator[SceneItem]:
         """Yield the witness's card, and a second one for a cluster that has its own at another site."""
-        home = home_of_witness(self.design)
+        home = witness_site(self.design)
         cards = {
-            witness.id if home_of_witness(cluster) == home else standby_key(witness.id): cluster
+            witness.id if witness_site(cluster) == home else standby_key(witness.id): cluster
             for cluster in reversed(each_cluster(self.design))
-            if cluster.witness and home_of_witness(cluster) in {home, *self.placing.sites}
+            if cluster.witness and witness_site(cluster) in {home, *self.placing.sites}
         }
         hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
         for key, cluster in (cards or {witness.id: self._witnessed}).items():
             votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
             look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
-            marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else home_of_witness(cluster)
+            marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else witness_site(cluster)
             rect = self.placing.cards[key]
             yield placed(
                 key, marks, rect, 8, element_id=witness.id, part_of=site_id or "", hint=hint, title=witness.name
@@ -390,7 +391,7 @@ class _SceneBuilder:
         members = [
             node for node in self.design.nodes_in(site.id) if self.condition.health_of(node.id) is not Health.DOWN
         ]
-        witness = self.design.witness if home_of_witness(self.design) == site.id else None
+        witness = self.design.witness if witness_site(self.design) == site.id else None
         return sum(votes[node.id] for node in members) + (0 if witness is None else votes[witness.id])
 
     def _site_health(self, site: Site) -> Health:

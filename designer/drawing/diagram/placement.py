@@ -27,6 +27,7 @@ from designer.planning.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
     arrange,
+    witness_site,
 )
 from designer.replica.clusters import each_cluster
 
@@ -69,7 +70,7 @@ def places_of(design: Design) -> Placing:
     cards = {element_id: cards[element_id] for element_id in order if element_id in cards}
     sites = _sites(design, automatic, cards)
     for cluster in each_cluster(design):
-        if (home := home_of_witness(cluster)) not in {None, home_of_witness(design)} and design.witness and home:
+        if (home := witness_site(cluster)) not in {None, witness_site(design)} and design.witness and home:
             key, own, site = standby_key(design.witness.id), cards[design.witness.id], sites[home]
             top = min(max(own.y, site.y + SITE_HEAD), site.bottom)
             framed = (around(cards[node.id] for node in cluster.nodes),) if cluster.nodes else ()
@@ -86,7 +87,7 @@ def members_of(design: Design, site_id: str) -> list[str]:
     """Return the ids of the cards that a site encloses."""
     inside = [node.id for node in design.nodes_in(site_id)] + [array.id for array in design.arrays_in(site_id)]
     inside += [mediator.id for mediator in design.mediators if mediator.site == site_id]
-    return [*inside, design.witness.id] if design.witness is not None and home_of_witness(design) == site_id else inside
+    return [*inside, design.witness.id] if design.witness is not None and witness_site(design) == site_id else inside
 
 
 def sites_of_pool(design: Design, pool: StoragePool) -> list[Site]:
@@ -100,16 +101,6 @@ def _pool_band(design: Design, pool: StoragePool, sites: dict[str, Rect], cards:
     top = max((cards[node.id].bottom for node in design.nodes), default=racks.y + SITE_HEAD) + POOL_GAP
     width = max(racks.width - 2 * SITE_PADDING, NODE_WIDTH * (1 if pool.site else 2))
     return Rect(racks.x + SITE_PADDING, top, width, POOL_HEIGHT)
-
-
-def home_of_witness(design: Design) -> str | None:
-    """Return the id of the site that hosts the witness, or None."""
-    witness = design.witness
-    if witness is None:
-        return None
-    if witness.site is None and witness.array is not None:
-        return design.array(witness.array).site
-    return witness.site
 
 
 def _cards(design: Design) -> Iterator[tuple[str, int, int]]:

@@ -6,7 +6,6 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import milliseconds_text
 from designer.drawing.diagram.arbiter_box import arbiter_box
 from designer.drawing.diagram.links import LinkPainter, down_texts
-from designer.drawing.diagram.placement import home_of_witness
 from designer.drawing.graphics.geometry import Point, Rect, point_along, rounded_polyline
 from designer.drawing.graphics.marks import Mark, bounds_of, dot
 from designer.drawing.graphics.scene import LINE_Z, SceneItem
@@ -16,6 +15,7 @@ from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
 from designer.model.link import WitnessPath
 from designer.model.pool import StoragePool
+from designer.planning.auto_layout import witness_site
 
 _OUTSIDE = 20.0
 
@@ -37,9 +37,9 @@ def path_key(owner_id: str, end_id: str) -> str:
 
 def _wire_witness(wiring: LinkPainter, path: WitnessPath) -> None:
     design, witness = wiring.design, wiring.design.witness
-    if witness is None or path.site == home_of_witness(design):
+    if witness is None or path.site == witness_site(design):
         return
-    if design.mediators and design.nodes_in(home_of_witness(design) or ""):
+    if design.mediators and design.nodes_in(witness_site(design) or ""):
         return  # the path leads only to the mediator, whose own lines stand for it
     site, card = wiring.placing.sites[path.site], wiring.placing.cards[witness.id]
     if waypoints := wiring.waypoints(path.id):

@@ -9,7 +9,7 @@ from itertools import product
 from math import ceil, sqrt
 
 from designer.drawing.diagram.cluster_frames import cluster_frame
-from designer.drawing.diagram.placement import home_of_witness, places_of
+from designer.drawing.diagram.placement import places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
@@ -26,6 +26,7 @@ from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.auto_layout import witness_site
 from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.diagram.look import COPY_OF
@@ -106,7 +107,7 @@ class _Sketch:
             )
         yield from self._luns()
         if design.witness is not None:
-            site_id = home_of_witness(design)
+            site_id = witness_site(design)
             yield self._shape(
                 ShapeKind.WITNESS, design.witness, None if site_id is None else _name(ShapeKind.SITE, site_id)
             )
@@ -121,9 +122,9 @@ class _Sketch:
             box, facts = ShapeBounds(rect.x, rect.y, rect.width, rect.height), ((KIND, ShapeKind.FRAME.value),)
             yield DiagramShape(_name(ShapeKind.FRAME, site_id), name, (), box, self._names[site_id], facts)
         for cluster in each_cluster(design):
-            if (witness := cluster.witness) and (home := home_of_witness(cluster)) not in {
+            if (witness := cluster.witness) and (home := witness_site(cluster)) not in {
                 None,
-                home_of_witness(design),
+                witness_site(design),
             }:
                 box, copy = (
                     self._boxes[standby_key(witness.id)],
