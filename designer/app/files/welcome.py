@@ -16,6 +16,7 @@ from PySide6.QtWidgets import (
     QListWidgetItem,
     QMenu,
     QScrollArea,
+    QSizePolicy,
     QVBoxLayout,
     QWidget,
 )
@@ -221,7 +222,8 @@ class WelcomePage(QWidget):
         drop = plain_label(self._context, msg("or drop a file here"), points=9.0, role=Role.FAINT)
         buttons = row(self.empty, self.generate, self.inventory, self.open, STRETCH, drop, spacing=8)
         cards = row(*map(grows, self.cards), spacing=PADDING)
-        return column(section_head(self._context, msg_in("welcome", "New project")), buttons, cards, spacing=PADDING)
+        head = section_head(self._context, msg_in("welcome", "New project"))
+        return column(head, buttons, cards, STRETCH, spacing=PADDING)
 
     def _build_recent(self) -> QVBoxLayout:
         panel = Panel()
@@ -233,7 +235,8 @@ class WelcomePage(QWidget):
         self.recent_filter.textChanged.connect(self._filter_recent)
         self.recent_filter.installEventFilter(self)
         self.recent = named(QListWidget(), "recentProjects", self._context.text(msg("Recent projects")))
-        self.recent.setMinimumHeight(160)
+        self.recent.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        self.recent.setMinimumHeight(2 * THUMBNAIL.height())
         self.recent.installEventFilter(self)
         self.recent.setIconSize(THUMBNAIL)
         self.recent.itemActivated.connect(self._open_recent)
