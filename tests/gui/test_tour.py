@@ -173,3 +173,22 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     assert [part for part in shown if part.property("kind") == "primary"] == []
     window.tour.end()
     assert [part for part in shown if part.property("kind") == "primary"] == [window.pages.welcome.empty]
+
+
+def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
+    shell: Shell, qtbot: QtBot, preferences: Preferences, tmp_path: Path
+) -> None:
+    preferences.remember(tmp_path / "Brno.geocluster")
+    shell.open_all(())
+    window = _seen(shell).window
+    window.resize(1366, 768)
+    qtbot.wait(1)
+    page = window.pages.welcome
+    parts = page.empty, page.cards[0], page.samples[0]
+    without_card = [_area(part).top() for part in parts]
+
+    shell.offer_tour()
+    qtbot.wait(1)
+
+    assert window.findChild(TourCard).isVisible()
+    assert [_area(part).top() for part in parts] == without_card
