@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
+from typing import Literal
 
 from designer.base.texts import msg_n
 from designer.drawing.diagram.links import LinkPainter
@@ -37,6 +38,7 @@ _TRUNK_SHARE = 0.14
 """Where the paths from the other site enter the side of an array, above the replication link."""
 
 _Path = tuple[Point, ...]
+_Track = tuple[Literal["column", "row"], float]
 
 
 def wire_sans(wiring: LinkPainter) -> None:
@@ -110,27 +112,37 @@ def _wire_bus(wiring: LinkPainter, paths: dict[SanLink, _Path]) -> None:
 
 
 class _DrawnPieces:
-    """The level and upright pieces of a bus, filed under the columns and rows of their ends."""
+    """The level and upright pieces of a bus, and their ends, filed under the columns and rows that they lie in."""
 
     def __init__(self) -> None:
-        self._columns: defaultdict[float, set[_Path]] = defaultdict(set)
-        self._rows: defaultdict[float, set[_Path]] = defaultdict(set)
+        self._pieces: defaultdict[_Track, list[_Path]] = defaultdict(list)
+        self._ends: defaultdict[_Track, set[Point]] = defaultdict(set)
 
     def add(self, path: _Path) -> None:
         for piece in pairwise(path):
+            self._pieces[_track_of(*piece)].append(piece)
             for end in piece:
-                self._columns[end.x].add(piece)
-                self._rows[end.y].add(piece)
+                for track in _tracks_through(end):
+                    self._ends[track].add(end)
 
     def until_joined(self, path: _Path) -> _Path:
         """Return the path as far as the first point that it shares with a piece."""
         for number, (a, b) in enumerate(pairwise(path), start=1):
-            in_line = self._columns[b.x] | self._rows[b.y]
-            met = [end for piece in in_line for end in piece if _lies_on(end, a, b)]
-            met += [b] if any(_lies_on(b, *piece) for piece in in_line) else []
+            met = [end for end in self._ends[_track_of(a, b)] if _lies_on(end, a, b)]
             if met:
                 return (*path[:number], min(met, key=lambda point: distance(a, point)))
+            if any(_lies_on(b, *piece) for track in _tracks_through(b) for piece in self._pieces[track]):
+                return path[: number + 1]
         return path
+
+
+def _tracks_through(point: Point) -> tuple[_Track, _Track]:
+    return ("column", point.x), ("row", point.y)
+
+
+def _track_of(a: Point, b: Point) -> _Track:
+    column, row = _tracks_through(a)
+    return column if a.x == b.x else row
 
 
 def _lies_on(point: Point, a: Point, b: Point) -> bool:
