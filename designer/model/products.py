@@ -86,7 +86,8 @@ def switching_of(lun: LunPair) -> Switching:
 
 def products_of(design: Design) -> tuple[StorageProduct, ...]:
     """Return the products that protect the design's LUNs, in the order of their first use."""
-    protected = (lun for lun in design.luns if lun.r2 is not None or design.is_pooled(lun))
+    distinct = map(design.lun, design.classes.luns.counts)
+    protected = (lun for lun in distinct if lun.r2 is not None or design.is_pooled(lun))
     return tuple({product.id: product for product in (product_of(design, lun) for lun in protected)}.values())
 
 
