@@ -27,6 +27,9 @@ class EraFacts:
     Replica, S66 for encrypted migrations, S69 for Cluster Shared Volume traffic, S51/S53 for Dynamic Memory. Copy
     passes are from S10 and partly from memory, unverified. See the rule texts. ``support_ended`` is the year in which
     extended support ended, from Microsoft's product lifecycle.
+
+    ``vm_versions`` are the servers' VM configuration versions that a host accepts; the last is its own (S420). That
+    table begins with 5.0, so 4 stands for anything older, which 2012 R2 is assumed to accept.
     """
 
     label: str
@@ -57,6 +60,7 @@ class EraFacts:
     migration_transports: bool = False
     cluster_limits_migrations: bool = False
     support_ended: int | None = None
+    vm_versions: tuple[int, ...] = (4,)
 
 
 _TIB = 1024 * 1024
@@ -90,7 +94,7 @@ _R2 = EraFacts(
 )
 
 
-def _later(label: str, base: EraFacts, **changes: int | bool | None) -> EraFacts:
+def _later(label: str, base: EraFacts, **changes: int | bool | tuple[int, ...] | None) -> EraFacts:
     """Return ``base`` with another label and the named facts changed."""
     return replace(base, label=label, **changes)  # type: ignore[arg-type]  # replace checks the names
 
@@ -120,6 +124,7 @@ _W2012R2 = _later(
     dynamic_witness=True,
     copy_rounds=5,
     migration_transports=True,
+    vm_versions=(4, 5),
     # Defaults when the Hyper-V role is installed (S47).
     heartbeat_same_threshold=10,
     heartbeat_cross_threshold=20,
@@ -137,8 +142,9 @@ _W2016 = _later(
     storage_replica=True,
     encrypts_migration=True,
     support_ended=None,
+    vm_versions=(5, 8),
 )
-_W2019 = _later("Windows Server 2019", _W2016, heartbeat_same_threshold=20)
+_W2019 = _later("Windows Server 2019", _W2016, heartbeat_same_threshold=20, vm_versions=(5, 8, 9))
 _W2022 = _later(
     "Windows Server 2022",
     _W2019,
@@ -146,6 +152,7 @@ _W2022 = _later(
     max_host_memory_mib=256 * _TIB,
     max_vcpus_per_vm=1024,
     max_vm_memory_mib=240 * _TIB,
+    vm_versions=(8, 9, 10),
     # Since the September 2022 update the cluster's MaximumParallelMigrations overrides the hosts' setting (S71).
     cluster_limits_migrations=True,
     parallel_migrations=1,
@@ -159,7 +166,9 @@ ERA_FACTS: dict[Era, EraFacts] = {
     Era.W2016: _W2016,
     Era.W2019: _W2019,
     Era.W2022: _W2022,
-    Era.W2025: _later("Windows Server 2025", _W2022, max_logical_processors=2048, max_vcpus_per_vm=2048),
+    Era.W2025: _later(
+        "Windows Server 2025", _W2022, max_logical_processors=2048, max_vcpus_per_vm=2048, vm_versions=(8, 9, 10, 12)
+    ),
 }
 
 
