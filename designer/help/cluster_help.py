@@ -41,8 +41,17 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "ReplicaSettings.history_h": Meaning(
         msg("Hourly recovery points kept besides the latest one. They take space at the standby site."), ("S270",)
     ),
-    "ReplicaSettings.change_percent": Meaning(
-        msg("The share of the replicated disks that changes in a day. It sizes the link. Empty: a value is assumed.")
+    **dict.fromkeys(
+        ("ClusterSettings.change_percent", "ReplicaSettings.change_percent"),
+        Meaning(
+            msg(
+                "The share of the VMs' disks that is written in a day. It sizes the link of every product. "
+                "Empty: the measured writes, or else an assumed share."
+            )
+        ),
+    ),
+    "ClusterSettings.host_peak_mib_s": Meaning(
+        msg("The measured peak disk throughput of today's hosts, added up. It limits the peak of the measured VMs.")
     ),
     "ReplicaSettings.changes_addresses": Meaning(
         msg("Whether the VMs get other IP addresses at the standby site. Keeping them needs the same subnets there.")
@@ -59,6 +68,10 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "ReplicaSettings.readdress_ms": Meaning(
         msg("The time until clients reach a VM at its new IP address."), standing=JUDGEMENT
+    ),
+    "ReplicaSettings.move_subnet_ms": Meaning(
+        msg("The time to move the VMs' subnet and gateway to the other site, if the VMs keep their addresses."),
+        standing=JUDGEMENT,
     ),
     "Targets.data_loss_s": Meaning(
         msg("Recovery point objective: the most data that may be lost, as a time. Zero: none. Empty: not checked.")

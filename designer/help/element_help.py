@@ -204,9 +204,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("S36", "S41", "S56"),
         JUDGEMENT,
     ),
-    "LunPair.write_mib_s": Meaning(
-        msg("Average write rate of this LUN. If empty, the peak is used, or else an assumed 2\u00a0MiB/s per VM.")
-    ),
+    "LunPair.write_mib_s": Meaning(msg("Average write rate of this LUN. Empty: what its VMs write.")),
     "LunPair.peak_write_mib_s": Meaning(
         msg("The write throughput at the busiest time of day. The replication link is sized for it.")
     ),
@@ -269,6 +267,18 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
             "real VM."
         ),
         standing=JUDGEMENT,
+    ),
+    "VirtualMachine.write_mib_s": Meaning(
+        msg("Average write rate of this VM. Empty: the daily change rate, the measurement, or else an assumption.")
+    ),
+    "VirtualMachine.peak_write_mib_s": Meaning(
+        msg("What this VM writes while the cluster is busiest. Empty: estimated from the average.")
+    ),
+    "VirtualMachine.measured_write_mib_s": Meaning(
+        msg("The average write rate in the inventory. An entered rate takes precedence.")
+    ),
+    "VirtualMachine.measured_peak_mib_s": Meaning(
+        msg("The highest write rate in the inventory. VMs peak at different times, so it only limits the estimate.")
     ),
     "VirtualMachine.hot_set_mib": Meaning(
         msg(

@@ -133,7 +133,7 @@ class LunPair(Frozen):
     (None: R1), and ``state`` the pair state then. ``stale_s`` is how long the copies have been out of sync by then, if
     the state implies it; 0 means a full copy for a synchronising pair.
 
-    ``write_mib_s`` and ``peak_write_mib_s`` are the average and peak write throughput in MiB/s; None if not measured.
+    ``write_mib_s`` and ``peak_write_mib_s`` are the average and peak write throughput in MiB/s; None if not entered.
     ``cycle_s`` is the cycle time of an asynchronous pair, whose replica lags by at most two cycles
     (docs/model/links.md).
 

@@ -311,6 +311,10 @@ class ClusterSettings(Frozen):
     name_services_outside: bool = False
     costs: Costs = Costs()
     replica: ReplicaSettings | None = None
+    change_percent: float | None = Field(default=None, gt=0, le=1000)
+    """The share of the VMs' disks that is written in a day, as entered."""
+    host_peak_mib_s: float | None = Field(default=None, gt=0, le=1_000_000)
+    """The sum of the peak disk throughputs of the hosts on which the VMs were measured."""
 
     @property
     def has_default_targets(self) -> bool:

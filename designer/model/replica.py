@@ -28,12 +28,13 @@ class ReplicaSettings(Frozen):
 
     Each VM says whether it takes part, and may have an interval and a history of its own.
 
-    ``history_h`` is the number of hourly recovery points besides the latest. ``change_percent`` is the share of the
-    VMs' disks that changes in a day; None assumes a usual value. ``changes_addresses`` means that the guests get other
-    IP addresses at failover. ``has_recovery_rights`` is the architect's statement that disaster-recovery rights cover
-    the standby's Windows licences.
+    ``history_h`` is the number of hourly recovery points besides the latest. ``change_percent``, from files before
+    format 10, overrides that of ``ClusterSettings``. ``changes_addresses`` means that the guests get other IP addresses
+    at failover. ``has_recovery_rights`` is the architect's statement that disaster-recovery rights cover the standby's
+    Windows licences.
 
     ``failover_ms`` is the assumed time to fail over one VM, and ``readdress_ms`` that until clients find a new address.
+    Where addresses are kept, ``move_subnet_ms`` is that to move the VMs' subnet and gateway to the other site.
     """
 
     interval_s: Interval = 300
@@ -45,3 +46,4 @@ class ReplicaSettings(Frozen):
     standby_name: str = Field(default="HVSTANDBY", min_length=1, max_length=80)
     failover_ms: int = Field(default=10_000, ge=1000, le=3_600_000)
     readdress_ms: int = Field(default=300_000, ge=0, le=86_400_000)
+    move_subnet_ms: int = Field(default=900_000, ge=0, le=86_400_000)

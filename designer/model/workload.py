@@ -135,6 +135,12 @@ class VirtualMachine(Frozen):
     replica_interval_s: Interval | None = None
     replica_history_h: int | None = Field(default=None, ge=0, le=24)
     """Its own interval and recovery history; None follows the design."""
+    write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
+    peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
+    """Its average and peak write throughput, as entered."""
+    measured_write_mib_s: Annotated[float | None, INDIVIDUAL] = Field(default=None, ge=0, le=1_000_000)
+    measured_peak_mib_s: Annotated[float | None, INDIVIDUAL] = Field(default=None, ge=0, le=1_000_000)
+    """The same from an inventory. Different VMs reach these peaks at different times."""
 
     @property
     def is_vm(self) -> bool:
@@ -155,6 +161,7 @@ class VirtualMachine(Frozen):
     def make(self) -> str:
         """Equivalence key that ignores names, LUNs, size, load and guest settings."""
         load = {"disk_gib", "vcpus", "memory", "dirty_mib_s", "hot_set_mib"}
+        load |= {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
         guest = {"guest_os", "address", "service", "service_role", "time_sensitive"}
         names = {"id", "name", "network_name", "service_name"}
         addresses = "" if self.is_vm else str(len(self.addresses))

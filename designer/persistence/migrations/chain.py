@@ -19,13 +19,14 @@ from designer.persistence.migrations import (
     v006_to_v007,
     v007_to_v008,
     v008_to_v009,
+    v009_to_v010,
 )
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
 
 _MAX_DIGITS = 40
-SCHEMA = 9
+SCHEMA = 10
 """The schema that this version writes."""
 
 STEPS: Mapping[int, Migration] = {
@@ -37,6 +38,7 @@ STEPS: Mapping[int, Migration] = {
     6: v006_to_v007.upgrade,
     7: v007_to_v008.upgrade,
     8: v008_to_v009.upgrade,
+    9: v009_to_v010.upgrade,
 }
 """Migrations by the schema that they start from; the first schema is 1."""
 

@@ -233,9 +233,11 @@ NO_SETTING: dict[str, str] = {
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "
-    "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms",
-    "is an expected load": "LunPair.write_mib_s LunPair.peak_write_mib_s VirtualMachine.dirty_mib_s "
-    "VirtualMachine.hot_set_mib VmMemory.demand_mib ReplicaSettings.change_percent",
+    "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms "
+    "ReplicaSettings.move_subnet_ms",
+    "is an expected load": "*.write_mib_s *.peak_write_mib_s VirtualMachine.dirty_mib_s "
+    "VirtualMachine.hot_set_mib VmMemory.demand_mib *.change_percent ClusterSettings.host_peak_mib_s "
+    "VirtualMachine.measured_write_mib_s VirtualMachine.measured_peak_mib_s",
     "is a parameter of the live migration model": "MigrationSettings.efficiency_percent MigrationSettings.rounds "
     "MigrationSettings.law MigrationSettings.downtime_target_ms MigrationSettings.tcp_tolerance_ms "
     "MigrationSettings.tcp_window_kib MigrationSettings.compression_saving_percent "

@@ -56,6 +56,7 @@ SETTINGS = SectionSpec(
         FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO),
         FieldSpec("replica.failover_ms", EditorKind.QUANTITY, q.DURATION),
         FieldSpec("replica.readdress_ms", EditorKind.QUANTITY, q.DURATION),
+        FieldSpec("replica.move_subnet_ms", EditorKind.QUANTITY, q.DURATION),
     ),
 )
 

@@ -76,6 +76,7 @@ _ASSUMED = (
     "migration.",
     "replica.failover_ms",
     "replica.readdress_ms",
+    "replica.move_subnet_ms",
     "dirty_mib_s",
     "hot_set_mib",
     "repair_mib_s",
