@@ -22,12 +22,13 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
-from designer.planning.network.routing import management_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
 from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, wan_mbit
 from designer.replica.clusters import clusters_of, each_cluster, on_nodes
-from designer.replica.sizing import disks_gib, replica_links, replica_load
+from designer.replica.links import replica_links, site_links
+from designer.replica.sizing import disks_gib, replica_load
+from designer.topology.carriers import management_network
 
 
 def with_vms_at(design: Design, site: Site) -> Design:
@@ -51,7 +52,7 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
     changed = design.evolve(cluster=design.cluster.evolve(replica=settings, quorum=quorum))
     if design.replica is not None:
         return changed
-    links, management = replica_links(design), management_network(design)
+    links, management = site_links(design), management_network(design)
     carried = () if management is None else (management.id,)
     wan = [
         link.evolve(name=_renamed(link, "LAN", "WAN"), networks=carried, route="", switches=()) for link in links[:1]
@@ -172,7 +173,7 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
 
 def as_one_cluster(design: Design) -> Design:
     """Stretch the cluster over both sites: its networks, its link and the owners of its roles."""
-    links, home = replica_links(design), design.site_with_role(SiteRole.PRIMARY)
+    links, home = site_links(design), design.site_with_role(SiteRole.PRIMARY)
     rate = max(map(port_rate_mbit, design.nodes), default=0)
     lan = (
         link.evolve(

@@ -23,7 +23,8 @@ from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
-from designer.replica.sizing import disks_gib, history_share, replica_links, replicated_vms
+from designer.replica.links import replica_links
+from designer.replica.sizing import disks_gib, history_share, replicated_vms
 
 _BROKER_SUFFIX = "-BRK"
 

@@ -10,10 +10,10 @@ from math import ceil, inf
 
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.link import NetworkLink
 from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+from designer.replica.links import replica_mbit
 
 USUAL_CHANGE_PERCENT = 5.0
 PEAK_FACTOR = 3
@@ -84,19 +84,24 @@ class ReplicaLoad:
 
     @property
     def rpo_s(self) -> float:
-        """The interval, the time to send its log at the peak, and the backlog of a peak that exceeds the link."""
-        if not self.keeps_up:
-            return inf
-        pressure = self.peak_mbit / self.usable_mbit
-        backlog_s = PEAK_S * (1 - 1 / pressure) if pressure > 1 else 0
-        return ceil(self.interval_s * (1 + pressure) + backlog_s)
+        return self.peak_lag_s if self.keeps_up else inf
+
+    @property
+    def peak_lag_s(self) -> int:
+        """How old the replica is just before the last log of a peak arrives. Logs are sent in order, and count whole.
+
+        A link below the mean counts as one at the mean: its lasting backlog comes on top.
+        """
+        pressure = self.peak_mbit / max(self.usable_mbit, self.mean_mbit) if self.mean_mbit else 0
+        queued_s = (PEAK_S - self.interval_s) * max(pressure - 1, 0)
+        return ceil(self.interval_s * (1 + pressure) + queued_s)
 
     def _clearing_s(self, mbit: float) -> float:
         return mbit / (self.usable_mbit - self.mean_mbit) if self.keeps_up else inf
 
 
 def replica_load(design: Design) -> ReplicaLoad:
-    """Return the load of a design with Hyper-V Replica on its fastest link between the two sites.
+    """Return the load of a design with Hyper-V Replica while all its links work.
 
     Its interval, and so its RPO, is the longest among the replicated VMs.
     """
@@ -105,7 +110,7 @@ def replica_load(design: Design) -> ReplicaLoad:
     return ReplicaLoad(
         sum(disks[vm.id] for vm in replicated_vms(design)) * GB_PER_GIB,
         change_percent(settings),
-        max((link.rate_mbit for link in replica_links(design)), default=0),
+        replica_mbit(design),
         max(vms_by_interval(design)),
     )
 
@@ -172,12 +177,6 @@ def production_vms(design: Design) -> tuple[VirtualMachine, ...]:
 def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
     """Return the VMs that have a replica. A role that is no VM cannot have one."""
     return tuple(vm for vm in production_vms(design) if vm.replicated and vm.is_vm) if design.replica else ()
-
-
-def replica_links(design: Design) -> tuple[NetworkLink, ...]:
-    """Return the IP links between the primary and the standby site."""
-    ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
-    return tuple(link for link in design.network_links if {link.a, link.b} == ends)
 
 
 def disks_gib(design: Design) -> dict[str, float]:

@@ -7,7 +7,7 @@ between the Ethernet switches or between the Fibre Channel switches. Without swi
 from collections.abc import Sequence
 
 from designer.model.design import Design
-from designer.model.link import LinkProtocol, NetworkLink, NetworkRole, ReplicationLink
+from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
 
 _FIBRE_CHANNEL = frozenset({LinkProtocol.FC, LinkProtocol.FCIP})
@@ -91,6 +91,12 @@ def cable_routes(design: Design) -> dict[str, tuple[str, ...]]:
     for link in links:
         members[link.route] = (*members.get(link.route, ()), link.id)
     return {name: link_ids for name, link_ids in members.items() if name and len(link_ids) > 1}
+
+
+def management_network(design: Design) -> Network | None:
+    """Return the network of the cluster's name and of the arrays' management ports."""
+    roles = (NetworkRole.MANAGEMENT, NetworkRole.CLIENT)
+    return next((network for role in roles for network in design.networks if role in network.roles), None)
 
 
 def _has_own_circuits(design: Design, link: ReplicationLink) -> bool:

@@ -15,6 +15,11 @@ def ten_terabytes(link_mbit=300, **settings):
     return changed(design.evolve(luns=luns), "network_links", "link-lan", rate_mbit=link_mbit)
 
 
+def with_second_link(design, rate_mbit, **fields):
+    second = design.network_links[0].evolve(id="link-2", name="Second", rate_mbit=rate_mbit, **fields)
+    return design.evolve(network_links=(*design.network_links, second))
+
+
 def with_own_vm(design, **fields):
     """Add a VM that runs on the first standby node, from its own disks."""
     return design.evolve(vms=(*design.vms, VirtualMachine(id="own", name="DC2", node="s1", **fields)))

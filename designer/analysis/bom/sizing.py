@@ -22,7 +22,8 @@ from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
-from designer.replica.sizing import GROWTH_PERCENT, PEAK_FACTOR, USABLE_PERCENT, replica_links, replica_load
+from designer.replica.links import replica_links
+from designer.replica.sizing import GROWTH_PERCENT, PEAK_FACTOR, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 

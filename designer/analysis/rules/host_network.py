@@ -16,8 +16,9 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.switch import Teaming
 from designer.planning.network.cables import CableUse, ethernet_cables, networks_by_switch
-from designer.planning.network.routing import management_network, planned_networks
+from designer.planning.network.routing import planned_networks
 from designer.resilience.evaluation.name_lists import named
+from designer.topology.carriers import management_network
 
 
 def unsupported_set(design: Design) -> Iterator[Observation]:

@@ -20,20 +20,14 @@ from designer.model.reference.limits import Standing
 from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
-from designer.planning.network.routing import carried_roles, management_network
+from designer.planning.network.routing import carried_roles
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.sizing import (
-    DAY_S,
-    GB_PER_GIB,
-    disks_gib,
-    production_vms,
-    replica_links,
-    replica_load,
-    vms_by_interval,
-)
+from designer.replica.links import replica_links, site_links
+from designer.replica.sizing import DAY_S, GB_PER_GIB, disks_gib, production_vms, replica_load, vms_by_interval
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import seconds_until_full
+from designer.topology.carriers import management_network
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -51,18 +45,19 @@ def _with_replica(check: Callable[[Design, Clusters], Iterator[Observation]]) ->
 
 @_with_replica
 def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
-    """HR01: replication needs a node at each site, and a network between them."""
+    """HR01: replication needs a node at each site, and the management network between them."""
     ends = (clusters.primary.node_ids, clusters.standby.node_ids)
     sites = ids(site for site in design.sites if site.role is not SiteRole.THIRD)
+    is_joined = any(all(end.intersection(nodes) for end in ends) for nodes in partitions(design, Down()))
     if not all(ends):
         yield Observation(
             sites,
             msg("Hyper-V Replica needs a node at the primary site and one at the standby site."),
             msg("Add the missing node, or choose a design without replication."),
         )
-    elif not any(all(end.intersection(nodes) for end in ends) for nodes in partitions(design, Down())):
+    elif not (is_joined and replica_links(design)):
         yield Observation(
-            (*ids(replica_links(design)), *sites),
+            (*ids(site_links(design)), *sites),
             msg("No link carries replication between {sites}.", sites=named(design, sites)),
             msg("Connect the sites with a link that carries the management network."),
         )

@@ -19,7 +19,8 @@ from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
 from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_links, replica_load, vms_by_interval
+from designer.replica.links import replica_links
+from designer.replica.sizing import replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
 

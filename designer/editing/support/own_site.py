@@ -3,9 +3,9 @@
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
-from designer.planning.network.routing import management_network
 from designer.planning.sizing.packing import owners_by_turn
 from designer.planning.storage_choice import is_unstretched
+from designer.topology.carriers import management_network
 
 
 def with_separate_clusters(before: Design, design: Design) -> Design:

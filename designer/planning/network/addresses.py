@@ -11,16 +11,10 @@ from designer.model.mediator import Mediator
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
-from designer.planning.network.routing import (
-    TRANSITS,
-    Router,
-    management_network,
-    moves_at_failover,
-    planned_networks,
-    router_of,
-)
+from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
 from designer.replica.clusters import broker_name, each_cluster
 from designer.topology.address_plan import claims_of
+from designer.topology.carriers import management_network
 
 _CLUSTER, _FIRST_HOST, _BROKER, _FIRST_DEVICE = 10, 11, 200, 201
 """Where the addresses of the cluster name, nodes, the broker and other devices begin. Routers have the lower ones."""

@@ -7,8 +7,8 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkRole
 from designer.planning.network.fabrics import port_names, replication_port_names
-from designer.planning.network.routing import array_replication_networks, management_network
-from designer.topology.carriers import is_between_fabrics
+from designer.planning.network.routing import array_replication_networks
+from designer.topology.carriers import is_between_fabrics, management_network
 from designer.topology.iscsi import iscsi_networks, target_switch
 
 _MANAGEMENT_MBIT = 1000

@@ -21,7 +21,7 @@ from designer.planning.network.routing import (
     router_of,
     trunked,
 )
-from designer.replica.sizing import replica_links
+from designer.replica.links import replica_links
 from designer.topology.carriers import carriers_of, switch_ends
 
 PEER_CABLES = 2

@@ -12,7 +12,6 @@ from designer.model.reference import limits
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout, Teaming
 from designer.planning.network import host_ports, switching
-from designer.planning.network.routing import management_network
 from designer.planning.network.san import fitted_to_san, with_supported_san
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import (
@@ -27,6 +26,7 @@ from designer.planning.network.traffic import (
 )
 from designer.planning.storage_plans import plan_of
 from designer.storage.lookup import kind_for
+from designer.topology.carriers import management_network
 
 _CABLED = ("sites", "nodes", "arrays", "network_links", "replication_links", "san_links")
 """The collections whose elements have cables."""

@@ -8,7 +8,7 @@ from enum import StrEnum
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
 from designer.planning.network.traffic import take_vlan
-from designer.topology.carriers import is_between_fabrics, switch_ends
+from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
 
 TRANSIT, ARRAY_REPLICATION = "derived-transit", "derived-array-replication"
 """Ids of networks that are no elements of the design."""
@@ -74,12 +74,6 @@ def planned_networks(design: Design) -> tuple[Network, ...]:
             vlan = take_vlan(_TRANSIT_VLAN, vlans)
             derived.append(_derived(transit, name, NetworkRole.MANAGEMENT, vlan, mtu=max(mtus)))
     return (*design.networks, *derived)
-
-
-def management_network(design: Design) -> Network | None:
-    """Return the network of the cluster's name and of the arrays' management ports."""
-    roles = (NetworkRole.MANAGEMENT, NetworkRole.CLIENT)
-    return next((network for role in roles for network in design.networks if role in network.roles), None)
 
 
 def carried_roles(design: Design, network: Network) -> tuple[NetworkRole, ...]:

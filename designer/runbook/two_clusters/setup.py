@@ -10,9 +10,9 @@ from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
-from designer.planning.network.routing import management_network
 from designer.replica.clusters import Clusters, broker_name, each_cluster, is_single_host
-from designer.replica.sizing import ReplicationSchedule, replica_links, replica_load, schedules
+from designer.replica.links import replica_links
+from designer.replica.sizing import ReplicationSchedule, replica_load, schedules
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
@@ -22,6 +22,7 @@ from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, Wait, name_of
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
+from designer.topology.carriers import management_network
 
 SET_UP = msg("Set up replication")
 EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and its health is Normal.")

@@ -8,6 +8,7 @@ from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.planning.network.addresses import address_plan
 from designer.replica.sizing import ReplicaLoad, replica_load
+from tests.support.replica_findings import ten_terabytes, with_second_link
 from tests.support.unstretched import replicated
 
 TEN_TB = ReplicaLoad(data_gb=10_000, change_percent=5, link_mbit=300)
@@ -41,14 +42,22 @@ def test_the_rpo_is_the_interval_and_the_transfer_of_its_log_at_the_peak():
 
 
 def test_a_link_below_the_peak_adds_a_backlog():
-    # At half the peak, the log takes two intervals, and an hour's peak leaves half an hour unsent.
-    assert ReplicaLoad(10_000, 5, link_mbit=138.89 / 2 / 0.8).rpo_s == pytest.approx(300 + 600 + 1800, abs=1)
+    # At half the peak, sending starts at 300 s and takes two hours. Until then the replica is that of 3,300 s.
+    assert ReplicaLoad(10_000, 5, link_mbit=138.89 / 2 / 0.8).rpo_s == pytest.approx(300 + 7200 - 3300, abs=1)
 
 
 def test_a_link_below_the_mean_never_catches_up():
     load = ReplicaLoad(10_000, 5, link_mbit=57)  # 45.6 Mbit/s are usable
 
     assert (load.keeps_up, load.rpo_s, load.first_copy_s) == (False, inf, inf)
+
+
+@pytest.mark.parametrize(
+    ("rate_mbit", "networks", "counted"),
+    [(1000, ("net-client",), 1000), (2, ("net-client",), 300), (1000, (), 1000), (1000, ("net-heartbeat",), 300)],
+)
+def test_the_fastest_link_that_carries_the_management_network_counts(rate_mbit, networks, counted):
+    assert replica_load(with_second_link(ten_terabytes(300), rate_mbit, networks=networks)).link_mbit == counted
 
 
 def test_only_replicated_vms_load_the_link():
