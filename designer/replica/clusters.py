@@ -14,10 +14,11 @@ from operator import is_
 from designer.base.ids import next_id
 from designer.base.memoize import memoize
 from designer.model.array import LunCopy, LunPair
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.layout import Layout
 from designer.model.link import Network, WitnessPath
-from designer.model.node import NETBIOS_LENGTH
+from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
@@ -68,6 +69,16 @@ class Clusters:
     def replicated(self) -> tuple[VirtualMachine, ...]:
         return replicated_vms(self.design)
 
+    def broker_name(self, cluster: Design) -> str:
+        """Return the name of the cluster's Replica Broker, or that of a single host, which needs none (S272)."""
+        if is_single_host(cluster):
+            return cluster.nodes[0].name
+        both = self.design.cluster.name, self.settings.standby_name
+        typed = *both, *(it.name for it in self.design.nodes), *(vm.network_name or vm.name for vm in self.design.vms)
+        stems, taken = (name.partition(".")[0] for name in both), map(computer_name, typed)
+        names = unique_names(stems, taken, suffix=_BROKER_SUFFIX, longest=NETBIOS_LENGTH, joint="")
+        return names[cluster.node_ids <= self.standby.node_ids]
+
     def cluster_of(self, node_id: str) -> Design:
         return self.standby if node_id in self.standby.node_ids else self.primary
 
@@ -81,14 +92,17 @@ class Clusters:
             for key in vm.luns or ("",):
                 used[key][factor] += ceil(disks[vm.id] / max(len(vm.luns), 1))
         volumes, taken = {}, set(self.design.by_id)
-        for key in (key for key in (*(lun.id for lun in self.design.luns), "") if key in used):
+        stems = {lun.id: f"{lun.name[:110]}-Replica" for lun in self.design.luns} | {"": "Replica"}
+        keys = [key for key in stems if key in used]
+        names = unique_names((stems[key] for key in keys), (lun.name for lun in self.design.luns), longest=120)
+        for key, name in zip(keys, names, strict=True):
             needed_gib = sum(gib * factor for factor, gib in used[key].items())
             size_gib = min(max(ceil(needed_gib / 10), 1) * 10, 1 << 30)
             wanted = f"{key[:50] or 'lun'}-replica"
             taken.add(lun_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
             volumes[key] = LunPair(
                 id=lun_id,
-                name=f"{self.design.lun(key).name[:110]}-Replica" if key else "Replica",
+                name=name,
                 r1=LunCopy(array=standby.arrays[0].id, size_gib=size_gib),
                 csv=not is_single_host(standby),
             )
@@ -123,13 +137,6 @@ def voting_clusters(design: Design) -> tuple[Design, ...]:
     """Return the clusters that have a quorum to count: those with nodes, except single hosts."""
     least = 1 if design.replica is None else 2
     return tuple(cluster for cluster in each_cluster(design) if len(cluster.nodes) >= least)
-
-
-def broker_name(cluster: Design) -> str:
-    """Return the name of the cluster's Hyper-V Replica Broker, or that of a single host, which needs none (S272)."""
-    if is_single_host(cluster):
-        return cluster.nodes[0].name
-    return cluster.cluster.name[: NETBIOS_LENGTH - len(_BROKER_SUFFIX)] + _BROKER_SUFFIX
 
 
 def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, str]:

@@ -13,6 +13,7 @@ from designer.model.link import NetworkRole
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.reference.limits import Standing
 from designer.model.workload import VirtualMachine, WorkloadKind
+from designer.replica.clusters import voting_clusters
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.dependencies import CONFIGURATION, group_chain
 
@@ -33,22 +34,25 @@ def missing_network_name(design: Design) -> Iterator[Observation]:
 
 def duplicate_network_name(design: Design) -> Iterator[Observation]:
     """CL31: a network name is a computer object in the domain, like those of the nodes and the cluster."""
-    with_name = (role for role in _roles(design) if role.network_name.strip())
-    for name, roles in group_by(with_name, lambda role: computer_name(role.network_name.strip())).items():
-        subjects = (*ids(roles), *(node.id for node in design.nodes if computer_name(node.name) == name))
-        owners: tuple[str | Message, ...] = named(design, subjects)
-        if computer_name(design.cluster.name) == name:
-            owners = (msg("the cluster name"), *owners)
+    roles = group_by(_roles(design), lambda role: computer_name(role.network_name.strip()))
+    clusters = [cluster.cluster.name for cluster in voting_clusters(design) if len(cluster.nodes) > 1 or cluster.groups]
+    typed = (*(alike[0].network_name for name, alike in roles.items() if name), *clusters)
+    for name, spellings in group_by(typed, lambda name: computer_name(name.strip())).items():
+        subjects = (*ids(roles.get(name, [])), *(node.id for node in design.nodes if computer_name(node.name) == name))
+        owners: tuple[str | Message, ...] = (
+            *(msg("the cluster {name}", name=cluster) for cluster in clusters if computer_name(cluster) == name),
+            *(named(design, subjects) if subjects else ()),
+        )
         if len(owners) > 1:
             yield Observation(
                 subjects,
                 msg(
                     "The network name {name} is used by {owners}. Windows ignores case and uses the first 15 "
                     "characters, so only one of them can come online.",
-                    name=roles[0].network_name,
+                    name=spellings[0],
                     owners=owners,
                 ),
-                msg("Give each role a network name that is unique in its first 15 characters."),
+                msg("Give each cluster and role a network name that is unique in its first 15 characters."),
             )
 
 

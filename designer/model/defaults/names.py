@@ -1,4 +1,6 @@
-"""Default names of new elements, in the user's language."""
+"""Default names of new elements, in the user's language, and names that are derived from others."""
+
+from collections.abc import Iterable
 
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
@@ -53,6 +55,26 @@ def default_names_in(translator: Translator) -> DefaultNames:
         one_site=translator.render(msg_in("name", "{nodes}, one site", nodes="{nodes}")),
         stretched=translator.render(msg_in("name", "{nodes} stretched", nodes="{nodes}")),
     )
+
+
+def unique_names(
+    stems: Iterable[str], taken: Iterable[str] = (), *, suffix: str = "", longest: int = 255, joint: str = " "
+) -> list[str]:
+    """Append ``suffix`` to each stem, shortened to fit, and number the names that Windows would take for another.
+
+    Case is ignored. Stems that fit unshortened choose first, and a number never takes another stem's name.
+    """
+    wanted, room = list(stems), longest - len(suffix)
+    names = [stem[:room] + suffix for stem in wanted]
+    used, reserved = {name[:longest].casefold() for name in taken}, {name.casefold() for name in names}
+    for at in sorted(range(len(names)), key=lambda at: len(wanted[at]) > room):
+        number = 1
+        while (key := names[at].casefold()) in used or (number > 1 and key in reserved):
+            number += 1
+            ending = f"{joint}{number}{suffix}"
+            names[at] = wanted[at][: longest - len(ending)] + ending
+        used.add(key)
+    return names
 
 
 def at_site_text(name: str) -> Message:

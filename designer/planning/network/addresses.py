@@ -12,7 +12,7 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
-from designer.replica.clusters import broker_name, each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.topology.address_plan import claims_of
 from designer.topology.carriers import management_network
 
@@ -117,7 +117,7 @@ def device_name(design: Design, device: DeviceAddress) -> str:
     if device.owner is not None:
         return design.name_of(device.owner)
     cluster = next(cluster for cluster in each_cluster(design) if cluster.nodes_in(device.site))
-    return broker_name(cluster) if device.is_broker else cluster.cluster.name
+    return clusters_of(design).broker_name(cluster) if device.is_broker else cluster.cluster.name
 
 
 def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator[DeviceAddress]:

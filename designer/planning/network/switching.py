@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection
 
 from designer.base.ids import next_id
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.link import NetworkLink, Rdma
 from designer.model.site import Site, SiteRole
@@ -97,8 +98,7 @@ def _with_pair(design: Design, site: Site) -> Design:
     sides = "a" if known and known[0].id.endswith("-b") else "ab"[len(known) :]
     pair = list(known)
     for side in sides:
-        name = f"Switch {letter.upper()}-{side.upper()}"
-        name = next_id(f"{name} ", names) if name in names else name
+        (name,) = unique_names([f"Switch {letter.upper()}-{side.upper()}"], names)
         new_id = _free_id(design, f"switch-{letter}-{side}")
         pair.append(Switch(id=new_id, name=name, site=site.id, pfc=uses_roce(design)))
     first, second = reversed(pair) if sides == "a" else pair

@@ -4,6 +4,7 @@ from collections.abc import Collection, Set
 
 from designer.base.ids import next_id
 from designer.base.record import record
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, Rdma, SanProtocol
 from designer.model.note import remaining_waivers
@@ -109,7 +110,7 @@ def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
             known = known.evolve(stretched=network.stretched)
         if known is not None and (design.network_layout is not None or known.vlan is not None):
             return known
-        name = next_id(f"{network.name} ", names) if network.name in names else network.name
+        (name,) = unique_names([network.name], names)
         vlan = take_vlan(network.vlan or _FIRST_OTHER_VLAN, vlans)
         if known is None:
             new_id = next_id(f"{network.id}-", design.by_id) if network.id in design.by_id else network.id

@@ -19,7 +19,7 @@ from designer.resilience.failover.resync import full_copies
 from designer.runbook.cmdlets import show_shared_volumes
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import IF_ANY, Row, array_of, repeated, when
-from designer.runbook.products.storage import copy_of, mirrors_of, reverse_replica
+from designer.runbook.products.storage import copy_names, mirrors_of, reverse_replica
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE
 from designer.runbook.provisioning.networks import replication_networks
@@ -378,7 +378,7 @@ def _row(design: Design, luns: tuple[LunPair, ...]) -> Row:
         "Node": quoted(source),
         "Data": _volumes("SOURCE DATA", luns),
         "Log": _volumes("SOURCE LOG", luns[:1]),
-        "Copy": quoted(copy_of(name)),
+        "Copy": quoted(copy_names(design)[luns[0].consistency_group or luns[0].id]),
         "Target": quoted(target),
         "TargetData": _volumes("DESTINATION DATA", luns),
         "TargetLog": _volumes("DESTINATION LOG", luns[:1]),

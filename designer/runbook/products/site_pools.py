@@ -9,7 +9,7 @@ from designer.model.pool import StoragePool
 from designer.runbook.cmdlets import enable_pools
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
 from designer.runbook.products.pool import PoolSteps
-from designer.runbook.products.storage import copy_of
+from designer.runbook.products.storage import copy_names
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE, node_beside
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole
@@ -64,7 +64,7 @@ def _naming_step(design: Design) -> RunbookStep:
 def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
     """Create the volumes as plain cluster disks with their own names. Only the sources become CSVs, in a later step."""
     node = quoted(node_beside(design, pool.id))
-    names = {_volume_name(lun, pool): lun for lun in design.luns_on(pool.id)}
+    names = {_volume_name(design, lun, pool): lun for lun in design.luns_on(pool.id)}
     rows = [
         {
             "Name": quoted(name),
@@ -95,5 +95,5 @@ def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
     )
 
 
-def _volume_name(lun: LunPair, pool: StoragePool) -> str:
-    return lun.name if lun.writable_array == pool.id else copy_of(lun.name)
+def _volume_name(design: Design, lun: LunPair, pool: StoragePool) -> str:
+    return lun.name if lun.writable_array == pool.id else copy_names(design)[lun.id]

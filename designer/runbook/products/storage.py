@@ -6,10 +6,13 @@ docs/runbook.md.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
+from operator import is_
 
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair, PairState, ReplicationMode
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.products import product_for, product_of, words_of
 from designer.runbook.cmdlets import MOST_LINES, for_each
@@ -37,11 +40,12 @@ class Mirrors:
     product_id: str = ""
     is_destination: bool = False
     """Whether ``here`` holds the copy that the design does not write to."""
+    copy_name: str = ""
 
     @property
     def replication_group(self) -> str:
         """The name of the Storage Replica group on ``here``."""
-        return copy_of(self.name) if self.is_destination else self.name
+        return (self.copy_name or copy_of(self.name)) if self.is_destination else self.name
 
 
 _NAMES = msg("The commands assume that the pairs on the arrays are named after their LUNs or consistency groups.")
@@ -97,6 +101,7 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
                 there=design.name_of(there),
                 product_id=product_of(design, lun).id,
                 is_destination=here != lun.writable_array,
+                copy_name=copy_names(design)[group or lun.id],
             )
     return tuple(mirrors.values())
 
@@ -223,7 +228,7 @@ def reverse_replica(one: Mirrors, cluster: str, *, home: bool = False) -> str:
 
     In a stretched cluster, the cluster name serves as both computer names.
     """
-    name, groups = quoted(cluster), (copy_of(one.name), one.name)
+    name, groups = quoted(cluster), (one.copy_name or copy_of(one.name), one.name)
     source, target = map(quoted, reversed(groups) if home else groups)
     return (
         f"Set-SRPartnership -NewSourceComputerName {name} -SourceRGName {source} "
@@ -232,8 +237,17 @@ def reverse_replica(one: Mirrors, cluster: str, *, home: bool = False) -> str:
 
 
 def copy_of(name: str) -> str:
-    """Return the name of the destination replication group."""
+    """Return the preferred name of a destination volume or replication group."""
     return f"{name} copy"
+
+
+@memoize(same=is_)
+def copy_names(design: Design) -> dict[str, str]:
+    """Return the name of the destination, by the id of each LUN and consistency group."""
+    names = {key: design.name_of(key) for lun in design.luns for key in (lun.id, lun.consistency_group) if key}
+    stems = dict.fromkeys(names.values())
+    copies = dict(zip(stems, unique_names(map(copy_of, stems), stems), strict=True))
+    return {key: copies[name] for key, name in names.items()}
 
 
 def _mirrorview_direction(here: str, there: str) -> Message:

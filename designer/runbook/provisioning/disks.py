@@ -2,9 +2,12 @@
 
 import re
 from collections.abc import Iterator
+from operator import is_
 
+from designer.base.memoize import memoize
 from designer.base.texts import msg, msg_n
 from designer.model.array import LunPair
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
 from designer.runbook import cmdlets
@@ -51,6 +54,13 @@ TAKE_AVAILABLE_STORAGE = take_available_storage(Dialect.W2012R2)
 """For steps that exist only from 2012 on."""
 
 
+@memoize(same=is_)
+def volume_labels(design: Design) -> dict[str, str]:
+    """Return each LUN's volume label, by which commands find its drive."""
+    labels = unique_names((lun.name for lun in design.luns), longest=LABEL_LENGTH, joint="~")
+    return {lun.id: label for lun, label in zip(design.luns, labels, strict=True)}
+
+
 def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that formats the LUNs. The script never runs it: a wrong disk number destroys data."""
     if not _disk_count(design):
@@ -82,7 +92,12 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield RunbookStep(
         msg("Present the LUNs and format them"),
         commands,
-        seen=msg("Every LUN has one volume, labelled with the first 32 characters of its name."),
+        seen=msg("Every LUN has one volume, labelled with its name unless another label is given."),
+        points=tuple(
+            msg("{lun}: use the label “{label}”.", lun=lun.name, label=label)
+            for lun in design.luns
+            if (label := volume_labels(design)[lun.id]) != lun.name
+        ),
         notes=(
             *(() if design.is_single_site else (presenting,)),
             how,

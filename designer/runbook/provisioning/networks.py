@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.planning.network.hosts import cluster_role, cluster_subnets
@@ -101,10 +102,8 @@ def _cluster_networks(design: Design, network: Network) -> list[tuple[str, str |
     addresses: list[str | None] = [str(net.network_address) for net in subnets if net.version == 4]
     count = 1 if network.stretched else len({node.site for node in design.nodes})
     addresses += [None] * (count - len(addresses))
-    return [
-        (network.name if number == 1 else f"{network.name} {number}", address)
-        for number, address in enumerate(addresses, start=1)
-    ]
+    further = unique_names([network.name] * (len(addresses) - 1), (other.name for other in design.networks))
+    return list(zip((network.name, *further), addresses, strict=False))
 
 
 def _migration_networks(design: Design) -> Iterator[RunbookCommand]:

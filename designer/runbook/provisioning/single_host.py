@@ -8,7 +8,7 @@ from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
-from designer.runbook.provisioning.disks import LABEL_LENGTH
+from designer.runbook.provisioning.disks import volume_labels
 from designer.runbook.provisioning.vms import configuration_steps, creation_lines, vm_row
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter
@@ -18,7 +18,8 @@ FOLDER = ScriptParameter("VMFolder", msg("folder for VMs that have no volume in 
 
 def host_path(design: Design, lun: LunPair) -> str:
     """Return the expression for the drive that the LUN is on the host."""
-    volume = f"Get-Volume -CimSession {quoted(design.nodes[0].name)} -FileSystemLabel {quoted(lun.name[:LABEL_LENGTH])}"
+    label = quoted(volume_labels(design)[lun.id])
+    volume = f"Get-Volume -CimSession {quoted(design.nodes[0].name)} -FileSystemLabel {label}"
     return f"([string] ({volume}).DriveLetter + ':')"
 
 

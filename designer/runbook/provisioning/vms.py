@@ -13,10 +13,10 @@ from designer.runbook.loops import Row, array_of, repeated, unless_found, when
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.disks import (
     CSV_PATH,
-    LABEL_LENGTH,
     TAKE_AVAILABLE_STORAGE,
     resource_name,
     start_disks,
+    volume_labels,
 )
 from designer.runbook.provisioning.encryption import encryption_step
 from designer.runbook.provisioning.generations import generation_notes, has_generations, vm_generation
@@ -114,7 +114,7 @@ def creation_lines(design: Design, rows: Sequence[Row]) -> tuple[str, ...]:
 
 def _creation_row(design: Design, vm: VirtualMachine, group: ResourceGroup) -> Row:
     lun = design.lun(vm.luns[0])
-    volume = {"Volume": quoted(resource_name(design, lun)), "Label": quoted(lun.name[:LABEL_LENGTH])}
+    volume = {"Volume": quoted(resource_name(design, lun)), "Label": quoted(volume_labels(design)[lun.id])}
     return vm_row(design, vm, volume, Role=quoted(group.name))
 
 

@@ -7,7 +7,7 @@ Only the parameter ``VMNames`` lists the VMs.
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
-from designer.replica.clusters import Clusters, broker_name, is_single_host
+from designer.replica.clusters import Clusters, is_single_host
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.loops import array_lines, when
 from designer.runbook.quoting import quoted
@@ -27,7 +27,7 @@ def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
         *(
             ScriptParameter(_thumbprint(clusters, it), msg("thumbprint of the certificate for {name}", name=name))
             for it in (clusters.primary, clusters.standby)
-            for name in (broker_name(it),)
+            for name in (clusters.broker_name(it),)
         ),
         *(
             ScriptParameter(
@@ -42,9 +42,9 @@ def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
     )
 
 
-def fqdn(cluster: Design) -> str:
+def fqdn(clusters: Clusters, cluster: Design) -> str:
     """Return the expression for the name by which the other end knows the cluster."""
-    name = broker_name(cluster)
+    name = clusters.broker_name(cluster)
     return quoted(name) if "." in name else f"({quoted(f'{name}.')} + $DnsSuffix)"
 
 
@@ -61,7 +61,7 @@ def authentication(settings: ReplicaSettings) -> str:
 def connection(clusters: Clusters, source: Design, target: Design) -> str:
     settings = clusters.settings
     return (
-        f"-ReplicaServerName {fqdn(target)} -ReplicaServerPort {settings.authentication.tcp_port} "
+        f"-ReplicaServerName {fqdn(clusters, target)} -ReplicaServerPort {settings.authentication.tcp_port} "
         f"-AuthenticationType {authentication(settings)}{certificate(clusters, source)}"
     )
 
@@ -182,7 +182,7 @@ def turn_off_old(clusters: Clusters) -> RunbookCommand:
 
 
 def reverse_after_loss(clusters: Clusters) -> RunbookCommand:
-    target = f"-ReplicaServerName {fqdn(clusters.primary)}{certificate(clusters, clusters.standby)}"
+    target = f"-ReplicaServerName {fqdn(clusters, clusters.primary)}{certificate(clusters, clusters.standby)}"
     return _with_old(
         clusters,
         "FailedOver",

@@ -10,7 +10,7 @@ from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
-from designer.replica.clusters import Clusters, broker_name, each_cluster, is_single_host
+from designer.replica.clusters import Clusters, each_cluster, is_single_host
 from designer.replica.links import replica_links
 from designer.replica.sizing import ReplicationSchedule, replica_load, schedules
 from designer.runbook.dialect import Dialect
@@ -47,7 +47,7 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
     settings, nodes = clusters.settings, tuple(node.name for node in cluster.nodes)
     has_certificates = settings.authentication is ReplicaAuthentication.CERTIFICATE
     if not is_single_host(cluster):
-        yield _broker_step(clusters.design, cluster)
+        yield _broker_step(clusters, cluster)
     if has_certificates:
         yield RunbookStep(
             msg("Install the certificates"),
@@ -56,7 +56,9 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
                 *(
                     ()
                     if is_single_host(cluster)
-                    else (msg("All nodes also have the same certificate for {name}.", name=broker_name(cluster)),)
+                    else (
+                        msg("All nodes also have the same certificate for {name}.", name=clusters.broker_name(cluster)),
+                    )
                 ),
                 msg("Each has its private key and allows both client and server authentication."),
                 msg("Both sites trust the issuer and reach its revocation list."),
@@ -83,8 +85,8 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
         "-TrustGroup 'Replica'",
     )
     yield RunbookStep(
-        msg("Accept replication from {name}", name=broker_name(other)),
-        (command(server, _first_path(cluster), f"$Allowed = {commands.fqdn(other)}", *entry, source="S272"),),
+        msg("Accept replication from {name}", name=clusters.broker_name(other)),
+        (command(server, _first_path(cluster), f"$Allowed = {commands.fqdn(clusters, other)}", *entry, source="S272"),),
         (command(f"Get-VMReplicationServer -ComputerName {hosts}", source="S272"),),
         msg("Replication is enabled on every node."),
         notes=() if has_certificates else (msg("Kerberos needs one domain, or a trust, and does not encrypt."),),
@@ -101,8 +103,8 @@ def _first_path(cluster: Design) -> str:
     return repeated([{"Volume": quoted(volumes[-1].name)}], CSV_PATH)
 
 
-def _broker_step(design: Design, cluster: Design) -> RunbookStep:
-    name, network = broker_name(cluster), management_network(cluster)
+def _broker_step(clusters: Clusters, cluster: Design) -> RunbookStep:
+    design, name, network = clusters.design, clusters.broker_name(cluster), management_network(cluster)
     devices = address_plan(design).devices if design.switches else ()
     planned = next((it.planned.address for it in devices if it.is_broker and cluster.nodes_in(it.site)), None)
     address = quoted(str(planned)) if planned and planned.version == 4 else "$BrokerAddress"

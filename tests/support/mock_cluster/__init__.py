@@ -16,7 +16,7 @@ from designer.model.products import product_of
 from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
-from designer.replica.clusters import broker_name, each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import has_replicas
 from designer.runbook.writers.script import script
@@ -168,7 +168,7 @@ def _two_sites(design: Design) -> dict[str, object]:
         {
             "Id": cluster.nodes[0].site,
             "Cluster": cluster.cluster.name,
-            "Broker": broker_name(cluster),
+            "Broker": clusters_of(design).broker_name(cluster),
             "Nodes": [node.name for node in cluster.nodes],
             "Volumes": [lun.name for lun in cluster.luns],
             "Thumbprint": thumbprint if has_certificates else "",

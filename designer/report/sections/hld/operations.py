@@ -18,7 +18,7 @@ from designer.model.reference import limits
 from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
-from designer.replica.clusters import broker_name, clusters_of
+from designer.replica.clusters import clusters_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
 from designer.report.content import Bullets, Paragraph, Section
@@ -91,7 +91,9 @@ def _accounts(design: Design) -> Iterator[Message]:
     if design.replica is None:
         yield msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)
     else:
-        names = tuple(name for cluster in clusters for name in (cluster.cluster.name, broker_name(cluster)))
+        names = tuple(
+            name for cluster in clusters for name in (cluster.cluster.name, clusters_of(design).broker_name(cluster))
+        )
         yield msg("The nodes and the computer accounts {names} belong to one domain.", names=names)
     if oldest_era(design) in eras_before(limits.STARTS_WITHOUT_DIRECTORY.value):
         yield msg("On this Windows version the cluster cannot start without a domain controller.")

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import ArrayFamily
+from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.array_ports import array_ports
@@ -116,13 +117,16 @@ def _zoning_rules(design: Design, zones: tuple[Zone, ...]) -> Iterator[Message]:
         yield msg("The arrays' replication ports (R) have zones of their own.")
 
 
+def _zone_word(name: str) -> str:
+    return "".join(sign if sign.isalnum() else "_" for sign in name)
+
+
 def _zone_row(design: Design, zones: list[Zone]) -> Row:
     first = zones[0].initiator
-    host, port = (
-        "".join(s if s.isalnum() else "_" for s in name) for name in (design.name_of(first.element), first.name)
-    )
+    owners = {owner.id: _zone_word(owner.name) for owner in design.nodes + design.arrays}
+    host = unique_names(owners.values(), joint="_")[list(owners).index(first.element)]
     return (
-        Cell(f"z_{host if len(zones) == 1 else '*'}_{port}", strong=True),
+        Cell(f"z_{host if len(zones) == 1 else '*'}_{_zone_word(first.name)}", strong=True),
         first.fabric,
         msg("{name}: {value}", name=name_ranges(design, [zone.initiator.element for zone in zones]), value=first.name),
         _targets(design, zones[0].targets),

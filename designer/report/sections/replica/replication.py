@@ -8,7 +8,7 @@ from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.planning.network.addresses import address_plan
-from designer.replica.clusters import broker_name, clusters_of, each_cluster, is_single_host
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import change_percent, production_vms, replica_load, vms_by_history, vms_by_interval
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
@@ -135,7 +135,7 @@ def _receivers(design: Design) -> Table:
         rows.append(
             (
                 Cell(cluster_title(cluster), strong=True),
-                broker_name(cluster),
+                clusters_of(design).broker_name(cluster),
                 msg("the host itself") if is_single_host(cluster) else "Hyper-V Replica Broker",
                 "–" if address is None else msg("{value} (proposed)", value=str(address)),
             )
