@@ -34,6 +34,10 @@ class Effect:
     an administrator does, and of those, ``not_started`` lack memory. ``harmed_count`` is ``down_count``, or else the
     number that lose writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending
     without harm. ``left_out`` are VMs without a replica that stay off too, but that the design does not mean to cover.
+
+    ``unreachable_count`` of the VMs that are down run without a network. Of those that recover automatically,
+    ``paused_count`` wait for their storage and ``migrated_count`` are live migrated; the others restart,
+    ``moved_count`` of them at the other site.
     """
 
     event: str
@@ -63,6 +67,20 @@ class Effect:
     is_only_pause: bool = False
     changes_site: bool = False
     splits_brain: bool = False
+    unreachable_count: int = 0
+    paused_count: int = 0
+    migrated_count: int = 0
+    moved_count: int = 0
+
+    @property
+    def on_site_count(self) -> int:
+        """The VMs that restart automatically at their own site."""
+        return self.stopped_count - self.down_count - self.paused_count - self.migrated_count - self.moved_count
+
+    @property
+    def waiting_count(self) -> int:
+        """The VMs that an administrator can bring back before the repair."""
+        return self.down_count - len(self.left_off) - self.unreachable_count
 
     @property
     def is_automatic(self) -> bool:

@@ -10,6 +10,7 @@ from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
 from designer.assessment.outcome_words import (
     changes_site,
     impact_of,
+    is_at_other_site,
     is_loss_assumed,
     is_only_migration,
     protection_note,
@@ -130,6 +131,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
     worse, endings = worse_ending(verdict), tuple(_endings(verdict))
     stopped, down = [vm for vm in affected(worse.vms) if not vm.never_ran], left_down(worse)
     moves = changes_site(design, worse)
+    recovered = [vm for vm in stopped if vm.started and vm.outcome in AUTOMATIC]
     outage_s = max(inf if ending.rto_us is None else seconds(ending.rto_us) for ending in endings)
     return Effect(
         event=format_target(instants),
@@ -159,6 +161,10 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         is_only_pause=bool(stopped) and all(vm.paused for vm in stopped),
         changes_site=moves,
         splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in stopped),
+        unreachable_count=sum(vm.started and vm.outcome is Outcome.O for vm in down),
+        paused_count=sum(vm.paused for vm in recovered),
+        migrated_count=sum(vm.disconnected and not vm.paused for vm in recovered),
+        moved_count=sum(is_at_other_site(design, vm) for vm in recovered if not (vm.paused or vm.disconnected)),
     )
 
 

@@ -11,7 +11,7 @@ from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.replica.sizing import replica_load
-from designer.resilience.cluster.outcome import RANK, Outcome, affected
+from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kinds_of
@@ -132,11 +132,11 @@ def fails_over_in_part(design: Design, verdict: Verdict) -> bool:
 
 def changes_site(design: Design, verdict: Verdict) -> bool:
     """Whether any affected VM restarts at another site than the one it is designed to run at."""
-    sites = {node.id: node.site for node in design.nodes}
-    return any(
-        vm.started and vm.node is not None and sites[vm.node] != sites[design.vm(vm.vm).node]
-        for vm in affected(verdict.vms)
-    )
+    return any(is_at_other_site(design, vm) for vm in affected(verdict.vms))
+
+
+def is_at_other_site(design: Design, vm: VmVerdict) -> bool:
+    return vm.started and vm.node is not None and design.node(vm.node).site != design.node(design.vm(vm.vm).node).site
 
 
 def is_only_migration(verdict: Verdict) -> bool:

@@ -1,12 +1,13 @@
 """What a class of failure does and what helps against it, worded for the client."""
 
+from collections.abc import Iterator
 from math import inf
 
 from designer.analysis.figures.replication_link import independent_paths
 from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
 from designer.analysis.outage_causes import Cause, remedy_for
 from designer.analysis.rule import eras_before
-from designer.assessment.effect import Effect, Recovery, WorstCase
+from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass
 from designer.assessment.outcome_words import left_out_note
@@ -39,7 +40,7 @@ _MECHANISMS = {
     Cause.STALE_COPY: msg("The remaining copy is out of date."),
     Cause.SUSPENDED: msg("The array suspends its volumes to prevent split brain."),
     Cause.MANUAL_FAILOVER: msg("The failover must be started by hand."),
-    Cause.DISCONNECTED: msg("VMs run without a network."),
+    Cause.DISCONNECTED: msg("The VMs have no network."),
     Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
 }
 _REPLICA_MECHANISMS = _MECHANISMS | {
@@ -74,19 +75,10 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
             mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None, left_out_text(effect)
         )
         return _with_race(design, worst, harm)
-    count = effect.stopped_count
-    if effect.is_only_pause or (effect.is_only_migration and count):
-        paused = msg_n(
-            "{n} VM pauses while its storage fails over.", "{n} VMs pause while their storage fails over.", count
-        )
-        moved = msg_n(
-            "{n} VM is unreachable until it is moved.", "{n} VMs are unreachable until they are moved.", count
-        )
-        return paused if effect.is_only_pause else moved
-    if count:
-        restart = worded_for(_restart(count, is_on_site=effect.recovery is Recovery.ON_SITE), design)
-        is_exposed = design.replica is not None and effect.protection_note is not None
-        return sentences(restart, msg("They are unprotected until resynchronized.") if is_exposed else None)
+    if effect.stopped_count:
+        is_exposed = design.replica is not None and effect.protection_note is not None and effect.on_site_count
+        exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
+        return sentences(*_recoveries(design, effect), exposure)
     pause = duration_text(microseconds(worst.io_pause_s))
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
     return sentences(
@@ -183,6 +175,19 @@ def _addition(design: Design, cause: Cause, *, is_single: bool) -> Message | Sit
     return next((text for against, applies, text in additions if against is cause and applies), None)
 
 
+def _recoveries(design: Design, effect: Effect) -> Iterator[Message]:
+    if count := effect.paused_count:
+        yield msg_n(
+            "{n} VM pauses while its storage fails over.", "{n} VMs pause while their storage fails over.", count
+        )
+    if count := effect.migrated_count:
+        yield msg_n("{n} VM is unreachable until it is moved.", "{n} VMs are unreachable until they are moved.", count)
+    if count := effect.moved_count:
+        yield worded_for(_restart(count, is_on_site=False), design)
+    if count := effect.on_site_count:
+        yield worded_for(_restart(count, is_on_site=True), design)
+
+
 def _restart(count: int, *, is_on_site: bool) -> SiteText:
     if is_on_site:
         return SiteText(
@@ -207,9 +212,14 @@ def _data_loss(worst: WorstCase) -> Message | None:
 
 
 def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
-    others_wait = any(effect.down_count > len(effect.left_off) > 0 for effect in worst.effects)
+    effect = max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
+    waiting, cut_off = effect.waiting_count, effect.unreachable_count
     return sentences(
-        _stay_off(design, worst.off_count), msg("The others wait for an administrator.") if others_wait else None
+        _stay_off(design, worst.off_count),
+        msg_n("{n} VM is unreachable.", "{n} VMs are unreachable.", cut_off) if cut_off else None,
+        msg_n("Another {n} waits for an administrator.", "Another {n} wait for an administrator.", waiting)
+        if waiting
+        else None,
     )
 
 

@@ -13,3 +13,8 @@ def target_switch(design: Design, array_id: str, fabric: int) -> str | None:
     """Return the switch on which the array has its ports of the fabric with this index; None if its site has none."""
     switches = design.switches_in(design.array(array_id).site)
     return switches[fabric % len(switches)].id if switches else None
+
+
+def target_networks(design: Design, array_id: str) -> tuple[Network, ...]:
+    """Return the networks on which the array has a port. Its host ports are dealt round the fabrics."""
+    return iscsi_networks(design)[: design.array(array_id).host_ports]

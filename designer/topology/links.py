@@ -11,7 +11,7 @@ from designer.model.node import Node
 from designer.topology.algebra import BOOLEANS, Algebra, Truth, reachable_from
 from designer.topology.carriers import carriers_of, switch_ends
 from designer.topology.down import Down, Failure
-from designer.topology.iscsi import iscsi_networks, target_switch
+from designer.topology.iscsi import target_networks, target_switch
 from designer.topology.segments import segments_at, segments_of
 
 _Truth_co = TypeVar("_Truth_co", covariant=True)
@@ -107,7 +107,7 @@ class Links(Generic[Truth]):
         for link in self.design.san_links_of(node.id):
             needs = [up("fabrics", node.site), up("arrays", link.array), up("links", link.id)]
             if self.design.uses_iscsi:
-                fabrics = self._iscsi_paths(node, link)
+                fabrics = self.iscsi_paths(node, link)
                 needs.append(logic.some(fabrics))
                 adapters = len(fabrics)
             else:
@@ -116,6 +116,8 @@ class Links(Generic[Truth]):
             # If one fabric or storage processor of the site has failed, assume that a single path depended on it.
             if link.paths < 2 or adapters < 2:
                 needs.append(up("paths", node.site))
+            if (array := self.design.array(link.array)).host_ports < 2:
+                needs += (up("paths", node.site), up("paths", array.site), up("fabrics", array.site))
             paths[link.array] = logic.either(logic.every(needs), paths.get(link.array, logic.false))
         return paths
 
@@ -127,10 +129,10 @@ class Links(Generic[Truth]):
             return [self.up("links", link.carried_by)]
         return [self.replication_link_works(link.carried_by)]
 
-    def _iscsi_paths(self, node: Node, link: SanLink) -> list[Truth]:
-        """Return whether the node reaches the array, for each fabric that it has an adapter on."""
+    def iscsi_paths(self, node: Node, link: SanLink) -> list[Truth]:
+        """Return whether the node reaches the array, for each fabric that both have a port on."""
         design, logic, own, paths = self.design, self.logic, {nic.network for nic in node.nics}, []
-        for at, network in enumerate(iscsi_networks(design)[: link.paths]):
+        for at, network in enumerate(target_networks(design, link.array)[: link.paths]):
             if network.id in own and (target := target_switch(design, link.array, at)) is not None:
                 reached = self._reached_from(target, network.id)
                 ways = (reached.get(segment, logic.false) for segment in segments_of(design, node, network.id))

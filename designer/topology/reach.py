@@ -85,6 +85,16 @@ class Reach(Links[Truth]):
         }
 
     @cached_property
+    def worth_forcing(self) -> dict[str, Truth]:
+        """Whether forced quorum on each node can help: it is up, and has an uplink or may join a node that has one."""
+        logic, uplinks = self.logic, {node.id: self.has_uplink(node) for node in self.design.nodes}
+        anywhere = logic.some(uplinks.values())
+        return {
+            key: logic.both(self.up("nodes", key), logic.either(uplink, logic.both(self.connected[key], anywhere)))
+            for key, uplink in uplinks.items()
+        }
+
+    @cached_property
     def any_connected(self) -> list[Truth]:
         """For each class, whether one of its nodes is connected."""
         return [self.logic.some(self.connected[node.id] for node in group.nodes) for group in self.classes]

@@ -34,6 +34,10 @@ def team_on_one_switch(design: Design, *node_ids: str) -> Design:
     return design
 
 
+def with_one_array_port(design: Design) -> Design:
+    return changed_all(design, "arrays", host_ports=1)
+
+
 def on_own_circuits(design: Design) -> Design:
     kept = tuple(network.id for network in design.networks if NetworkRole.REPLICATION not in network.roles)
     return changed_all(design, "network_links", networks=kept)
@@ -70,5 +74,7 @@ SWITCHED = {
     ),
     "switches, iSCSI in one duct": lambda: in_one_duct(on_iscsi(nodes=(1, 1))),
     "switches, iSCSI": lambda: on_iscsi(nodes=(2, 1)),
+    "switches, one iSCSI port": lambda: with_one_array_port(on_iscsi(nodes=(1, 1))),
+    "switches, one Fibre Channel port": lambda: with_one_array_port(switched(nodes=(1, 1))),
     "switches, replica on iSCSI": lambda: on_iscsi("storage-replica", nodes=(1, 1)),
 }

@@ -234,7 +234,7 @@ def insufficient_bandwidth_after_path_loss(design: Design) -> Iterator[Observati
 
 
 def single_host_path(design: Design) -> Iterator[Observation]:
-    """ST24: a single adapter, path or fabric is a single point of failure for a node's storage access."""
+    """ST24: a single adapter, path, fabric or array port is a single point of failure for a node's storage access."""
     if not design.arrays:
         return
     least_paths, least_fabrics = limits.MIN_HOST_PATHS.value, limits.MIN_FABRICS.value
@@ -261,6 +261,13 @@ def single_host_path(design: Design) -> Iterator[Observation]:
                 msg("Give {node} an adapter on each of two iSCSI networks, with a path through each.", node=node.name)
                 if design.uses_iscsi
                 else msg("Give {node} two HBAs on two fabrics, with a path through each.", node=node.name),
+            )
+    for array in design.arrays:
+        if array.host_ports < least_paths:
+            yield Observation(
+                (array.id,),
+                msg("{array} has one host port. Its cable or switch is a single point of failure.", array=array.name),
+                msg("Give each controller a host port on each of two switches."),
             )
 
 

@@ -55,14 +55,16 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         return _blank(metrics.NOT_APPLICABLE.reason)
     effect = worst.gravest
     text, count = effect.impact.label, None
-    restarts_on_site = effect.recovery is Recovery.ON_SITE and not effect.is_only_migration
+    restarts_on_site = effect.recovery is Recovery.ON_SITE and effect.on_site_count
     if worst.off_count:
         text = _off_text(worst.off_count) if effect.recovery < Recovery.MANUAL else text
         count = _off_text(worst.off_count) if effect.recovery >= Recovery.MANUAL else None
     elif kind is not FailureKind.SITE and restarts_on_site:
-        on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", effect.stopped_count)
-        in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", effect.stopped_count)
+        on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", effect.on_site_count)
+        in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", effect.on_site_count)
         text = worded_for(SiteText(on_site, in_rack), design)
+    elif 0 < (some := effect.down_count or effect.moved_count + effect.paused_count) < effect.stopped_count:
+        count = msg_n("{some} of {n} VM", "{some} of {n} VMs", effect.stopped_count, some=some)
     elif effect.stopped_count:
         count = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
     if not design.is_stretched and effect.down_count == len(design.vms) and worst.off_count in {0, len(design.vms)}:
@@ -150,7 +152,8 @@ def site_then_node(variant: Assessment) -> OverviewAnswer:
     if effect is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
     if off := len(effect.left_off) + len(effect.left_out):
-        by_hand = msg("the others are started by hand") if effect.down_count > len(effect.left_off) else None
+        waiting = effect.waiting_count
+        by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None
         return OverviewAnswer(_off_text(off), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
     return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)

@@ -9,7 +9,7 @@ from designer.model.link import LinkProtocol, Network, NetworkRole
 from designer.planning.network.fabrics import port_names, replication_port_names
 from designer.planning.network.routing import array_replication_networks
 from designer.topology.carriers import is_between_fabrics, management_network
-from designer.topology.iscsi import iscsi_networks, target_switch
+from designer.topology.iscsi import target_networks, target_switch
 
 _MANAGEMENT_MBIT = 1000
 
@@ -46,7 +46,7 @@ def _ports(design: Design, array: Array) -> Iterator[ArrayPort]:
 
     switches, fastest = len(design.switches_in(array.site)), fastest_port_mbit(design)
     if rates := [link.rate_mbit for link in design.san_links if link.array == array.id]:
-        targets = iscsi_networks(design)
+        targets = target_networks(design, array.id)
         yield from dealt(port_names(array), NetworkRole.ISCSI, targets, fabrics=len(targets), rate_mbit=max(rates))
     links = (link for link in design.replication_links if array.id in {link.a, link.b})
     if any(link.protocol is not LinkProtocol.SMB and not is_between_fabrics(design, link) for link in links):

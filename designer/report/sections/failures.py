@@ -119,7 +119,7 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
 
 def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
     """Name the procedure that starts the VMs which wait for an administrator."""
-    if effect.down_count <= len(effect.left_off):
+    if not effect.waiting_count:
         return "–"
     if design.replica is not None and effect.changes_site:
         return UNPLANNED

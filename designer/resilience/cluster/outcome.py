@@ -51,7 +51,7 @@ class VmVerdict:
     active-active arrays arbitrate.
 
     ``disconnected`` means that its virtual switch has lost all links. It keeps running, but is unreachable until it has
-    been live migrated (``L``), or until the repair (``O``).
+    been live migrated (``L``), or until the repair (``O``). If the cluster loses quorum too, it is not ``started``.
 
     ``uncovered`` means that a design with Hyper-V Replica leaves the VM out of its recovery on purpose: it runs at the
     standby, or it has no replica while others fail over. It does not count towards the outcome of all VMs.

@@ -1,4 +1,4 @@
-"""The VMs that end up running on a node whose virtual switch has lost all its links."""
+"""The VMs of nodes whose virtual switch has lost all its links."""
 
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS, microseconds
@@ -6,12 +6,13 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.recovery import RecoveryState
 from designer.resilience.failover.protected_network import DETECTION_US, migration_targets
 from designer.resilience.failover.shared_routes import spare_mbit
 from designer.resilience.network.migration_path import MigrationPath
 from designer.resilience.network.migration_time import estimate_migration, fixed_blackout_ms, migration_terms
+from designer.storage.volumes import is_data_lost
 from designer.topology.links import nodes_without_uplink
 
 _RUNNING = AUTOMATIC | {Outcome.N}
@@ -22,10 +23,11 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
     case, design, verdicts = recovery.case, recovery.case.design, recovery.verdicts
     if not (cut := nodes_without_uplink(design, case.down)):
         return
+    if not recovery.quorum.winners and not case.down.nodes.issuperset(cut):
+        waiting = [verdict for verdict in verdicts.values() if _waits_for_switch(case, verdict)]
+        verdicts |= {verdict.vm: evolve(verdict, disconnected=True) for verdict in waiting}
     running = (verdicts[vm.id] for vm in design.vms if vm.is_vm)
-    is_cut_off = design.is_single_site and design.node_ids.issubset(cut)
-    outcomes = _RUNNING | {Outcome.Q} if is_cut_off else _RUNNING  # forced quorum brings no network back
-    struck = [verdict for verdict in running if verdict.node in cut and verdict.started and verdict.outcome in outcomes]
+    struck = [verdict for verdict in running if verdict.node in cut and verdict.started and verdict.outcome in _RUNNING]
     held, idle_us = held_mib(design) if struck else {}, 0
     for verdict in sorted(struck, key=lambda verdict: verdict.rto_us or 0):
         vm, stayed = design.vm(verdict.vm), verdict.outcome is Outcome.N
@@ -45,6 +47,13 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
             through=redirected_through(case, vm, target),
             disconnected=stayed,
         )
+
+
+def _waits_for_switch(case: Case, verdict: VmVerdict) -> bool:
+    """Whether the VM cannot start, although neither its settings nor the loss of its storage keep it down."""
+    if verdict.outcome is not Outcome.O or verdict.never_ran or verdict.tied or verdict.broken or verdict.bound:
+        return False
+    return not is_data_lost(case.design, case.down, case.design.vm(verdict.vm).luns)
 
 
 def _migration_us(case: Case, vm: VirtualMachine, held: int, path: MigrationPath) -> int:

@@ -20,6 +20,11 @@ UNREACHABLE = msg_n(
     "{who} run on {where}, but are unreachable until the virtual switch there has a link again.",
     0,
 )
+NO_SWITCH = msg_n(
+    "{who} is down until a switch returns: forcing quorum on a node without a network does not help.",
+    "{who} are down until a switch returns: forcing quorum on a node without a network does not help.",
+    0,
+)
 LOCAL = msg_n(
     "{who} restarts on {where}; no storage failover is needed.",
     "{who} restart on {where}; no storage failover is needed.",

@@ -170,6 +170,7 @@ def _sentence_for(design: Design, vm: VmVerdict) -> Message:
     """Choose the sentence for VMs with this verdict."""
     by_hand = vm.over_limit and is_started_by_hand(design, design.vm(vm.vm))
     for applies, text in (
+        (vm.disconnected and vm.outcome is Outcome.O and not vm.started, say.NO_SWITCH),
         (vm.disconnected, say.UNREACHABLE if vm.outcome is Outcome.O else say.MIGRATED),
         (vm.broken, say.KEPT_DOWN),
         (vm.paused and vm.io_pause_us, say.PAUSED_BY_ARRAYS),

@@ -92,7 +92,10 @@ def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
         if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
             now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
         if RANK[earlier.outcome] > RANK[now.outcome]:
-            return evolve(now, outcome=earlier.outcome, row=earlier.row, disconnected=earlier.disconnected)
+            paused = earlier.paused and (now.paused or now.outcome is Outcome.N)
+            return evolve(
+                now, outcome=earlier.outcome, row=earlier.row, disconnected=earlier.disconnected, paused=paused
+            )
         return now
     if RANK[earlier.outcome] > RANK[now.outcome]:
         return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)

@@ -17,6 +17,7 @@ from designer.resilience.failover.options import choices, choose_with_anti_affin
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import RoleAction
+from designer.topology.reach import reach_in
 
 _AT_ONCE, _AFTER_COPY, _MANUAL_START = range(3)
 _MANUAL = (FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)
@@ -38,6 +39,8 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
     if quorum.living:
         return quorum.living
     partitions = [standing.nodes for standing in quorum.standings]
+    if case.down.switches:
+        partitions = [nodes for nodes in partitions if reach_in(case.design, case.down).worth_forcing[nodes[0]]]
     return partitions[0] if len(partitions) == 1 else min(partitions, key=cost, default=())
 
 

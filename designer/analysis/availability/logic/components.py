@@ -390,7 +390,8 @@ def _add_site(builder: _Builder, site: Site) -> None:
     if fabrics:
         whole = any_of(all_of(*fabrics), *common)
         if len(fabrics) > 1:
-            builder.effect(any_of(*fabrics, *common), Loss(LossKind.PATH, site.id))
+            ports = max((array.host_ports for array in design.arrays_in(site.id)), default=None)
+            builder.effect(any_of(*fabrics[:ports], *common), Loss(LossKind.PATH, site.id))
         is_shared = any(runs_on_host_fabrics(design, link) for link in design.replication_links)
         builder.effect(whole, Loss(LossKind.FABRIC_SHARED if is_shared else LossKind.FABRIC, site.id))
 
@@ -431,4 +432,6 @@ def _add_host_paths(builder: _Builder, node: Node, links: list[SanLink], fabrics
             (adapters[way % len(adapters)], fabrics[(way // len(adapters) + way) % len(fabrics)])
             for way in range(link.paths)
         )
-        builder.effect(any_of(all_of(*(any_of(*way) for way in ways)), *shared), Loss(LossKind.LINK, link.id))
+        with_target = fabrics[: builder.design.array(link.array).host_ports]
+        broken = (any_of(adapter, fabric) for adapter, fabric in ways if fabric in with_target)
+        builder.effect(any_of(all_of(*broken), *shared), Loss(LossKind.LINK, link.id))

@@ -113,12 +113,12 @@ class _StartConditions:
         asked = self._starts(FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)
         forced = diagram.some(
             diagram.both(
-                situation.lost.up("nodes", node.id),
+                situation.shared.net.reach.worth_forcing[node.id],
                 diagram.some(by_node.get(node.id, FALSE) for by_node in self._efforts.values()),
             )
             for node in situation.design.nodes
         )
-        forced = diagram.either(forced, self._carried)
+        forced = diagram.either(forced, diagram.both(self._carried, diagram.some(situation.shared.uplinks.values())))
         return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.any_living), forced))
 
     def _starts(self, *efforts: FailoverKind) -> int:
@@ -234,8 +234,6 @@ class ReplicationCase:
     def _level(self, vm: VirtualMachine) -> int:
         diagram, chances = self.diagram, self._start_conditions(vm)
         stopped = diagram.choose(chances.manually, Level.MANUAL, Level.OUT)
-        if vm.is_vm and self.design.is_single_site:  # forced quorum brings no network back
-            stopped = diagram.choose(diagram.some(self.shared.uplinks.values()), stopped, Level.OUT)
         moved = diagram.choose(chances.local, Level.LOCAL, diagram.choose(chances.away, Level.AWAY, stopped))
         stays = diagram.choose(self.storage.long_pause(vm), Level.LOCAL, Level.RUNS)
         if vm.is_vm and (home := self.before.node_of(vm.id)):

@@ -1,0 +1,62 @@
+"""A host path needs a port of the array, on iSCSI and on Fibre Channel."""
+
+import pytest
+
+from designer.analysis.availability.assess import Study
+from designer.analysis.availability.logic.components import wire
+from designer.assets.reliability import reliability
+from designer.model.link import SanProtocol
+from designer.model.switch import NetworkLayout
+from designer.planning.network.layouts import with_san
+from designer.resilience.evaluation.matrix import row
+from designer.runbook.acceptance.plan import plan_tests
+from tests.support.agreement import differences
+from tests.support.designs import changed_all
+from tests.support.findings import found
+from tests.support.unstretched import single_site
+
+ISCSI, FC = SanProtocol.ISCSI, SanProtocol.FC
+
+
+def with_ports(san, ports):
+    design = with_san(single_site(2, vms=2, network=NetworkLayout.CONVERGED), san)
+    return changed_all(design, "arrays", host_ports=ports)
+
+
+@pytest.mark.parametrize(
+    ("san", "ports", "event", "outcome"),
+    [
+        (ISCSI, 1, "switch:switch-p-a", "O"),
+        (ISCSI, 1, "switch:switch-p-b", "N"),
+        (ISCSI, 1, "path:site-p", "O"),
+        (ISCSI, 2, "switch:switch-p-a", "N"),
+        (FC, 1, "path:site-p", "O"),
+        (FC, 1, "switch:switch-p-a", "N"),
+        (FC, 2, "path:site-p", "N"),
+    ],
+)
+def test_the_only_port_fails_with_the_first_switch_or_fabric(san, ports, event, outcome):
+    design = with_ports(san, ports)
+    judged = row(design, event)
+
+    assert judged.verdict.outcome == outcome
+    assert differences(design, event) == []
+    assert ("Outage" in str(plan_tests(design, [judged], None)[-1].expected)) is (outcome == "O")
+
+
+def test_the_switch_of_the_only_port_is_a_single_point_of_failure():
+    assert any("switch-p-a" in finding.subjects for finding in found(with_ports(ISCSI, 1), "SF02"))
+
+
+@pytest.mark.parametrize("san", SanProtocol)
+def test_one_port_is_a_finding(san):
+    assert [finding.subjects for finding in found(with_ports(san, 1), "ST24")] == [("array-p",)]
+    assert found(with_ports(san, 2), "ST24") == []
+
+
+@pytest.mark.parametrize(("san", "switch"), [(ISCSI, "switch-p-a"), (FC, "site-p-fabric-1")])
+def test_one_port_adds_the_unavailability_of_one_switch(san, switch):
+    one, two = (Study(with_ports(san, ports), reliability()) for ports in (1, 2))
+    part = next(part for part in wire(with_ports(san, 1), reliability()).parts if part.id == switch)
+
+    assert one.exact()[0] - two.exact()[0] == pytest.approx(part.unavailability, rel=0.02)
