@@ -88,7 +88,7 @@ class Clusters:
             return {}
         disks, used = disks_gib(self.design), defaultdict[str, Counter[float]](Counter)
         for vm in self.replicated:
-            factor = (1 + history_share(self.settings, vm)) * 100 / VOLUME_FILL_PERCENT
+            factor = (1 + history_share(self.design, vm)) * 100 / VOLUME_FILL_PERCENT
             for key in vm.luns or ("",):
                 used[key][factor] += ceil(disks[vm.id] / max(len(vm.luns), 1))
         volumes, taken = {}, set(self.design.by_id)

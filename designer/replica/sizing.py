@@ -5,29 +5,31 @@ no ratio is published.
 """
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from math import ceil, inf
 
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
-from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+from designer.model.workload import VirtualMachine
+from designer.model.write_load import DAY_S, USUAL_CHANGE_PERCENT, WriteRate, changed_mib_s, write_load
 from designer.replica.links import replica_mbit
 
-USUAL_CHANGE_PERCENT = 5.0
 PEAK_FACTOR = 3
 PEAK_S = 3600
 GROWTH_PERCENT = 30
 USABLE_PERCENT = 80
-"""Assumptions: the daily change, the peak's height and length, growth, and the link's usable share."""
+"""Assumptions: the peak's height and length, growth, and the link's usable share."""
 
 LOG_LIMIT_PERCENT = 50
 """A VM must be resynchronized once its log passes this share of its disks (S274)."""
 
+_LEAST_CHANGE_PERCENT = 0.001
+"""Keeps the times finite for VMs that write nothing."""
+
 GB_PER_GIB = 2**30 / 1e9
 _MBIT_PER_GB = 8000
-DAY_S = 86_400
 
 
 @record
@@ -38,6 +40,7 @@ class ReplicaLoad:
     change_percent: float
     link_mbit: float
     interval_s: int = 300
+    peak_factor: float = PEAK_FACTOR
 
     @property
     def mean_mbit(self) -> float:
@@ -45,7 +48,7 @@ class ReplicaLoad:
 
     @property
     def peak_mbit(self) -> float:
-        return self.mean_mbit * PEAK_FACTOR
+        return self.mean_mbit * self.peak_factor
 
     @property
     def needed_mbit(self) -> int:
@@ -100,19 +103,28 @@ class ReplicaLoad:
         return mbit / (self.usable_mbit - self.mean_mbit) if self.keeps_up else inf
 
 
-def replica_load(design: Design) -> ReplicaLoad:
+def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> ReplicaLoad:
     """Return the load of a design with Hyper-V Replica while all its links work.
 
-    Its interval, and so its RPO, is the longest among the replicated VMs.
+    Its interval, and so its RPO, is the longest among the replicated VMs. ``vm_ids`` selects some of those.
     """
-    settings = design.replica or ReplicaSettings()
-    disks = disks_gib(design)
+    vm_ids = [vm.id for vm in replicated_vms(design)] if vm_ids is None else vm_ids
+    load = write_load(design)
+    writes = load.of_vms(vm_ids, PEAK_FACTOR)
+    gib = sum(load.disks_gib[vm_id] for vm_id in vm_ids) or bool(writes.average_mib_s)  # writes need some disk
+    average = max(writes.average_mib_s, changed_mib_s(gib, _LEAST_CHANGE_PERCENT))
     return ReplicaLoad(
-        sum(disks[vm.id] for vm in replicated_vms(design)) * GB_PER_GIB,
-        change_percent(settings),
+        gib * GB_PER_GIB,
+        round(average / changed_mib_s(gib, 1), 12) if gib else USUAL_CHANGE_PERCENT,
         replica_mbit(design),
         max(vms_by_interval(design)),
+        max(round(writes.peak_mib_s / average, 12), 1) if gib else PEAK_FACTOR,
     )
+
+
+def replica_writes(design: Design) -> WriteRate:
+    """Return what the replicated VMs write; the peak is the busiest hour."""
+    return write_load(design).of_vms((vm.id for vm in replicated_vms(design)), PEAK_FACTOR)
 
 
 @record
@@ -158,13 +170,12 @@ def _counted(design: Design, value_of: Callable[[ReplicationSchedule], int]) -> 
     return dict(sorted(counts.items()))
 
 
-def change_percent(settings: ReplicaSettings) -> float:
-    return settings.change_percent or USUAL_CHANGE_PERCENT
-
-
-def history_share(settings: ReplicaSettings, vm: VirtualMachine) -> float:
+def history_share(design: Design, vm: VirtualMachine) -> float:
     """Return the space of a VM's recovery points as a share of its disks: the changes of their hours, by assumption."""
-    return schedule_of(settings, vm).history_h / 24 * change_percent(settings) / 100
+    if design.replica is None or not (hours := schedule_of(design.replica, vm).history_h):
+        return 0
+    load = write_load(design)
+    return round(hours / 24 * load.of_vms((vm.id,)).average_mib_s / changed_mib_s(load.disks_gib[vm.id] or 1, 100), 12)
 
 
 def production_vms(design: Design) -> tuple[VirtualMachine, ...]:
@@ -180,10 +191,5 @@ def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
 
 
 def disks_gib(design: Design) -> dict[str, float]:
-    """Return the size of each VM's disks: as entered, else its share of its LUNs, else a usual size."""
-    users = Counter(lun_id for vm in design.vms for lun_id in vm.luns)
-
-    def share(vm: VirtualMachine) -> float:
-        return sum(design.lun(lun_id).r1.size_gib / users[lun_id] for lun_id in vm.luns) or USUAL_DISK_GIB
-
-    return {vm.id: share(vm) if vm.disk_gib is None else vm.disk_gib for vm in design.vms}
+    """Return the size of each VM's disks, entered or estimated."""
+    return write_load(design).disks_gib

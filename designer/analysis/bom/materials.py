@@ -153,7 +153,7 @@ def own_disks_gib(design: Design) -> dict[str, int]:
     if design.is_stretched:
         return {}
     disks, sizes_gib = disks_gib(design), {}
-    history = {vm.id: history_share(design.replica, vm) if design.replica else 0 for vm in design.vms}
+    history = {vm.id: history_share(design, vm) for vm in design.vms}
     logs = {vm.id: LOG_LIMIT_PERCENT / 100 for vm in replicated_vms(design)}
     for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
         local = (vm for vm in host.vms if not vm.luns) if is_single_host(host) else ()

@@ -23,7 +23,7 @@ from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.replica.links import replica_links
-from designer.replica.sizing import GROWTH_PERCENT, PEAK_FACTOR, USABLE_PERCENT, replica_load
+from designer.replica.sizing import GROWTH_PERCENT, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 
@@ -68,7 +68,7 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         data=Decimal(load.data_gb, 0),
         change=percent_text(load.change_percent, 1),
         mean=two_digits(load.mean_mbit),
-        peak=PEAK_FACTOR,
+        peak=Decimal(load.peak_factor, 1, keep_zeros=False),
         growth=percent_text(GROWTH_PERCENT),
         usable=percent_text(USABLE_PERCENT),
     )

@@ -131,7 +131,7 @@ def replica_assumptions(design: Design) -> Iterator[tuple[Message, Message]]:
     yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
     if settings.changes_addresses:
         yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
-    yield msg("Change rate"), change_rate_text(settings)
+    yield msg("Change rate"), change_rate_text(design)
 
 
 def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:

@@ -7,9 +7,16 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.model.write_load import change_text
 from designer.planning.network.addresses import address_plan
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import change_percent, production_vms, replica_load, vms_by_history, vms_by_interval
+from designer.replica.sizing import (
+    production_vms,
+    replica_load,
+    replica_writes,
+    vms_by_history,
+    vms_by_interval,
+)
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
@@ -63,10 +70,12 @@ def setup_section(design: Design) -> Section:
     )
 
 
-def change_rate_text(settings: ReplicaSettings) -> Message:
-    rate = msg("{share}\u00a0% of the disks a day", share=Decimal(change_percent(settings), 2, keep_zeros=False))
-    origin = msg("assumed") if settings.change_percent is None else msg("entered by the architect")
-    return msg("{value} ({origin})", value=rate, origin=origin)
+def change_rate_text(design: Design) -> Message:
+    """State the average with its origin and, unless the origin does, as a share of the disks."""
+    writes = replica_writes(design)
+    if writes.assumed_mib_s == writes.average_mib_s:
+        return writes.text
+    return msg("{first}, {second}", first=writes.text, second=change_text(replica_load(design).change_percent))
 
 
 def addresses_text(settings: ReplicaSettings) -> Message:
@@ -89,7 +98,7 @@ def _topics(design: Design) -> Iterator[Topic]:
     yield msg("VMs replicated"), sentences(count, restored if bare else None)
     yield msg("Interval"), _interval_text(vms_by_interval(design))
     yield msg("History"), _history_text(vms_by_history(design))
-    yield msg("Change rate"), change_rate_text(settings)
+    yield msg("Change rate"), change_rate_text(design)
     crash = msg(
         "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
     )

@@ -1,0 +1,180 @@
+"""How much the VMs write. Sizing, rules, simulations and documents of every product ask here (docs/model/links.md)."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from enum import IntEnum
+from math import fsum, inf
+
+from designer.base.grouping import group_by
+from designer.base.memoize import memoize
+from designer.base.record import record
+from designer.base.texts import Decimal, Message, msg
+from designer.base.units import MIB_PER_GIB
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
+
+USUAL_CHANGE_PERCENT = 5.0
+BURST_FACTOR = 5
+"""Assumptions: the share of the disks written in a day, and a short burst as a multiple of the average."""
+
+DAY_S = 86_400
+
+
+class WriteOrigin(IntEnum):
+    """Where an average comes from, in order of precedence."""
+
+    ENTERED = 1
+    CHANGE_RATE = 2
+    MEASURED = 3
+    ASSUMED = 4
+
+
+@record
+class Stream:
+    """What one VM writes to one LUN, in MiB/s. ``lun`` is empty on a host's own disks, and ``vm`` on an unused LUN."""
+
+    vm: str
+    lun: str
+    average_mib_s: float
+    origin: WriteOrigin
+    entered_peak_mib_s: float | None = None
+    measured_peak_mib_s: float | None = None
+
+
+@record
+class WriteRate:
+    """The throughput of several streams together; ``assumed_mib_s`` is the part of the average that is assumed."""
+
+    average_mib_s: float
+    peak_mib_s: float
+    assumed_mib_s: float
+    origins: tuple[WriteOrigin, ...]
+
+    @property
+    def is_assumed(self) -> bool:
+        return self.assumed_mib_s > 0
+
+    @property
+    def origin_text(self) -> Message:
+        words = {
+            WriteOrigin.ENTERED: msg("entered by the architect"),
+            WriteOrigin.CHANGE_RATE: msg("from the entered daily change rate"),
+            WriteOrigin.MEASURED: msg("measured"),
+            WriteOrigin.ASSUMED: msg("assumed: {rate}", rate=change_text(USUAL_CHANGE_PERCENT)),
+        }
+        first, *others = (words[origin] for origin in self.origins or (WriteOrigin.ASSUMED,))
+        return msg("partly {first}, otherwise {others}", first=first, others=tuple(others)) if others else first
+
+    @property
+    def text(self) -> Message:
+        """The average with its origin."""
+        return msg("{value} ({origin})", value=throughput_text(self.average_mib_s), origin=self.origin_text)
+
+
+class WriteLoad:
+    """The streams of a workload, and their sums."""
+
+    def __init__(
+        self,
+        vms: Sequence[VirtualMachine],
+        luns: Sequence[LunPair] = (),
+        change_percent: float | None = None,
+        host_peak_mib_s: float | None = None,
+    ) -> None:
+        self._change_percent, self._host_peak_mib_s = change_percent, host_peak_mib_s or inf
+        self._luns = {lun.id: lun for lun in luns}
+        self._users = Counter(lun_id for vm in vms for lun_id in vm.luns)
+        self.disks_gib = {vm.id: self._disk_gib(vm) for vm in vms}
+        used = (self._of_vm(vm, lun_id) for vm in vms for lun_id in vm.luns or ("",))
+        unused = (Stream("", lun.id, 0.0, WriteOrigin.ASSUMED) for lun in luns if not self._users[lun.id])
+        self.streams = tuple(map(self._overridden, (*used, *unused)))
+        self.by_vm = group_by(self.streams, lambda stream: stream.vm)
+        self.by_lun = group_by(self.streams, lambda stream: stream.lun)
+
+    @property
+    def whole(self) -> WriteRate:
+        return self.total(self.streams)
+
+    def of_luns(self, luns: Iterable[LunPair]) -> WriteRate:
+        return self.total([stream for lun in luns for stream in self.by_lun[lun.id]])
+
+    def of_vms(self, vm_ids: Iterable[str], peak_factor: float = BURST_FACTOR) -> WriteRate:
+        return self.total([stream for vm_id in vm_ids for stream in self.by_vm[vm_id]], peak_factor)
+
+    def total(self, streams: Sequence[Stream], peak_factor: float = BURST_FACTOR) -> WriteRate:
+        """Add up the averages and the entered peaks.
+
+        The other streams peak at ``peak_factor`` times their average, or as much less as the measurements demand.
+        """
+        entered, floors, averages, bounds = [], [], [], []
+        for stream in streams:
+            average, measured = stream.average_mib_s, stream.measured_peak_mib_s
+            if stream.entered_peak_mib_s is not None:
+                entered.append(stream.entered_peak_mib_s)
+                floors.append(average)
+            else:
+                averages.append(average)
+                bounds.append(average * peak_factor if measured is None else measured)
+        estimated = min(fsum(averages) * peak_factor, fsum(bounds), self._host_peak_mib_s)
+        return WriteRate(
+            fsum(stream.average_mib_s for stream in streams),
+            max(fsum(entered), fsum(floors)) + max(estimated, fsum(averages)),
+            fsum(stream.average_mib_s for stream in streams if stream.origin is WriteOrigin.ASSUMED),
+            tuple(sorted({stream.origin for stream in streams if stream.vm or stream.average_mib_s})),
+        )
+
+    def _disk_gib(self, vm: VirtualMachine) -> float:
+        """Return the size of a VM's disks: as entered, else its share of its usually filled LUNs, else a usual size."""
+        if vm.disk_gib is not None:
+            return vm.disk_gib
+        share = fsum(self._luns[key].r1.size_gib / self._users[key] for key in vm.luns if key in self._luns)
+        return round(share * VOLUME_FILL_PERCENT / 100) if share else USUAL_DISK_GIB
+
+    def _of_vm(self, vm: VirtualMachine, lun_id: str) -> Stream:
+        """A VM divides its writes evenly among its LUNs."""
+        if vm.write_mib_s is not None:
+            average, origin = vm.write_mib_s, WriteOrigin.ENTERED
+        elif self._change_percent is not None:
+            average, origin = changed_mib_s(self.disks_gib[vm.id], self._change_percent), WriteOrigin.CHANGE_RATE
+        elif vm.measured_write_mib_s is not None:
+            average, origin = vm.measured_write_mib_s, WriteOrigin.MEASURED
+        else:
+            average, origin = changed_mib_s(self.disks_gib[vm.id], USUAL_CHANGE_PERCENT), WriteOrigin.ASSUMED
+        parts, peaks = len(vm.luns) or 1, (vm.peak_write_mib_s, vm.measured_peak_mib_s)
+        return Stream(vm.id, lun_id, average / parts, origin, *(peak and peak / parts for peak in peaks))
+
+    def _overridden(self, stream: Stream) -> Stream:
+        """Divide a LUN's entered rates evenly among its VMs. Its peak stands for an average that nothing else gives."""
+        lun = self._luns.get(stream.lun)
+        if lun is None or (lun.write_mib_s is None and lun.peak_write_mib_s is None):
+            return stream
+        users, average, origin = self._users[lun.id] or 1, stream.average_mib_s, stream.origin
+        peak = stream.entered_peak_mib_s if lun.peak_write_mib_s is None else lun.peak_write_mib_s / users
+        if lun.write_mib_s is not None:
+            average, origin = lun.write_mib_s / users, WriteOrigin.ENTERED
+        elif origin is WriteOrigin.ASSUMED:
+            average, origin = peak or 0.0, WriteOrigin.ENTERED
+        return Stream(stream.vm, lun.id, average, origin, peak, stream.measured_peak_mib_s)
+
+
+@memoize(same=lambda a, b: a.vms is b.vms and a.luns is b.luns and a.cluster is b.cluster)
+def write_load(design: Design) -> WriteLoad:
+    return WriteLoad(design.vms, design.luns, entered_change_percent(design), design.cluster.host_peak_mib_s)
+
+
+def entered_change_percent(design: Design) -> float | None:
+    return (design.replica.change_percent if design.replica else None) or design.cluster.change_percent
+
+
+def changed_mib_s(disk_gib: float, percent: float) -> float:
+    """Return the average at which ``percent`` of these disks is written in a day."""
+    return disk_gib * MIB_PER_GIB * percent / 100 / DAY_S
+
+
+def change_text(percent: float) -> Message:
+    return msg("{share}\u00a0% of the disks a day", share=Decimal(percent, 2 if percent < 10 else 1, keep_zeros=False))
+
+
+def throughput_text(mib_s: float) -> Message:
+    return msg("{value}\u00a0MiB/s", value=Decimal(mib_s, 2 if mib_s < 10 else 1, keep_zeros=False))
