@@ -449,6 +449,10 @@ SOURCES: dict[str, Source] = {
         "Hyper-V team blog (2013): Resynchronization of virtual machines in Hyper-V Replica",
         "github.com/MicrosoftDocs/Virtualization-Documentation",
     ),
+    "S410": Source(
+        "Microsoft: Enable-VMReplication, Windows Server 2012",
+        "learn.microsoft.com/powershell/module/hyper-v/enable-vmreplication?view=windowsserver2012-ps",
+    ),
 }
 
 

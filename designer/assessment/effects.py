@@ -30,7 +30,6 @@ from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, affected
@@ -43,6 +42,7 @@ from designer.resilience.evaluation.single_failures import (
     worse_ending,
 )
 from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 from designer.storage.pool_repair import lost_stores
 from designer.storage.racks import SiteText, worded_for
@@ -214,7 +214,7 @@ def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Ver
         stranded = (design.vm(vm.vm) for vm in left_down(ending) if vm.outcome is Outcome.O)
         return inf if loses_storage and any(_has_lost_disks(design, vm, ending.after) for vm in stranded) else 0.0
     if ending.data_loss is DataLoss.INTERVAL:
-        return replica_load(design).rpo_s
+        return load_after(design, ending.after).rpo_s
     cycle_s = max((lun.cycle_s for lun in design.luns if lun.mode is ReplicationMode.ASYNC), default=0)
     return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
 

@@ -10,9 +10,9 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
 from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kinds_of
 from designer.storage.racks import SiteText, worded_for
@@ -214,7 +214,7 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
         notes.append(left_out_note(off))
     if verdict.data_loss is DataLoss.INTERVAL:
-        notes.append(lost_data_note(replica_load(design).rpo_s))
+        notes.append(lost_data_note(load_after(design, verdict.after).rpo_s))
     elif verdict.data_loss is not DataLoss.NONE:
         notes.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:

@@ -19,7 +19,7 @@ from designer.cli.console import Console
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
-from designer.replica.sizing import replica_load
+from designer.replica.sizing import FIRST_COPY_NOTE, replica_load
 
 EASE: dict[PressureLevel, Message] = {
     PressureLevel.COMFORTABLE: msg_in("memory of a node", "ample"),
@@ -55,7 +55,7 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
             for budget in (write_budget(design, link) for link in synchronous_links(design))
         ],
         "lines": [_link_facts(load, console) for load in link_loads(design)],
-        "replica": _replica_facts(design) if design.replica else None,
+        "replica": _replica_facts(design, console) if design.replica else None,
         "processors": {
             "sockets": processors.sockets,
             "cores": processors.cores,
@@ -81,7 +81,7 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
     }
 
 
-def _replica_facts(design: Design) -> dict[str, object]:
+def _replica_facts(design: Design, console: Console) -> dict[str, object]:
     """Times are null where the link never catches up."""
     load = replica_load(design)
     times = {
@@ -97,6 +97,7 @@ def _replica_facts(design: Design) -> dict[str, object]:
         "capacity_mbit": load.link_mbit,
         "log_space_gb": load.log_space_gb,
         **{key: time_s if load.keeps_up else None for key, time_s in times.items()},
+        "warnings": [console.text(FIRST_COPY_NOTE)],
     }
 
 

@@ -482,5 +482,6 @@ _FIXES: dict[str, MakeFix] = {
     "MG09": _registered_addresses,
     "MG11": _one_switch_name,
     "NE01": _open_ports,
+    "HR17": _open_ports,
     "SF01": first_of(_witness_for_two_nodes, complete_storage, add_missing_nodes, _witness_path_per_site),
 }

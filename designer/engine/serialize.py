@@ -9,6 +9,7 @@ from designer.base.units import KIB_PER_MIB, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.narration.replica import replica_warnings
 from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -41,6 +42,7 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
         ],
         "steps": [step_json(step, translator) | _state_names(step, design) for step in timeline.steps],
         **_end_json(timeline, design),
+        "warnings": [translator.render(warning) for warning in replica_warnings(timeline.end.replica)],
         "safety": {
             "violations": [
                 {"step": violation.step, "promise": violation.promise, "subject": violation.subject}

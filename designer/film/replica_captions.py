@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text, exact_duration_text
 from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.narration.replica import backlog_text, lost_text
+from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of
@@ -29,6 +29,7 @@ def protection_texts(state: ClusterState) -> tuple[Message, ...]:
         )
         if due
         else None,
+        *replica_warnings(replica),
     )
     return tuple(text for text in texts if text is not None)
 

@@ -113,6 +113,8 @@ class PortUse(StrEnum):
     DYNAMIC_UDP = "dynamic-udp"
     SMB = "smb"
     ICMP = "icmp"
+    REPLICA_HTTP = "replica-http"
+    REPLICA_HTTPS = "replica-https"
     WINRM = "winrm"
     LIVE_MIGRATION = "live-migration"
 

@@ -9,7 +9,10 @@ from collections.abc import Callable, Collection
 from math import ceil, inf
 
 from designer.base.record import record
+from designer.base.texts import msg
 from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.reference.limits import REPLICA_HISTORY_2012
 from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
@@ -27,6 +30,8 @@ LOG_LIMIT_PERCENT = 50
 
 _LEAST_CHANGE_PERCENT = 0.001
 """Keeps the times finite for VMs that write nothing."""
+
+FIRST_COPY_NOTE = msg("The time of the first copy is a lower bound: disks and hosts can be slower than the link.")
 
 GB_PER_GIB = 2**30 / 1e9
 _MBIT_PER_GB = 8000
@@ -144,11 +149,17 @@ def schedule_of(settings: ReplicaSettings, vm: VirtualMachine | None = None) -> 
 
 
 def schedules(design: Design) -> dict[ReplicationSchedule, list[VirtualMachine]]:
-    """Group the replicated VMs, shortest interval first. If there is none, the design's schedule has no VMs."""
+    """Group the replicated VMs, shortest interval first. If there is none, the design's schedule has no VMs.
+
+    A history that Windows Server 2012 would refuse (HR09) is cut to its limit.
+    """
     settings = design.replica or ReplicaSettings()
     groups: dict[ReplicationSchedule, list[VirtualMachine]] = {}
     for vm in replicated_vms(design):
-        groups.setdefault(schedule_of(settings, vm), []).append(vm)
+        schedule = schedule_of(settings, vm)
+        if schedule.history_h > REPLICA_HISTORY_2012.value and Era.W2012 in design.eras:
+            schedule = ReplicationSchedule(schedule.interval_s, REPLICA_HISTORY_2012.value)
+        groups.setdefault(schedule, []).append(vm)
     ordered = sorted(groups, key=lambda schedule: (schedule.interval_s, schedule.history_h))
     return {schedule: groups[schedule] for schedule in ordered} or {schedule_of(settings): []}
 

@@ -1,7 +1,7 @@
 """For each HR rule, a design that breaks it and the nearest one that does not."""
 
 from designer.model.era import Era
-from designer.model.link import Network, NetworkRole
+from designer.model.link import Network, NetworkRole, PortUse
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import ServiceRole, VirtualMachine
 from tests.support.designs import changed, changed_all, with_settings
@@ -71,6 +71,11 @@ def with_replication_network():
     return design.evolve(networks=(*design.networks, network))
 
 
+def firewalled(*ports, **settings):
+    design = replicated(settings=ReplicaSettings(**settings))
+    return changed(design, "network_links", "link-lan", firewalled=True, open_ports=ports)
+
+
 REPLICA_CASES = {
     "HR01": (lambda: replicated().evolve(network_links=()), replicated),
     "HR02": (lambda: ten_terabytes(57), lambda: ten_terabytes(58)),
@@ -94,4 +99,5 @@ REPLICA_CASES = {
     "HR14": (_controller, lambda: with_own_vm(_controller(), service_role=ServiceRole.DOMAIN_CONTROLLER)),
     "HR15": (lambda: host_adapters(225), lambda: host_adapters(226)),
     "HR16": (with_replication_network, replicated),
+    "HR17": (firewalled, lambda: firewalled(PortUse.REPLICA_HTTP)),
 }

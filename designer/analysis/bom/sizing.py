@@ -23,7 +23,7 @@ from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.replica.links import replica_links
-from designer.replica.sizing import GROWTH_PERCENT, USABLE_PERCENT, replica_load
+from designer.replica.sizing import FIRST_COPY_NOTE, GROWTH_PERCENT, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 
@@ -80,14 +80,18 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
     rate = rate_text(int(load.link_mbit))
     return (
         SizingRow(msg("Link needed"), rate_text(load.needed_mbit), need, links, load.link_mbit < load.needed_mbit),
-        timed(msg("First copy"), load.first_copy_s, msg("Over a link of {rate}, while the VMs run.", rate=rate)),
+        timed(
+            msg("First copy"),
+            load.first_copy_s,
+            sentences(msg("Over a link of {rate}, while the VMs run.", rate=rate), FIRST_COPY_NOTE),
+        ),
         timed(
             msg("Catching up after a {hours}\u00a0h outage", hours=hours),
             load.catch_up_s(limits.OUTAGE_S.value),
             msg("The backlog is about {size}\u00a0GB.", size=two_digits(load.backlog_gb(limits.OUTAGE_S.value))),
         ),
         SizingRow(msg("Log space at the primary"), msg("{size}\u00a0GB", size=Decimal(load.log_space_gb, 0)), logs),
-        timed(msg("Data loss (RPO)"), load.rpo_s, msg("One interval, and the time to send its log at the peak.")),
+        timed(msg("Data loss (RPO)"), load.rpo_s, msg("One interval, and the time until its log arrives at the peak.")),
     )
 
 

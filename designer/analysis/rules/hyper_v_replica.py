@@ -16,17 +16,26 @@ from designer.base.units import duration_text, exact_duration_text, memory_text,
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct, FailureCase
-from designer.model.reference.limits import Standing
+from designer.model.reference.limits import REPLICA_HISTORY_2012, Standing
 from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
 from designer.planning.network.routing import carried_roles
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_links, site_links
-from designer.replica.sizing import DAY_S, GB_PER_GIB, disks_gib, production_vms, replica_load, vms_by_interval
+from designer.replica.sizing import (
+    DAY_S,
+    GB_PER_GIB,
+    disks_gib,
+    production_vms,
+    replica_load,
+    schedule_of,
+    vms_by_interval,
+)
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import seconds_until_full
+from designer.resilience.network.ports import needed_ports
 from designer.topology.carriers import management_network
 from designer.topology.down import Down
 from designer.topology.reach import partitions
@@ -88,7 +97,7 @@ def link_below_need(design: Design, _clusters: Clusters) -> Iterator[Observation
         yield Observation(
             ids(replica_links(design)),
             msg(
-                "The link has {link}; the assumed peak and growth need {needed}. The first copy takes {copy}.",
+                "The link has {link}; the assumed peak and growth need {needed}. The first copy takes at least {copy}.",
                 link=rate_text(int(load.link_mbit)),
                 needed=rate_text(load.needed_mbit),
                 copy=duration_text(microseconds(load.first_copy_s)),
@@ -209,8 +218,8 @@ def _own_luns(clusters: Clusters, node_id: str, vm_id: str) -> tuple[str, ...]:
 
 
 @_with_replica
-def version_too_old(design: Design, _clusters: Clusters) -> Iterator[Observation]:
-    """HR09: Hyper-V Replica exists from Windows Server 2012 on, and the choice of interval from 2012 R2 on."""
+def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR09: Hyper-V Replica exists from Windows Server 2012 on; other intervals and a day of history need 2012 R2."""
     if old := [node for node in design.nodes if node.os in eras_before(Era.W2012)]:
         yield Observation(
             ids(old),
@@ -223,6 +232,19 @@ def version_too_old(design: Design, _clusters: Clusters) -> Iterator[Observation
             fixed,
             msg("Windows Server 2012 on {nodes} replicates only every 5 minutes.", nodes=named(design, fixed)),
             msg("Choose that interval, or use Windows Server 2012 R2 or later."),
+        )
+    most = REPLICA_HISTORY_2012.value
+    if fixed and (vms := ids(vm for vm in clusters.replicated if schedule_of(clusters.settings, vm).history_h > most)):
+        yield Observation(
+            (*fixed, *vms),
+            msg(
+                "Windows Server 2012 on {nodes} keeps at most {most} recovery points besides the latest, but more are "
+                "set for {vms}.",
+                nodes=named(design, fixed),
+                most=most,
+                vms=named(design, vms),
+            ),
+            msg("Shorten the recovery history, or use Windows Server 2012 R2 or later."),
         )
 
 
@@ -340,6 +362,23 @@ def unused_replication_network(design: Design, _clusters: Clusters) -> Iterator[
         )
 
 
+@_with_replica
+def port_closed(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR17: a firewall between the sites must allow TCP 80 for Kerberos, or TCP 443 for certificates."""
+    for link in replica_links(design) if clusters.replicated else ():
+        if link.firewalled and not set(needed_ports(design, link)) <= set(link.open_ports):
+            yield Observation(
+                (link.id,),
+                msg(
+                    "The firewall on {link} blocks TCP {port}, which Hyper-V Replica needs. The results assume that it "
+                    "is open.",
+                    link=link.name,
+                    port=str(clusters.settings.authentication.tcp_port),
+                ),
+                msg("Open this port in both directions."),
+            )
+
+
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _OURS, _UNCONFIRMED = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
@@ -351,7 +390,7 @@ RULES: tuple[Rule, ...] = (
     Rule("HR06", _W, msg("Little space for replication logs"), little_log_space, ("S274",), _OURS),
     Rule("HR07", _W, msg("VMs or roles without a replica"), without_replica, ("S270",)),
     Rule("HR08", _E, msg("Disks outside the VM's site"), disks_at_other_site, ("S270",)),
-    Rule("HR09", _E, msg("Hyper-V Replica or its interval not available"), version_too_old, ("S270",)),
+    Rule("HR09", _E, msg("Hyper-V Replica or its settings not available"), version_too_old, ("S270", "S410")),
     Rule("HR10", _W, msg("Unused parts of storage replication"), stretched_leftovers, (), _OURS),
     Rule("HR11", _W, msg("Disaster-recovery rights with running VMs"), rights_with_running_vms, (), _UNCONFIRMED),
     Rule("HR12", _W, msg("Replica misses the RPO target"), rpo_missed, ("S270",), _OURS),
@@ -359,4 +398,5 @@ RULES: tuple[Rule, ...] = (
     Rule("HR14", _I, msg("No domain controller at the standby site"), no_standby_controller, (), _OURS),
     Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS, heeds=MEMORY),
     Rule("HR16", _W, msg("Replication network not used"), unused_replication_network, (), _OURS),
+    Rule("HR17", _W, msg("Replication port blocked"), port_closed, ("S272",)),
 )

@@ -14,12 +14,12 @@ from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
 from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 
 FORMAT = "geocluster/failures/1"
@@ -149,7 +149,8 @@ def outcome_text(verdict: Verdict) -> str:
 def _reason(design: Design, verdict: Verdict) -> Message:
     """Return the reason, followed by the data loss if there is any."""
     if verdict.data_loss is DataLoss.INTERVAL:
-        return sentences(verdict.reason, msg("{title}.", title=capitalised(lost_data_note(replica_load(design).rpo_s))))
+        lost = lost_data_note(load_after(design, verdict.after).rpo_s)
+        return sentences(verdict.reason, msg("{title}.", title=capitalised(lost)))
     if verdict.data_loss is DataLoss.SINCE_SUSPEND and design.replica:
         return sentences(verdict.reason, msg("Writes since replication stopped are lost."))
     return sentences(verdict.reason, _DATA_LOSS_TEXTS.get(verdict.data_loss))

@@ -548,6 +548,9 @@ class ReplicaState:
     ``behind`` names the VMs that log changes which they could not send, and ``resync_due`` those that have crashed.
     ``backlog_mb`` is the size of these logs at the start and at the end of the latest stage of ``REPLICA``. ``lost``
     gives each VM of an unplanned failover with the most time of changes that it lost, or None if that has no bound.
+
+    ``full_volumes`` names the LUNs that the logs have filled, and ``never_resynchronized`` the VMs that were failed
+    over while a resynchronization was due.
     """
 
     standby: QuorumState
@@ -557,6 +560,8 @@ class ReplicaState:
     resync_due: tuple[str, ...] = ()
     backlog_mb: tuple[int, int] = (0, 0)
     lost: tuple[tuple[str, int | None], ...] = ()
+    full_volumes: tuple[str, ...] = ()
+    never_resynchronized: tuple[str, ...] = ()
 
     @property
     def most_lost_us(self) -> int | None:

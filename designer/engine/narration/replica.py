@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, two_digits
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.state import ReplicaState
 from designer.engine.kernel.step_kind import StepKind
 
 _OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
@@ -32,6 +33,36 @@ def lost_text(lost_us: int | None) -> Message:
     if lost_us is None:
         return msg("The link never kept up, so the data loss has no bound.")
     return msg("Up to {time} of changes are lost.", time=duration_text(lost_us))
+
+
+def replica_warnings(replica: ReplicaState | None) -> tuple[Message, ...]:
+    """Say where Windows would have acted otherwise than the simulation."""
+    if replica is None:
+        return ()
+    full, stale = len(replica.full_volumes), len(replica.never_resynchronized)
+    pause = msg_n(
+        "Warning: the replication logs filled {n} volume. Its VMs would pause, which is not simulated.",
+        "Warning: the replication logs filled {n} volumes. Their VMs would pause, which is not simulated.",
+        full,
+    )
+    resync = msg_n(
+        "Warning: the data loss of {n} VM counts from its crash. A completed off-peak resynchronization would reduce "
+        "it, but is not simulated.",
+        "Warning: the data loss of {n} VMs counts from their crash. A completed off-peak resynchronization would "
+        "reduce it, but is not simulated.",
+        stale,
+    )
+    return tuple(text for count, text in ((full, pause), (stale, resync)) if count)
+
+
+def explain_slow_link(count: int, link_mbit: float) -> Narration:
+    return Narration(
+        msg_n("Replication of {n} VM falls behind", "Replication of {n} VMs falls behind", count),
+        msg("The remaining {rate}\u00a0Mbit/s cannot keep up with the changes.", rate=two_digits(link_mbit)),
+        msg("The replicas would stay within one interval of the VMs."),
+        "assumed",
+        StepKind.REPLICA_BEHIND,
+    )
 
 
 def explain_backlog_begins(count: int, limit_us: int, filling: Message | None) -> Narration:

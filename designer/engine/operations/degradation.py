@@ -40,8 +40,7 @@ def degrade(context: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
     named = {loss.id: loss.quality for loss in losses if loss.quality is not None}
     now = qualities(context.state)
     for link, quality in named.items():
-        old = now.get(link, NO_DEGRADATION)
-        now[link] = Quality(quality.loss_ppm or old.loss_ppm, quality.latency_us or old.latency_us)
+        now[link] = now.get(link, NO_DEGRADATION).degraded(quality)
     return _store_qualities(context, now, tuple(named))
 
 
@@ -50,11 +49,7 @@ def restore(context: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
     now = qualities(context.state)
     named = [loss for loss in losses if loss.kind is LossKind.LINK and loss.id in now]
     for loss in named:
-        old, gone = now[loss.id], loss.quality
-        if gone is not None:
-            now[loss.id] = Quality(0 if gone.loss_ppm else old.loss_ppm, 0 if gone.latency_us else old.latency_us)
-        else:
-            now[loss.id] = NO_DEGRADATION
+        now[loss.id] = now[loss.id].restored(loss.quality)
     return _store_qualities(context, now, tuple(dict.fromkeys(loss.id for loss in named)))
 
 

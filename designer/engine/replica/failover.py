@@ -92,7 +92,7 @@ class ReplicaFailovers:
 
     def planned(self) -> None:
         """Move every running replicated VM, one after another, or refuse."""
-        run, stages = self._run, planned_failovers(self._run.clusters)
+        run, stages = self._run, planned_failovers(self._run.clusters, self._protection.current_load())
         vms = [run.primary.vm(vm.id) for vm in run.clusters.replicated]
         starts = self._starts(vm.id for vm in vms if is_serving(vm))
         placed = [start for start in starts if start.node is not None]

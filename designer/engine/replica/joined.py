@@ -20,6 +20,7 @@ from designer.engine.kernel.state import (
     REPLICA,
     STANDBY_CLUSTER,
     ClusterState,
+    Degraded,
     NodeCondition,
     NodeState,
     PartState,
@@ -39,6 +40,7 @@ from designer.engine.kernel.tracking.differences import GroupIndex, changed_plac
 from designer.engine.kernel.tracking.rope import spliced
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
+from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 
 Story = Iterator[int]
 """Something that takes time. It acts, and yields the microseconds until it goes on."""
@@ -132,6 +134,7 @@ class JoinedRun:
         self.transfer: tuple[Procedure, ...] = ()
         self.sites = tuple(PartState(site.id) for site in design.sites)
         self.links = tuple(PartState(link.id) for link in design.links())
+        self.qualities: dict[str, Quality] = {}
         self.agenda = EventQueue()
         self.side_of_entry: dict[int, Side] = {}
         self.stories: list[tuple[int, int, Story]] = []
@@ -173,11 +176,13 @@ class JoinedRun:
         causes |= {step.subject: step.n for step in steps}
         self.take(side, context.state, caused, tuple(context.calls))
 
-    def tell(self, narration: Narration, phase: Phase, *, subject: str = REPLICA, duration_us: int = 0) -> None:
-        """Record a step that belongs to neither cluster."""
+    def tell(
+        self, narration: Narration, phase: Phase, *, subject: str = REPLICA, duration_us: int = 0, failed: str = "down"
+    ) -> None:
+        """Record a step that belongs to neither cluster. ``failed`` is the state between a fault and its repair."""
         before = self.steps[-1].state.replica if self.steps else None
         old, new = before.status if before else ReplicaStatus.REPLICATING, self._replica().status
-        changes = {StepKind.FAULT: ("up", "down"), StepKind.REPAIR: ("down", "up")}
+        changes = {StepKind.FAULT: ("up", failed), StepKind.REPAIR: (failed, "up")}
         was, now = changes.get(narration.kind, (old.value, new.value))
         with self.acting(self.primary) as context:
             context.record(narration, phase=phase, subject=subject, before=was, after=now, duration_us=duration_us)
@@ -232,7 +237,11 @@ class JoinedRun:
             procedures=self._kept("work", self._procedures, first.procedures, other.procedures, self.transfer, *nodes),
             queue=first.queue + other.queue,
             moved=first.moved + other.moved,
-            degraded=tuple(dict.fromkeys(first.degraded + other.degraded)),
+            degraded=tuple(
+                Degraded(link_id, quality.loss_ppm, quality.latency_us)
+                for link_id, quality in self.qualities.items()
+                if quality != NO_DEGRADATION
+            ),
             switches_down=first.switches_down + other.switches_down,
             replica=self._replica(),
         )

@@ -1,11 +1,12 @@
-"""Which replicas are current: a backlog while the standby is out of reach, catching up, and resynchronization."""
+"""Which replicas are current: a backlog while the link is down or too slow, catching up, and resynchronization."""
 
 from collections.abc import Collection
 from dataclasses import replace
-from math import isfinite
+from functools import partial
+from math import inf, isfinite
 
 from designer.base.record import evolve
-from designer.base.units import US_PER_H, US_PER_MS, microseconds, seconds
+from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.queries import case_of
@@ -23,11 +24,14 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
+from designer.engine.replica.lag import Lag, backlog_growth
+from designer.replica.links import replica_mbit
 from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load
 from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.replica_failover import protected_vms
-from designer.resilience.failover.replica_logs import filling_text
+from designer.resilience.failover.replica_logs import filling_text, seconds_until_full
+from designer.resilience.network.link_quality import degraded_mbit
 
 _MB_PER_GB = 1000
 _SENDING = frozenset({ReplicaStatus.CATCHING_UP, ReplicaStatus.RESYNCHRONIZING})
@@ -42,10 +46,15 @@ class Protection:
 
     def __init__(self, run: JoinedRun, last_action_us: int) -> None:
         self._run, self._load, self._last_action_us = run, replica_load(run.design), last_action_us
+        self._sending = self._load
+        """:meth:`current_load` as of the last change."""
+        self._lags = dict.fromkeys(run.replicated, Lag(0, 0, microseconds(self._load.peak_lag_s)))
         self._logging: dict[str, int] = {}
-        self._broken: dict[str, int] = {}
-        """Since when each replica stands still: while its VM logs its changes, or because the log is broken."""
-        self._is_growing = False
+        """Since when each VM logs more changes than it sends."""
+        self._broken: set[str] = set()
+        self._full_after_s: dict[str, float] = {}
+        self._growing_at_mbit: float | None = None
+        """The rate that is left while a backlog grows."""
         self._spared: set[str] = set()
         self._status: ReplicaStatus | None = None
         self.reachable = frozenset(vm.id for vm in run.clusters.replicated)
@@ -58,14 +67,18 @@ class Protection:
         primary = replace(primary, vms=tuple((vm.id, vm.node) for vm in run.primary.state.vms))
         return protected_vms(run.clusters, joined_condition(run.design, down_of(run.state), (primary, standby)))
 
+    def current_load(self) -> ReplicaLoad:
+        """Return the load on the links as they are now."""
+        run = self._run
+        rate_of = partial(degraded_mbit, qualities=run.qualities)
+        return evolve(self._load, link_mbit=replica_mbit(run.design, down_of(run.state), rate_of))
+
     def is_current(self, vm_id: str) -> bool:
         return vm_id not in self._logging and vm_id not in self._broken
 
     def lost_us(self, vm: VmState) -> int | None:
         """Return the most that a failover loses of a VM that is down; None if the link never kept up."""
-        down_us = self._run.now_us if vm.down_since_us is None else vm.down_since_us
-        since_us = min(down_us, self._logging.get(vm.id, down_us), self._broken.get(vm.id, down_us))
-        return down_us - since_us + microseconds(self._load.rpo_s) if self._load.keeps_up else None
+        return self._lag_of(vm).most_us if self._load.keeps_up else None
 
     def spare_log(self, vm_id: str) -> None:
         """Note that the VM's next boot follows no crash of its host."""
@@ -73,33 +86,42 @@ class Protection:
 
     def break_log(self, vm: VmState) -> None:
         if vm.id not in self._spared:
-            self._broken.setdefault(vm.id, self._run.now_us if vm.down_since_us is None else vm.down_since_us)
+            self._lags[vm.id] = self._lag_of(vm)
+            self._broken.add(vm.id)
         self._spared.discard(vm.id)
 
     def hand_over(self, vm_ids: Collection[str], status: ReplicaStatus) -> None:
         """Stop following VMs that go to the standby."""
+        replica = self._run.replica
+        stale = self._in_order(self._broken.intersection(vm_ids).union(replica.never_resynchronized))
         for vm_id in vm_ids:
             self._logging.pop(vm_id, None)
-            self._broken.pop(vm_id, None)
-        self._run.replica = evolve(self._run.replica, status=status)
+            self._broken.discard(vm_id)
+        self._run.replica = evolve(replica, status=status, never_resynchronized=stale)
         self._publish()
 
     def follow(self) -> None:
         """Tell what has changed for the replicas."""
-        run, self.reachable = self._run, self.reaching()
+        self._advance()
+        run, before = self._run, self._sending
+        self.reachable, self._sending = self.reaching(), self.current_load()
+        is_new_rate = self._sending != before
+        is_outrun = self._sending.link_mbit < self._load.link_mbit and not self._sending.keeps_up
         vms = map(run.primary.vm, (vm.id for vm in run.clusters.replicated))
         serving = [vm.id for vm in vms if is_serving(vm) and not vm.is_held_off]
-        cut = [vm_id for vm_id in serving if vm_id not in self.reachable and vm_id not in self._broken]
-        if any(vm_id not in self._logging for vm_id in cut) or (cut and not self._is_growing):
+        tracked = [vm_id for vm_id in serving if vm_id not in self._broken or vm_id in self._logging]
+        cut = [vm_id for vm_id in tracked if is_outrun or vm_id not in self.reachable]
+        link_mbit = self._sending.link_mbit if self.reachable.issuperset(cut) else 0
+        if any(vm_id not in self._logging for vm_id in cut) or (cut and link_mbit != self._growing_at_mbit):
             self._logging = dict.fromkeys(cut, run.now_us) | self._logging
-            self._begin(ReplicaStatus.BEHIND, self._fall_behind())
+            self._begin(ReplicaStatus.BEHIND, self._fall_behind(link_mbit))
         elif not cut and not self._logging.keys().isdisjoint(serving):
-            if self._status not in _SENDING:
+            if is_new_rate or self._status not in _SENDING:
                 self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
         elif not cut:
             self._freeze()
             self._publish()
-        fresh = self._broken.keys() - run.replica.resync_due
+        fresh = self._broken.difference(run.replica.resync_due)
         is_restarting = any(task.kind is ProcedureKind.RESTART for task in run.primary.state.procedures)
         if (
             fresh
@@ -110,9 +132,27 @@ class Protection:
             self._publish()
             run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
 
+    def _lag_of(self, vm: VmState) -> Lag:
+        """Return the lag now, or when the VM went down."""
+        is_sent = vm.id not in self._broken and (vm.id in self.reachable or vm.id not in self._logging)
+        load = self._sending if is_sent else evolve(self._sending, link_mbit=0)
+        return self._lags[vm.id].until(self._run.now_us if vm.down_since_us is None else vm.down_since_us, load)
+
+    def _advance(self) -> None:
+        """Bring the lags up to now, and note the volumes that the logs have filled."""
+        run = self._run
+        self._lags = {vm_id: self._lag_of(run.primary.vm(vm_id)) for vm_id in self._lags}
+        backlog_s = seconds(self._backlog_us())
+        full = {lun_id for lun_id, time_s in self._full_after_s.items() if time_s < backlog_s}
+        run.replica = evolve(run.replica, full_volumes=tuple(sorted(full.union(run.replica.full_volumes))))
+
+    def _backlog_us(self) -> int:
+        logging = self._logging.keys() - self._broken or self._logging.keys()
+        return max((self._lags[vm_id].backlog_us for vm_id in logging), default=0)
+
     def _freeze(self) -> None:
         """Stop the backlog where it is, because no VM logs or sends any more."""
-        run, self._is_growing = self._run, False
+        run, self._growing_at_mbit = self._run, None
         for transfer in run.transfer:
             (first_mb, last_mb), time_us = run.replica.backlog_mb, transfer.stages[0].duration_us
             now_mb = first_mb + (last_mb - first_mb) * (run.now_us - transfer.since_us) // time_us
@@ -120,7 +160,7 @@ class Protection:
         self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
 
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
-        self._status, self._is_growing = status, status is ReplicaStatus.BEHIND
+        self._status, self._growing_at_mbit = status, None
         delay_us = next(story, 0)
         self._run.begin(self._guarded(story, self._run.transfer), delay_us)
 
@@ -130,16 +170,27 @@ class Protection:
             transfer = self._run.transfer
             yield delay_us
 
-    def _fall_behind(self) -> Story:
+    def _fall_behind(self, link_mbit: float) -> Story:
+        """Tell the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
-        limit_us = microseconds(load.log_limit_s)
+        vms, growth = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
+        self._growing_at_mbit, self._full_after_s = link_mbit, seconds_until_full(run.design, vms)
+        passed_us, backlog_s = run.now_us - since_us, min(seconds(self._backlog_us()), load.log_limit_s)
         end_us = max(run.now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1) - since_us
-        marks = sorted({mark for mark in (US_PER_H, limit_us, end_us) if run.now_us - since_us < mark <= end_us})
-        filling, passed_us = filling_text(run.design, map(run.design.vm, self._logging)), run.now_us - since_us
-        words = narration.explain_backlog_begins(len(self._logging), limit_us, filling)
-        for mark_us in marks:
-            before_gb, after_gb = (load.backlog_gb(seconds(min(at, limit_us))) for at in (passed_us, mark_us))
+        room_us = (load.log_limit_s - backlog_s) * US_PER_S / growth if growth > 0 else inf
+        limit_us = round(min(passed_us + room_us, end_us + 1))
+        filling = None if link_mbit else filling_text(run.design, vms)
+        words = (
+            narration.explain_slow_link(len(vms), link_mbit)
+            if link_mbit
+            else narration.explain_backlog_begins(len(vms), microseconds(load.log_limit_s), filling)
+        )
+        for mark_us in sorted({mark for mark in (US_PER_H, limit_us, end_us) if passed_us < mark <= end_us}):
+            before_gb = load.backlog_gb(backlog_s)
+            backlog_s = min(backlog_s + growth * seconds(mark_us - passed_us), load.log_limit_s)
+            after_gb = load.backlog_gb(backlog_s)
             yield self._tell(words, mark_us - passed_us, before_gb, after_gb)
+            self._advance()
             passed_us = mark_us
             words = narration.explain_backlog(mark_us, after_gb)
             if mark_us >= limit_us:
@@ -147,8 +198,8 @@ class Protection:
         self._tell(words, 0, after_gb, after_gb)
 
     def _catch_up(self) -> Story:
-        run, load = self._run, self._logged_load()
-        outage_s = seconds(run.now_us - min(self._logging.values()))
+        load = self._logged_load()
+        outage_s = seconds(self._backlog_us())
         backlog_gb, time_s = min(load.backlog_gb(outage_s), load.data_gb), load.catch_up_s(outage_s)
         if not isfinite(time_s):
             self._tell(narration.explain_never_catching_up(), 0, backlog_gb, backlog_gb)
@@ -157,12 +208,14 @@ class Protection:
         if outage_s > load.log_limit_s:
             self._status, explain = ReplicaStatus.RESYNCHRONIZING, narration.explain_resync
         yield self._tell(explain(backlog_gb, time_us), time_us, backlog_gb, 0)
+        current = Lag(self._run.now_us, 0, microseconds(self._sending.peak_lag_s))
+        self._lags |= dict.fromkeys(self._logging.keys() - self._broken, current)
         self._logging, self._status = {}, None
         self._tell(narration.explain_caught_up(), 0, 0, 0)
 
     def _logged_load(self) -> ReplicaLoad:
         disks = disks_gib(self._run.design)
-        return evolve(self._load, data_gb=sum(disks[vm_id] for vm_id in self._logging) * GB_PER_GIB)
+        return evolve(self._sending, data_gb=sum(disks[vm_id] for vm_id in self._logging) * GB_PER_GIB)
 
     def _tell(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""

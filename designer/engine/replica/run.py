@@ -26,6 +26,7 @@ from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.replica.clusters import is_single_host
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
 from designer.resilience.failover.replica_failover import in_cluster
+from designer.resilience.network.link_quality import NO_DEGRADATION
 
 
 class TwoClusters:
@@ -70,7 +71,7 @@ class TwoClusters:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
         run = self._run
         sides = ((side.plan.down(side.state), side.state.quorum, bool(side.state.procedures)) for side in run.sides)
-        return *sides, run.links, run.sites
+        return *sides, run.links, run.sites, *run.qualities.items()
 
     def _watch(self, step: Step) -> None:
         """A VM that boots after anything but a crash of its guest has a broken log (S274)."""
@@ -118,9 +119,14 @@ class TwoClusters:
         )
         own = {side: self._concerning(side, losses) for side in run.sides}
         for loss in losses:
+            if fails and loss.quality is not None:
+                run.qualities[loss.id] = run.qualities.get(loss.id, NO_DEGRADATION).degraded(loss.quality)
+            elif not fails and loss.id in run.qualities:
+                run.qualities[loss.id] = run.qualities[loss.id].restored(loss.quality)
             if not any(loss in its for its in own.values()):
                 words = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
-                run.tell(words, Phase.DETECT, subject=loss.element or loss.kind.value)
+                failed = "down" if loss.quality is None else "degraded"
+                run.tell(words, Phase.DETECT, subject=loss.element or loss.kind.value, failed=failed)
         for side, its in own.items():
             if its:
                 self._react(side, entry, Fail(its) if fails else Repair(its))

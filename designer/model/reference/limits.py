@@ -44,6 +44,9 @@ VPLEX_RTT_US = Limit(5000, ("S41",), _VERIFY)
 SRDF_METRO_RTT_US = Limit(10_000, (), _VERIFY)
 """Maximum RTT of the replication products (docs/model/links.md)."""
 
+REPLICA_HISTORY_2012 = Limit(15, ("S410",))
+"""The recovery points that Hyper-V Replica keeps on Windows Server 2012, besides the latest."""
+
 SRDF_USUAL_KM = Limit(200, (), _VERIFY)
 SRDF_QUOTED_KM = Limit(300, ("S38",), _VERIFY)
 """The usual design distance for SRDF/S, and the longest that a third party quotes."""
@@ -96,6 +99,8 @@ PORTS: dict[PortUse, tuple[str, Limit[str]]] = {
     PortUse.DYNAMIC_UDP: ("Cluster Service", Limit("UDP 49152–65535", ("S160",))),
     PortUse.SMB: ("SMB", Limit("TCP 445", ("S160",))),
     PortUse.ICMP: ("Ping", Limit("ICMP", ("S160",))),
+    PortUse.REPLICA_HTTP: ("Hyper-V Replica HTTP", Limit("TCP 80", ("S272",))),
+    PortUse.REPLICA_HTTPS: ("Hyper-V Replica HTTPS", Limit("TCP 443", ("S272",))),
     PortUse.WINRM: ("WinRM", Limit("TCP 5985", ("S161",))),
     PortUse.LIVE_MIGRATION: ("Live Migration", Limit("TCP 6600", ("S161",))),
 }

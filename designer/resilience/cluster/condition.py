@@ -30,7 +30,7 @@ class Condition:
     the new owner of its group once for each failover.
 
     With Hyper-V Replica, ``clusters`` holds the conditions of the primary and the standby, and ``stale`` names the VMs
-    whose replicas have fallen behind.
+    whose replicas have fallen behind. ``backup_mbit`` is the rate of the link last used, unless that was the fastest.
     """
 
     down: Down
@@ -42,6 +42,7 @@ class Condition:
     failovers: tuple[tuple[str, str], ...] = ()
     clusters: tuple["Condition", ...] = ()
     stale: frozenset[str] = frozenset()
+    backup_mbit: float | None = None
 
     def pair(self, lun_id: str) -> PairStatus:
         """The condition of one pair; raises ``KeyError`` for an unknown id."""

@@ -10,13 +10,20 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
+from designer.replica.links import replica_mbit
+from designer.replica.sizing import replica_load
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
-from designer.resilience.failover.replica_failover import failover_starts, in_cluster, protected_vms, replica_hosts
+from designer.resilience.failover.replica_failover import (
+    failover_starts,
+    in_cluster,
+    protected_vms,
+    replica_hosts,
+)
 from designer.storage.failover_table import DataLoss
 
 _Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]
@@ -49,7 +56,11 @@ def join_verdicts(
     crashed -= moved.keys()
     after = joined_condition(design, down, (primary.after, standby.after))
     running = {vm.id for vm in clusters.replicated if vm.id not in moved and primary.after.node_of(vm.id)}
-    behind = running - protected_vms(clusters, after)
+    link_mbit = replica_mbit(design, down)
+    is_on_backup = bool(running) and 0 < link_mbit < replica_mbit(design)
+    after = replace(after, backup_mbit=link_mbit if is_on_backup and not moved else before.backup_mbit)
+    is_outrun = is_on_backup and not replace(replica_load(design), link_mbit=link_mbit).keeps_up
+    behind = running if is_outrun else running - protected_vms(clusters, after)
     after = replace(
         after,
         vms=after.places_after({vm_id: verdict.node for vm_id, verdict in moved.items()}),

@@ -5,17 +5,19 @@ The evaluator and the engine both ask here. Each cluster's condition comes from 
 
 from collections.abc import Iterable, Mapping
 
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS, microseconds
 from designer.model.design import Design
 from designer.model.replica import ReplicaSettings
 from designer.replica.clusters import Clusters
-from designer.replica.sizing import GB_PER_GIB, disks_gib, replica_load, schedule_of
+from designer.replica.links import replica_mbit
+from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load, schedule_of
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.failover.durations import start_ms, stop_us
+from designer.topology.carriers import management_network
 from designer.topology.reach import partitions, reach_in
 
 
@@ -45,9 +47,9 @@ class PlannedFailover:
         return self.shutdown_us + self.last_changes_us + self.reversal_us + self.boot_us + self.readdress_us
 
 
-def planned_failovers(clusters: Clusters) -> dict[str, PlannedFailover]:
+def planned_failovers(clusters: Clusters, load: ReplicaLoad | None = None) -> dict[str, PlannedFailover]:
     """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval."""
-    design, settings, load = clusters.design, clusters.settings, replica_load(clusters.design)
+    design, settings, load = clusters.design, clusters.settings, load or replica_load(clusters.design)
     if not load.keeps_up:
         return {}
     disks = disks_gib(design)
@@ -121,12 +123,22 @@ def failover_starts(
     return tuple(starts)
 
 
+def load_after(design: Design, condition: Condition) -> ReplicaLoad:
+    """Return the load on the link that replication last used. Its RPO is what a failover loses."""
+    load = replica_load(design)
+    return load if condition.backup_mbit is None else evolve(load, link_mbit=condition.backup_mbit)
+
+
 def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
     """Return the VMs that run at the primary and reach a node of the standby that can write their replica."""
-    primary, standby = condition.clusters
+    design, down, (primary, standby) = clusters.design, condition.down, condition.clusters
+    if not replica_mbit(design, down):
+        return frozenset()
+    network, reach = management_network(design), reach_in(design, down)
+    managed = {node.id for node in design.nodes if network is None or reach.adapter_works(node, network.id)}
     quorum = count_votes(clusters.standby, standby.votes, standby.down)
     hosts = replica_hosts(clusters, standby, quorum) if quorum.living else {}
-    partition = {node: at for at, nodes in enumerate(partitions(clusters.design, condition.down)) for node in nodes}
+    partition = {node: at for at, nodes in enumerate(partitions(design, down)) for node in nodes if node in managed}
     return frozenset(
         vm_id
         for vm_id, receivers in hosts.items()

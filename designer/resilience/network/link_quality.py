@@ -4,14 +4,14 @@ Every rule is deterministic, and either cites a source (S number) or is marked a
 bit/s, times in whole microseconds, and loss in whole parts per million.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from math import isqrt
 
 from designer.base.record import record
 from designer.base.units import US_PER_S
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink
+from designer.model.link import IP_PROTOCOLS, LinkProtocol, NetworkLink, ReplicationLink
 from designer.model.products import product_for, product_of
 from designer.model.reference import limits
 from designer.storage.lookup import kind_for
@@ -39,6 +39,9 @@ No latency limit was found for SRDF/S, so that of MirrorView/S is assumed.
 MOST_MIRROR_LOSS_PPM = 2_000
 """Packet loss that IP replication tolerates when tuned for lossy links, 0.2 % (S58); assumed for all protocols."""
 
+MOST_REPLICA_LOSS_PPM = 100_000
+"""Packet loss beyond which TCP timeouts stall Hyper-V Replica, 10 % (assumption)."""
+
 LOCAL_WRITE_US, REMOTE_CACHE_US, WRITE_BITS = 500, 100, 8 * 1024 * 10
 """An 8 KiB write: its time on the local array, its time in the remote cache, and its bits with 8b/10b encoding."""
 
@@ -59,6 +62,15 @@ class Quality:
         """Combine two links in series: losses compound and latencies add."""
         lost = PPM - (PPM - self.loss_ppm) * (PPM - other.loss_ppm) // PPM
         return Quality(lost, self.latency_us + other.latency_us)
+
+    def degraded(self, fault: "Quality") -> "Quality":
+        """Replace what the fault names."""
+        return Quality(fault.loss_ppm or self.loss_ppm, fault.latency_us or self.latency_us)
+
+    def restored(self, gone: "Quality | None") -> "Quality":
+        """Remove what the repair names, or everything if it names nothing."""
+        gone = gone or self
+        return Quality(0 if gone.loss_ppm else self.loss_ppm, 0 if gone.latency_us else self.latency_us)
 
 
 NO_DEGRADATION = Quality()
@@ -133,6 +145,15 @@ def write_us(link: ReplicationLink, latency_us: int = 0) -> int:
     trips = link.round_trips or _ROUND_TRIPS.get(link.protocol, 1)
     remote_us = LOCAL_WRITE_US if link.protocol is LinkProtocol.SMB else REMOTE_CACHE_US
     return LOCAL_WRITE_US + remote_us + trips * (link.rtt_us + latency_us) + WRITE_BITS // link.rate_mbit
+
+
+def degraded_mbit(link: NetworkLink, qualities: Mapping[str, Quality]) -> float:
+    """Return the rate that packet loss leaves Hyper-V Replica on a link: that of one TCP stream, as for a resync."""
+    quality = qualities.get(link.id, NO_DEGRADATION)
+    if quality.loss_ppm > MOST_REPLICA_LOSS_PPM:
+        return 0
+    limit_bps = stream_bps(link.rtt_us + quality.latency_us, quality.loss_ppm, None)
+    return link.rate_mbit if limit_bps is None else min(link.rate_mbit * (1 - quality.loss_ppm / PPM), limit_bps / 1e6)
 
 
 def copy_stream_bps(link: ReplicationLink, quality: Quality) -> int | None:

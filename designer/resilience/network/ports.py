@@ -1,8 +1,9 @@
-"""The firewall ports that a design needs between its nodes, for rule NE01, its fix, the runbook and the document."""
+"""The firewall ports that a design needs between its nodes, for the rules, their fix, the runbook and the document."""
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
+from designer.model.replica import ReplicaAuthentication
 from designer.storage.lookup import nodes_replicate
 
 PURPOSES = {
@@ -14,18 +15,26 @@ PURPOSES = {
     PortUse.DYNAMIC_UDP: msg("Dynamic ports of the Cluster service"),
     PortUse.SMB: msg("SMB: shared volumes, file share witness and administration"),
     PortUse.ICMP: msg("Cluster validation"),
+    PortUse.REPLICA_HTTP: msg("Hyper-V Replica"),
+    PortUse.REPLICA_HTTPS: msg("Hyper-V Replica"),
     PortUse.WINRM: msg("WS-Management, for managing the storage"),
     PortUse.LIVE_MIGRATION: msg("Live Migration"),
+}
+_REPLICA_PORTS = {
+    ReplicaAuthentication.KERBEROS: PortUse.REPLICA_HTTP,
+    ReplicaAuthentication.CERTIFICATE: PortUse.REPLICA_HTTPS,
 }
 
 
 def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortUse, ...]:
     """Return the ports that the nodes use, or those that they use over one link."""
+    if link is not None and design.replica is not None:
+        return (_REPLICA_PORTS[design.replica.authentication],)
     migration = {network.id for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles}
     if link is not None and link.networks:
         migration &= set(link.networks)
     is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: nodes_replicate(design)}
-    return tuple(use for use in PortUse if is_used.get(use, True))
+    return tuple(use for use in PortUse if is_used.get(use, use not in _REPLICA_PORTS.values()))
 
 
 def smb_direct_note(design: Design) -> Message | None:

@@ -12,7 +12,7 @@ from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
 from designer.replica.clusters import Clusters, each_cluster, is_single_host
 from designer.replica.links import replica_links
-from designer.replica.sizing import ReplicationSchedule, replica_load, schedules
+from designer.replica.sizing import FIRST_COPY_NOTE, ReplicationSchedule, replica_load, schedules
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
@@ -173,7 +173,10 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
             (commands.show(primary),),
             EVERY_VM_REPLICATES,
             copy_us,
-            notes=(msg("A VM is unprotected until its first copy is complete. Watch the free space of its volume."),),
+            notes=(
+                msg("A VM is unprotected until its first copy is complete. Watch the free space of its volume."),
+                FIRST_COPY_NOTE,
+            ),
             wait=copy_wait(primary, copy_us),
         ),
         *_network_steps(clusters),
@@ -220,14 +223,16 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
             lines.append(f"$Names = {array_lines(quoted(vm.name) for vm in vms)}")
             condition += " -and $Names -contains $_.Name"
             plan = msg("{name}: {value}", name=msg_n("{n} VM", "{n} VMs", len(vms)), value=plan)
-        lines += for_vms(condition, f"Enable-VMReplication -VM $VM {options} -RecoveryHistory {schedule.history_h}")
+        options += f" -RecoveryHistory {schedule.history_h} -AutoResynchronizeEnabled $true"
+        options += " -AutoResynchronizeIntervalStart '18:30:00' -AutoResynchronizeIntervalEnd '06:00:00'"
+        lines += for_vms(condition, f"Enable-VMReplication -VM $VM {options}")
         notes.append(plan)
     if left_out := len(clusters.primary.vms) - len(clusters.replicated):
         notes[-1] = sentences(notes[-1], msg_n("{n} VM has no replica.", "{n} VMs have no replica.", left_out))
     return RunbookStep(
         msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", len(clusters.replicated)),
         (command(*lines, source="S273"),),
-        notes=tuple(notes),
+        notes=(*notes, msg("After a crash, resynchronization starts automatically between 18:30 and 06:00.")),
     )
 
 

@@ -65,7 +65,8 @@ function Enable-VMReplication {
     param(
         [Parameter(Mandatory)] $VM, [Parameter(Mandatory)] [string] $ReplicaServerName, [Parameter(Mandatory)] [int] $ReplicaServerPort,
         [Parameter(Mandatory)] [ValidateSet('Kerberos', 'Certificate')] [string] $AuthenticationType, [string] $CertificateThumbprint,
-        [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec = 300, [ValidateRange(0, 24)] [int] $RecoveryHistory
+        [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec = 300, [ValidateRange(0, 24)] [int] $RecoveryHistory,
+        [bool] $AutoResynchronizeEnabled, [timespan] $AutoResynchronizeIntervalStart, [timespan] $AutoResynchronizeIntervalEnd
     )
     demand $VM None Disabled
     connect $VM.ComputerName $ReplicaServerName $CertificateThumbprint

@@ -215,5 +215,5 @@ def test_the_firewall_fix_opens_the_ports_that_the_design_uses(make: Callable[[]
     mended = fixed(design, "NE01")
 
     opened = {use for link in mended.network_links for use in link.open_ports}
-    assert opened == (set(PortUse) - {PortUse.WINRM}) | further
+    assert opened == (set(PortUse) - {PortUse.WINRM, PortUse.REPLICA_HTTP, PortUse.REPLICA_HTTPS}) | further
     assert found(mended, "NE01") == []

@@ -1,17 +1,23 @@
 """What limits Hyper-V Replica besides the WAN: uplinks, the network that it takes, and the room for its logs."""
 
+import re
+
 import pytest
 
 from designer.analysis.bom.materials import local_cables
 from designer.analysis.bom.sizing import replica_sizes
 from designer.analysis.run import analyse
 from designer.base.texts import ENGLISH
+from designer.model.era import Era
 from designer.model.link import NetworkRole
+from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.planning.network.cables import CableUse, cables_of
 from designer.planning.network.routing import carried_roles
 from designer.resilience.failover.replica_logs import seconds_until_full
+from designer.runbook.assemble import assemble
 from tests.support.designs import changed, changed_all
+from tests.support.findings import found
 from tests.support.replica_findings import free_space, with_replication_network
 from tests.support.unstretched import replicated, single_site
 
@@ -56,3 +62,25 @@ def test_findings_about_single_hosts_name_no_cluster(make):
 
     assert {"NE06", "CL22"} <= said.keys()
     assert [text for text in said.values() if "cluster" in text.lower()] == []
+
+
+@pytest.mark.parametrize(
+    ("era", "usual", "own", "named", "built"),
+    [
+        (Era.W2012, 24, 4, 1, {4, 15}),
+        (Era.W2012, 0, 16, 1, {0, 15}),
+        (Era.W2012, 15, None, 0, {15}),
+        (Era.W2012R2, 24, None, 0, {24}),
+    ],
+)
+def test_windows_server_2012_keeps_15_recovery_points_besides_the_latest(era, usual, own, named, built):
+    design = replicated(1, 1, vms=2, era=era, settings=ReplicaSettings(history_h=usual))
+    design = changed(design, "vms", "vm-01", replica_history_h=own)
+    script = repr(assemble(design).procedures)
+
+    assert sum(subject.startswith("vm") for finding in found(design, "HR09") for subject in finding.subjects) == named
+    assert set(map(int, re.findall(r"-RecoveryHistory (\d+) -AutoResynchronizeEnabled \$true", script))) == built
+
+
+def test_the_first_copy_is_called_a_lower_bound():
+    assert "lower bound" in ENGLISH.render(replica_sizes(replicated())[1].reason)
