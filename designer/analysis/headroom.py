@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.survivors import after_losses
+from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
 from designer.base.record import record
@@ -19,6 +19,7 @@ from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
+from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -42,7 +43,7 @@ class Pool:
 
 @record
 class Headroom:
-    """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs for which no node has room."""
+    """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory."""
 
     lost: str
     pool: Pool
@@ -69,20 +70,30 @@ def _of_two_clusters(design: Design) -> Iterator[Headroom]:
     """Only losses at the primary count: the standby need not survive a node."""
     primary = clusters_of(design).primary
     for placement in after_losses(design):
-        vms = chain(*(load for _, load in placement.loads), placement.left_out)
+        vms = chain(*_loads(design, placement))
         if placement.lost in primary.by_id and (pool := tightest_pool(design, ids(placement.survivors), vms)):
-            yield Headroom(placement.lost, pool, ids(placement.left_out))
+            yield Headroom(placement.lost, pool, _without_memory(design, placement))
 
 
 def _of_one_cluster(design: Design) -> Iterator[Headroom]:
     everything = _demands(design, design.vms)
     for placement in after_losses(design):
-        loads = (*(load for _, load in placement.loads), placement.left_out)
+        loads = _loads(design, placement)
         is_complete = sum(map(len, loads)) == len(design.vms)
         demands = everything if is_complete else _demands(design, chain(*loads))
         pool = _tightest(design, ids(placement.survivors), demands)
         if pool is not None:
-            yield Headroom(placement.lost or "", pool, ids(placement.left_out))
+            yield Headroom(placement.lost or "", pool, _without_memory(design, placement))
+
+
+def _loads(design: Design, placement: Placement) -> tuple[tuple[VirtualMachine, ...], ...]:
+    """The VMs that stay off need memory too, even those that never started."""
+    off = {vm.id: vm for vm in (*settled(design).left_out, *placement.left_out)}
+    return (*(load for _, load in placement.loads), tuple(off.values()))
+
+
+def _without_memory(design: Design, placement: Placement) -> tuple[str, ...]:
+    return ids(vm for state in (settled(design), placement) for vm in left_out_for(design, state, Misfit.MEMORY))
 
 
 def missed_headroom(design: Design) -> Headroom | None:
@@ -157,13 +168,15 @@ _Demands = Mapping[frozenset[str], tuple[int, int]]
 
 def _demands(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:
     sums: defaultdict[frozenset[str], tuple[int, int]] = defaultdict(lambda: (0, 0))
-    everywhere = design.node_ids
+    everywhere, refusing = design.node_ids, _refusing_nodes(design)
     for vm in vms:
         group, memory = design.group_of(vm.id), vm.memory
         if group is None or not vm.luns:
             hosts = frozenset((vm.node,))
         else:
             hosts = everywhere if group.hosts is None else group.hosts
+        if refusing:
+            hosts -= refusing.get(design.classes.vms.of[vm.id], set())
         needed, wanted = sums[hosts]
         demand = max(floor_mib(memory, design.node(vm.node).os), demand_mib(memory))
         sums[hosts] = (
@@ -171,6 +184,14 @@ def _demands(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:
             wanted + max(demand, target_mib(memory)) + memory.overhead_mib,
         )
     return sums
+
+
+@memoize(same=is_same_to_rules)
+def _refusing_nodes(design: Design) -> dict[str, set[str]]:
+    """Return the incompatible nodes of each class of VMs that has some."""
+    firsts = design.vms_by_id(design.classes.vms.counts)
+    by_class = {vm.id: {node.id for node in design.nodes if incompatibility(design, node, vm)} for vm in firsts}
+    return {first: nodes for first, nodes in by_class.items() if nodes}
 
 
 def _tightest(design: Design, survivors: Iterable[str], demands: _Demands) -> Pool | None:

@@ -4,6 +4,8 @@ from enum import Enum, auto
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
+from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.misfit_texts import REMEDIES
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
@@ -27,12 +29,15 @@ class Cause(Enum):
     MANUAL_FAILOVER = auto()
     SPLIT_BRAIN = auto()
     DISCONNECTED = auto()
+    PROCESSORS = auto()
+    VERSION = auto()
 
 
 def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
     """Return the first obstacle, in the evaluator's order."""
+    lack = Cause[(vm.misfit or Misfit.MEMORY).name]
     if vm.outcome in {Outcome.M_T, Outcome.QT} and design.replica is not None:
-        return Cause.MANUAL_FAILOVER if vm.started else Cause.MEMORY
+        return Cause.MANUAL_FAILOVER if vm.started else lack
     if not design.is_stretched and (cause := _of_lost_site(design, verdict, vm)) is not None:
         return cause
     is_clustered = design.group_of(vm.vm) is not None
@@ -47,7 +52,7 @@ def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
         (vm.halted, Cause.DOMINO),
         (vm.bound, Cause.SHARED_STORAGE),
         (vm.outcome is Outcome.O, Cause.NO_STORAGE),
-        (vm.outcome in AUTOMATIC and vm.has_no_room, Cause.MEMORY),
+        (vm.outcome in AUTOMATIC and vm.has_no_room, lack),
         (vm.outcome is Outcome.T_SPLIT, Cause.SPLIT_BRAIN),
         (vm.over_limit or vm.by_settings, Cause.NO_RESTART),
         (vm.row == "D16", Cause.SUSPENDED),
@@ -91,6 +96,8 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
             )
         case Cause.MEMORY:
             return msg("Add memory to the nodes that take over, or lower the VMs' startup memory.")
+        case Cause.PROCESSORS | Cause.VERSION:
+            return REMEDIES[Misfit[cause.name]]
         case Cause.NO_OWNER:
             return msg("Add possible owners that survive this failure.")
         case Cause.NO_RESTART:
@@ -113,7 +120,9 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
                 "preferred array."
             )
         case Cause.MANUAL_FAILOVER:
-            return msg("Make failover between sites automatic, or provide a node with enough memory at the same site.")
+            return msg(
+                "Make failover between sites automatic, or provide a node that can run the VMs at the same site."
+            )
         case Cause.DISCONNECTED:
             return msg("Team two ports, and cable them to different switches.")
         case Cause.SPLIT_BRAIN:

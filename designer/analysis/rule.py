@@ -15,6 +15,7 @@ EVERY_ERA = frozenset(Era)
 VOTES = frozenset({"votes"})
 MEMORY = frozenset({"memory", "memory_mib", "reserve_mib"})
 PROCESSORS = frozenset({"sockets", "cores_per_socket", "threads_per_core", "vcpus"})
+CAPACITY = MEMORY | PROCESSORS
 WRITES = frozenset({"dirty_mib_s", "hot_set_mib"})
 COSTS = frozenset({"cost", "cost_per_year"})
 FIGURES = VOTES | MEMORY | PROCESSORS | WRITES | COSTS

@@ -453,6 +453,15 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Enable-VMReplication, Windows Server 2012",
         "learn.microsoft.com/powershell/module/hyper-v/enable-vmreplication?view=windowsserver2012-ps",
     ),
+    "S420": Source(
+        "Microsoft: Upgrade virtual machine version in Hyper-V on Windows or Windows Server",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/deploy/"
+        "upgrade-virtual-machine-version-in-hyper-v-on-windows-or-windows-server",
+    ),
+    "S421": Source(
+        "Hyper-V's error message for a VM with more processors than its host, in a user's report (2024)",
+        "github.com/canonical/multipass/issues/3352",
+    ),
 }
 
 

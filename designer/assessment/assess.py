@@ -10,7 +10,6 @@ from designer.analysis.availability.approximations import Approximation, approxi
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import single_points_text
 from designer.analysis.bom.costs import CostFigure, costs
-from designer.analysis.figures.survivors import settled
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.analysis.run import RULES, analyse
@@ -147,7 +146,7 @@ class Assessment:
     @cached_property
     def idle_count(self) -> int:
         """The number of VMs that cannot run as designed: without quorum or storage, or on a node that is too small."""
-        return len({*at_start(self.design).idle, *(vm.id for vm in settled(self.design).left_out)})
+        return len(at_start(self.design).idle)
 
     @cached_property
     def errors(self) -> tuple[Message, ...]:

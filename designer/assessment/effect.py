@@ -8,6 +8,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
 from designer.model.policy import FailureCase
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.storage.failover_table import DataLoss
 
@@ -27,11 +28,11 @@ class Effect:
     """The effect of the fault expression ``event``; where ``is_race``, of its worse ending.
 
     ``case`` says which targets cover it, and is None unless it is a single failure. ``rto_s`` is the time until the
-    last VM runs again, ``outage_s`` the same without the VMs that find no memory, and ``rpo_s`` the age of the newest
+    last VM runs again, ``outage_s`` the same without the VMs that fit on no node, and ``rpo_s`` the age of the newest
     write that is sure to survive. Each is infinite where it has no bound, and holds for both endings of a race.
 
     Of the ``stopped_count`` VMs, ``down_count`` do not recover automatically. Of those, ``left_off`` stay off whatever
-    an administrator does, and of those, ``not_started`` lack memory. ``harmed_count`` is ``down_count``, or else the
+    an administrator does, and of those, ``not_started`` fit nowhere. ``harmed_count`` is ``down_count``, or else the
     number that lose writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending
     without harm. ``left_out`` are VMs without a replica that stay off too, but that the design does not mean to cover.
 
@@ -57,6 +58,8 @@ class Effect:
     harmed_count: int = 0
     left_off: tuple[str, ...] = ()
     not_started: tuple[str, ...] = ()
+    misfits: tuple[Misfit, ...] = ()
+    """The reason for each of ``not_started``."""
     left_out: tuple[str, ...] = ()
     protection_note: Message | None = None
     is_race: bool = False

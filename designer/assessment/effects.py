@@ -151,6 +151,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         harmed_count=len(down or losing_writes(worse)),
         left_off=tuple(vm.vm for vm in down if not vm.started),
         not_started=worse.not_started,
+        misfits=worse.misfits,
         left_out=worse.left_out,
         protection_note=protection_note(design, worse),
         is_race=bool(verdict.branches),

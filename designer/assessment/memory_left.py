@@ -9,6 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference import limits
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.verdict import Verdict
 
 
@@ -26,7 +27,7 @@ class Fit(IntEnum):
 
 @record
 class MemoryLeft:
-    """The nodes that host VMs after a failure, highest memory pressure first, and the VMs that stay off.
+    """The nodes that host VMs after a failure, highest memory pressure first, and the VMs that find no memory.
 
     ``pool`` is the total memory of the surviving nodes and the need of all VMs, including those that stay off.
     """
@@ -67,8 +68,10 @@ def memory_left(design: Design, verdict: Verdict) -> MemoryLeft:
         _hosting_nodes(design, verdict), key=lambda node: (-node.highest_pressure_percent, -node.load, node.node)
     )
     survivors = (node_id for node_id in design.node_ids if node_id not in verdict.after.down.nodes)
-    vms = design.vms_by_id(chain((share.vm for node in nodes for share in node.shares), verdict.not_started))
-    return MemoryLeft(tuple(nodes), verdict.not_started, tightest_pool(design, survivors, vms))
+    off = verdict.after.unfit.union(verdict.not_started)
+    vms = design.vms_by_id(chain((share.vm for node in nodes for share in node.shares), off))
+    short = (vm_id for vm_id, why in zip(verdict.not_started, verdict.misfits, strict=True) if why is Misfit.MEMORY)
+    return MemoryLeft(tuple(nodes), tuple(short), tightest_pool(design, survivors, vms))
 
 
 def _hosting_nodes(design: Design, verdict: Verdict) -> list[NodeMemory]:

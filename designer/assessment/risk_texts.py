@@ -22,6 +22,8 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
 from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.misfit_texts import LACKS, REMEDIES
 from designer.resilience.cluster.outcome import Outcome
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
@@ -31,6 +33,8 @@ _MECHANISMS = {
     Cause.NO_NODE: msg("No server is left."),
     Cause.QUORUM: msg("The cluster loses quorum."),
     Cause.MEMORY: msg("The other servers have too little memory."),
+    Cause.PROCESSORS: LACKS[Misfit.PROCESSORS],
+    Cause.VERSION: LACKS[Misfit.VERSION],
     Cause.NO_OWNER: msg("No possible owner is left."),
     Cause.NO_RESTART: msg("The failover settings prevent a restart."),
     Cause.TIMEOUT: msg("A resource does not come online in time."),
@@ -137,7 +141,7 @@ def _unstretched_remedy(design: Design, failure: FailureClass, cause: Cause) -> 
     if effect.outcome is Outcome.O and failure.worst.rpo_s:
         return msg("Keep backups at another location, and test the restore.")
     if effect.not_started:
-        return msg("Add memory or a server.")
+        return sentences(*(REMEDIES[misfit] for misfit in sorted(set(effect.misfits))))
     if cause is Cause.QUORUM and design.witness is None:
         return msg("Add a witness.")
     if effect.data_loss is DataLoss.SINCE_SUSPEND:

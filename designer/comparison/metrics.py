@@ -195,7 +195,7 @@ _FIT_RATINGS = {
 
 
 def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
-    """Count the VMs that stay off for lack of memory."""
+    """Count the VMs that fit on no surviving node."""
     if effect is None:
         return NOT_APPLICABLE
     if effect.is_idle or (design.is_single_site and effect.outcome is Outcome.O):

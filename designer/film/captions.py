@@ -26,6 +26,7 @@ from designer.film.traffic import detour_text, is_about_network
 from designer.help.role_texts import counted, has_only_vms
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.resilience.cluster.misfit_texts import LACKS
 from designer.topology.links import links_in
 
 _NAMES_LISTED = 4
@@ -88,9 +89,9 @@ def closing_caption(design: Design, timeline: Timeline) -> Caption:
 
 def _why_down(timeline: Timeline) -> Iterator[Message]:
     reasons = {timeline.end.vm(vm_id).waits_for for vm_id in timeline.still_down}
-    if Waiting.MEMORY in reasons:
-        yield msg("The remaining nodes do not have enough free memory.")
-    if reasons != {Waiting.MEMORY}:
+    lacks = [text for misfit, text in LACKS.items() if Waiting(misfit) in reasons]
+    yield from lacks
+    if not lacks or len(lacks) < len(reasons):
         yield msg("Recovery needs an administrator or a repair.")
 
 

@@ -5,6 +5,7 @@ Anything that the inventory does not provide comes from the blueprint and is lis
 
 from collections import Counter
 from dataclasses import replace
+from math import ceil
 from typing import Literal
 
 from designer.base.texts import Message, msg
@@ -54,12 +55,14 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
         luns=workload.luns, vms=workload.vms, groups=workload.groups
     )
+    design, widened = _with_enough_processors(design, mapping)
     design = design.evolve(layout=arrange(design))
     if copies is not None:
         design = _on_pool(design, copies, options)
     assumptions = (
         *estate.assumptions,
         *mapping.assumptions,
+        *widened,
         *_default_assumptions(era, is_known=is_known),
         *workload.assumptions,
     )
@@ -128,6 +131,25 @@ def _node(default: Node, post: MappedHost, era: Era, short: Counter[str]) -> Nod
         nics=_nics(default, host),
         **{name: value for name, value in reported.items() if value is not None},
     )
+
+
+def _with_enough_processors(design: Design, mapping: NodeMapping) -> tuple[Design, tuple[Message, ...]]:
+    """Raise the guessed cores or sockets until the widest VM can start, and return that assumption."""
+    vcpus = max((vm.vcpus for vm in design.vms if vm.is_vm), default=0)
+    hosts = {post.node_id: post.host for post in mapping.posts}
+    nodes = tuple(_widened(node, hosts[node.id], vcpus) for node in design.nodes)
+    if nodes == design.nodes:
+        return design, ()
+    text = msg("Nodes with unknown CPUs are assumed to have enough cores for the largest VM ({n} vCPUs).", n=vcpus)
+    return design.evolve(nodes=nodes), (text,)
+
+
+def _widened(node: Node, host: Host, vcpus: int) -> Node:
+    if node.logical_processors < vcpus and host.cores_per_socket != node.cores_per_socket:
+        node = node.evolve(cores_per_socket=min(ceil(vcpus / (node.sockets * node.threads_per_core)), 256))
+    if node.logical_processors < vcpus and host.sockets != node.sockets:
+        node = node.evolve(sockets=min(ceil(vcpus / (node.cores_per_socket * node.threads_per_core)), 64))
+    return node
 
 
 def _nics(default: Node, host: Host) -> tuple[Nic, ...]:

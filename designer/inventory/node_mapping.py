@@ -170,7 +170,8 @@ def _size_memory(sites: dict[SiteRole, list[Host]], machines: Sequence[Machine])
     """Size hosts whose memory is unknown and return the assumptions made."""
     if all(host.memory_mib for hosts in sites.values() for host in hosts):
         return []
-    size = _enough_mib(_needed_mib(machines), min(map(len, sites.values())))
+    largest = max((_needed_mib((machine,)) for machine in machines), default=0)
+    size = max(_enough_mib(_needed_mib(machines), min(map(len, sites.values()))), _enough_mib(largest, 1))
     for role, hosts in sites.items():
         sites[role] = [host if host.memory_mib else replace(host, memory_mib=size) for host in hosts]
     return [

@@ -1,5 +1,6 @@
 """Equivalence classes of a design's VMs, LUNs and nodes, so that one representative is evaluated for many."""
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass
@@ -55,13 +56,24 @@ class Classes:
         """VMs on one node that are equal for quorum, storage and policy. Names, size and load may differ.
 
         They, their groups and their LUNs have the same ``make``. Shared LUNs and consistency groups are identical.
+        The same nodes have too few processors or too little memory for them.
         """
         preferred = {group.vm: group.preferred_owners for group in self._groups}
-        return Grouping.by_key((vm_id, (first, preferred.get(vm_id))) for vm_id, first in self.vm_kinds.of.items())
+        processors = sorted({node.logical_processors for node in self._nodes})
+        memories = sorted({node.available_mib for node in self._nodes})
+
+        def key(vm: VirtualMachine) -> Hashable:
+            size = (
+                bisect_left(processors, vm.vcpus),
+                bisect_left(memories, vm.memory.startup_mib + vm.memory.overhead_mib),
+            )
+            return self.vm_kinds.of[vm.id], preferred.get(vm.id), size
+
+        return Grouping.by_key((vm.id, key(vm)) for vm in self._vms)
 
     @cached_property
     def vm_kinds(self) -> Grouping:
-        """Like :attr:`vms`, but the preferred owners may differ, as they do where the VMs of a node spread out."""
+        """Like :attr:`vms`, but of any size and with any preferred owners."""
         luns, by_make = self._lun_keys(), {group.make: group for group in self._groups}
         kinds = Grouping.by_key(
             (definition, (group.behaviour, group.possible_owners)) for definition, group in by_make.items()

@@ -125,7 +125,9 @@ def _automatic_sizes(design: Design) -> tuple[NodeSize, ...]:
 def _resized(node: Node, automatic: NodeSize, wanted: NodeSize) -> Node:
     """Resize a node; its preset and price then no longer apply."""
     if NodeSize(node.sockets, node.cores_per_socket, node.memory_mib) == automatic:
-        sized = node.evolve(cores_per_socket=wanted.cores_per_socket, memory_mib=wanted.memory_mib)
+        sized = node.evolve(
+            sockets=wanted.sockets, cores_per_socket=wanted.cores_per_socket, memory_mib=wanted.memory_mib
+        )
     else:
         sized = node.evolve(memory_mib=max(node.memory_mib, wanted.memory_mib))
     return node if sized == node else sized.evolve(preset="", cost=None)

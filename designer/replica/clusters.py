@@ -140,11 +140,12 @@ def voting_clusters(design: Design) -> tuple[Design, ...]:
 
 
 def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, str]:
-    """Give each replica, largest first, the node that is then least full."""
+    """Give each replica, largest first, the node that is then least full among those with enough processors."""
     held = {node.id: sum(vm.memory.startup_mib for vm in standby.vms_on(node.id)) for node in standby.nodes}
     homes = {}
     for vm in sorted(replicas, key=lambda vm: -vm.memory.startup_mib):
-        fill = {node.id: (held[node.id] + vm.memory.startup_mib) / max(node.available_mib, 1) for node in standby.nodes}
+        nodes = [node for node in standby.nodes if node.logical_processors >= vm.vcpus] or standby.nodes
+        fill = {node.id: (held[node.id] + vm.memory.startup_mib) / max(node.available_mib, 1) for node in nodes}
         homes[vm.id] = min(fill, key=fill.__getitem__)
         held[homes[vm.id]] += vm.memory.startup_mib
     return homes

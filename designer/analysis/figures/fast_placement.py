@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.host_fit import incompatibility
 
 
 class FirstChoices:
@@ -25,7 +26,7 @@ class FirstChoices:
     def granted(self, wishes: Mapping[str, str]) -> dict[str, tuple[str, ...]] | None:
         """Return the VM ids by node, in design order, with each VM on the node that ``wishes`` gives its class.
 
-        Return None if that is not guaranteed: a node could be full, or anti-affinity applies.
+        Return None if that is not guaranteed: a node could be full or incompatible, or anti-affinity applies.
         """
         by_node = defaultdict[str, set[str]](set)
         for first, node_id in wishes.items():
@@ -34,6 +35,8 @@ class FirstChoices:
         for node_id, classes in by_node.items():
             node = self._design.node(node_id)
             if self._design.kept_apart or sum(self._mib[first] for first in classes) > node.available_mib:
+                return None
+            if any(incompatibility(self._design, node, vm) for vm in self._design.vms_by_id(classes)):
                 return None
             loads[node_id] = self._load(frozenset(classes))
             if len(loads[node_id]) > facts(node.os).max_vms_per_host:

@@ -13,6 +13,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
+from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.failover.durations import role_move_us
 from designer.resilience.failover.resync import drained_us
@@ -152,6 +153,7 @@ def _route(design: Design, vm: VirtualMachine, *, crosses: bool, any_cpu: bool =
     group, source = design.group_of(vm.id), design.node(vm.node)
     for target in owners(design, group) if group is not None and vm.luns and vm.is_vm else ():
         is_wanted = target.id != source.id and (target.site != source.site) is crosses
+        is_wanted = is_wanted and not incompatibility(design, target, vm)
         is_wanted = is_wanted and (any_cpu or cpu_obstacle(source, target) is None)
         way = path_between(design, Down(), vm, ends=(source, target)) if is_wanted else None
         if way is not None:

@@ -11,17 +11,24 @@ from itertools import chain
 from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
-from designer.analysis.rule import MEMORY
+from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.admission import Loads, held_at_least_mib, held_mib, in_start_order, needed_mib
+from designer.resilience.cluster.admission import (
+    Loads,
+    held_mib,
+    in_start_order,
+    needed_mib,
+    unfit_vms,
+)
 from designer.resilience.cluster.condition import Case, at_start, case_of_loss
 from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
+from designer.resilience.cluster.host_fit import Misfit, possible_hosts, why_off
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.verdict import apply_instant, prospects
@@ -59,21 +66,19 @@ def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:
 @memoize(same=is_same_to_rules)
 def settled(design: Design) -> Placement:
     """Return the initial placement: each VM on its designed node, or left out if it does not fit there."""
-    loads = tuple((node, _fitting(node, design.vms_on(node.id))) for node in design.nodes)
-    if sum(len(load) for _, load in loads) == len(design.vms):
-        return Placement(None, loads, ())
-    running = {vm.id for _, load in loads for vm in load}
-    return Placement(None, loads, tuple(vm for vm in design.vms if vm.id not in running))
+    unfit = _unfit(design)
+    loads = tuple((node, tuple(vm for vm in design.vms_on(node.id) if vm.id not in unfit)) for node in design.nodes)
+    return Placement(None, loads, tuple(vm for vm in design.vms if vm.id in unfit))
 
 
-def _fitting(node: Node, vms: Sequence[VirtualMachine]) -> tuple[VirtualMachine, ...]:
-    """Admit VMs in order, with the earlier ones reduced to their memory floor (formulas A and A')."""
-    left, fitting = node.available_mib, []
-    for vm in vms:
-        if needed_mib(vm) <= left:
-            fitting.append(vm)
-            left -= held_at_least_mib((vm,), node.os)
-    return tuple(fitting)
+def left_out_for(design: Design, placement: Placement, misfit: Misfit) -> tuple[VirtualMachine, ...]:
+    """Return the VMs that stay off for this reason; after a failure, only those that ran before it."""
+    if placement.lost is None:
+        return tuple(vm for vm in placement.left_out if why_off(design, vm, (vm.node,)) is misfit)
+    first_of, unfit, survivors = design.classes.vms.of, _unfit(design), frozenset(ids(placement.survivors))
+    firsts = design.vms_by_id({first_of[vm.id] for vm in placement.left_out})
+    reasons = {vm.id: why_off(design, vm, survivors.intersection(ids(possible_hosts(design, vm)))) for vm in firsts}
+    return tuple(vm for vm in placement.left_out if vm.id not in unfit and reasons[first_of[vm.id]] is misfit)
 
 
 @memoize(same=is_same_to_rules)
@@ -109,7 +114,6 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "place",
     "cost",
     "cost_per_year",
-    "vcpus",
     "dirty_mib_s",
     "hot_set_mib",
     "migration_networks",
@@ -121,9 +125,6 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "edition",
     "cpu_vendor",
     "cpu_family",
-    "sockets",
-    "cores_per_socket",
-    "threads_per_core",
     "hbas",
     "hba_rate_mbit",
     "virtual_switch",
@@ -194,7 +195,7 @@ def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Ins
 
 
 _Places = tuple[Mapping[str, tuple[str, ...]], tuple[str, ...]]
-"""The ids of the running VMs by node, in design order, and of the VMs that lack memory to start."""
+"""The ids of the running VMs by node, in design order, and of the VMs that fit on no node."""
 
 
 def _evaluated(design: Design, instant: Instant) -> _Places:
@@ -208,7 +209,7 @@ def _evaluated(design: Design, instant: Instant) -> _Places:
 
 def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
     """Place whole classes on their first choice if all fit there, and otherwise one VM at a time."""
-    if not (_bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
+    if not (_unfit(design) or _bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
         firsts = {
             vm_id: prospect.stays or next((way.node for way in chain(*prospect.turns)), "")
             for vm_id, prospect in ahead.items()
@@ -216,7 +217,9 @@ def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) 
         granted = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts.items() if node_id})
         if granted is not None:
             return granted, ()
-    running, off = placed(design, design.classes.vms.of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
+    running, off = placed(
+        design, design.classes.vms.of, ahead, bonds=_bonds(design), has_quorum=has_quorum, unfit=_unfit(design)
+    )
     return _in_order(design, running), off
 
 
@@ -247,6 +250,7 @@ def _placement_cache(_design: Design) -> dict[str, _PlacementIds]:
 
 
 _bonds = memoize(same=is_same_to_rules)(storage_affinity_of)
+_unfit = memoize(same=is_same_to_rules)(unfit_vms)
 
 
 @memoize(same=is_same_to_rules)
@@ -255,11 +259,11 @@ def _ranks(design: Design) -> dict[str, int]:
 
 
 class _Candidates:
-    """Failover candidates of the representative VMs, independent of memory and of class sizes."""
+    """Failover candidates of the representative VMs, independent of capacity and of class sizes."""
 
     def __init__(self, design: Design) -> None:
         self._design = design
-        self._start = at_start(design)
+        self._start = at_start(design, ignores_sizes=True)
         self._cases: dict[Instant, tuple[Case, Quorum]] = {}
         self._prospects: dict[tuple[Instant, tuple[str, ...]], dict[str, Prospect]] = {}
 
@@ -280,7 +284,7 @@ class _Candidates:
         return {vm.id: options(case, vm, ids(self._design.nodes)) for vm in self._design.vms}
 
 
-@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *MEMORY))
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *CAPACITY))
 def _candidates(reduced: Design) -> _Candidates:
     return _Candidates(reduced)
 
@@ -305,10 +309,9 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
 
 def _drained(design: Design, away: Mapping[str, Sequence[FailoverOption]], brought: Mapping[str, int]) -> _Places:
     """Migrate the VMs of the classes in ``away`` one at a time; ``brought`` is the MiB that each needs."""
-    start, first_of = settled(design), design.classes.vms.of
+    first_of, refused = design.classes.vms.of, list(ids(settled(design).left_out))
     loads = Loads(design, _initial_loads(design).items())
-    refused = [vm.id for vm in start.left_out if first_of[vm.id] not in away]
-    leaving = (vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id))
+    leaving = {vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id)} - _unfit(design)
     for vm in in_start_order(design, design.vms_by_id(leaving)):
         way = choose_option(design, vm, (away[first_of[vm.id]],), loads, mib=brought[vm.id])
         if way is None:

@@ -7,10 +7,10 @@ from functools import wraps
 from math import ceil
 
 from designer.analysis.bom.materials import needed_gib
-from designer.analysis.figures.survivors import after_site_loss
+from designer.analysis.figures.survivors import after_site_loss, left_out_for
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
-from designer.analysis.rule import MEMORY, VOTES, Check, Observation, Rule, eras_before
+from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Check, Observation, Rule, eras_before
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
 from designer.model.design import Design
@@ -33,6 +33,7 @@ from designer.replica.sizing import (
     vms_by_interval,
 )
 from designer.resilience.cluster.admission import needed_mib
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import seconds_until_full
 from designer.resilience.network.ports import needed_ports
@@ -114,7 +115,7 @@ def _more_bandwidth(needed_mbit: int) -> Message:
 def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR04: all replicas must start at the standby site, beside its own VMs. It need not survive a node as well."""
     site, nodes = design.site_with_role(SiteRole.PRIMARY), clusters.standby.nodes
-    if site is not None and (off := after_site_loss(design, site.id).left_out):
+    if site is not None and (off := left_out_for(design, after_site_loss(design, site.id), Misfit.MEMORY)):
         yield Observation(
             (*ids(nodes), *ids(off)),
             msg(
@@ -385,7 +386,9 @@ RULES: tuple[Rule, ...] = (
     Rule("HR01", _E, msg("No path for replication"), no_path, ("S270",)),
     Rule("HR02", _E, msg("Replication never catches up"), never_catches_up, ("S270",), _OURS),
     Rule("HR03", _W, msg("Link below the need of Hyper-V Replica"), link_below_need, ("S270",), _OURS),
-    Rule("HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS, heeds=VOTES | MEMORY),
+    Rule(
+        "HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS, heeds=VOTES | CAPACITY
+    ),
     Rule("HR05", _E, msg("No room for the replicas' disks"), standby_lacks_storage, ("S272",)),
     Rule("HR06", _W, msg("Little space for replication logs"), little_log_space, ("S274",), _OURS),
     Rule("HR07", _W, msg("VMs or roles without a replica"), without_replica, ("S270",)),

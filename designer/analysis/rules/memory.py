@@ -7,11 +7,18 @@ from collections.abc import Iterator
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.memory import highest_pressure, memory_figures
-from designer.analysis.figures.survivors import Placement, after_drains, after_losses, distinct_loads, settled
+from designer.analysis.figures.survivors import (
+    Placement,
+    after_drains,
+    after_losses,
+    distinct_loads,
+    left_out_for,
+    settled,
+)
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import missed_headroom, verdict_text
 from designer.analysis.lookups import ids, oldest_era, owners
-from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
+from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Observation, Rule, eras_before
 from designer.base.memoize import memoize
 from designer.base.texts import Decimal, Message, Param, msg, msg_in
 from designer.base.units import memory_text, percent_text
@@ -23,6 +30,7 @@ from designer.model.reference.limits import Standing
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import target_mib
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -33,15 +41,15 @@ def does_not_start(design: Design) -> Iterator[Observation]:
     2012 on running VMs may be squeezed to their minimum (A').
     """
     for placement in (settled(design), *after_losses(design)):
-        if placement.left_out:
+        if off := left_out_for(design, placement, Misfit.MEMORY):
             needed, available = _to_start(placement), sum(node.available_mib for node in placement.survivors)
             parts: dict[str, Param] = {
                 "event": _event(design, placement.lost),
-                "vms": named(design, ids(placement.left_out)),
+                "vms": named(design, ids(off)),
                 "nodes": named(design, ids(placement.survivors)),
             }
             yield Observation(
-                (*ids(placement.survivors), *ids(placement.left_out)),
+                (*ids(placement.survivors), *ids(off)),
                 msg(
                     "{event} {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is available.",
                     needed=memory_text(needed),
@@ -109,7 +117,7 @@ def maximum_out_of_reach(design: Design) -> Iterator[Observation]:
 def static_on_a_small_survivor(design: Design) -> Iterator[Observation]:
     """ME04: static memory cannot be reclaimed, so on a smaller surviving node it blocks other VMs from starting."""
     for placement in after_losses(design):
-        if not placement.left_out:
+        if not left_out_for(design, placement, Misfit.MEMORY):
             continue
         stuck = [vm for vm in _all_vms(placement) if not vm.memory.is_dynamic]
         smallest = min(node.available_mib for node in placement.survivors)
@@ -206,8 +214,8 @@ def move_refused(design: Design) -> Iterator[Observation]:
     if not any(vm.memory.is_dynamic for vm in design.vms):
         return  # Static VMs need the same memory to migrate as to start.
     for drained, failed in zip(after_drains(design), after_losses(design), strict=True):
-        refused = drained.left_out
-        if refused and not failed.left_out and drained.lost is not None:
+        refused = left_out_for(design, drained, Misfit.MEMORY)
+        if refused and not left_out_for(design, failed, Misfit.MEMORY) and drained.lost is not None:
             yield Observation(
                 (*ids(drained.survivors), *ids(refused)),
                 msg(
@@ -382,17 +390,17 @@ _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
     Rule(
-        "ME01", _E, msg("VMs that do not start after a failure"), does_not_start, ("S51", "S52"), heeds=VOTES | MEMORY
+        "ME01", _E, msg("VMs that do not start after a failure"), does_not_start, ("S51", "S52"), heeds=VOTES | CAPACITY
     ),
-    Rule("ME02", _W, msg("Memory pressure"), under_pressure, ("S10", "S51"), _ASSUMED, heeds=VOTES | MEMORY),
-    Rule("ME03", _I, msg("Maximum memory overcommitted"), maximum_out_of_reach, ("S51", "S52"), heeds=VOTES | MEMORY),
+    Rule("ME02", _W, msg("Memory pressure"), under_pressure, ("S10", "S51"), _ASSUMED, heeds=VOTES | CAPACITY),
+    Rule("ME03", _I, msg("Maximum memory overcommitted"), maximum_out_of_reach, ("S51", "S52"), heeds=VOTES | CAPACITY),
     Rule(
         "ME04",
         _W,
         msg("Static memory on a smaller surviving node"),
         static_on_a_small_survivor,
         ("S51",),
-        heeds=VOTES | MEMORY,
+        heeds=VOTES | CAPACITY,
     ),
     Rule(
         "ME05",
@@ -404,7 +412,7 @@ RULES: tuple[Rule, ...] = (
         heeds=MEMORY,
     ),
     Rule("ME06", _E, msg("Invalid memory settings"), invalid_memory, ("S53",), heeds=MEMORY),
-    Rule("ME07", _W, msg("Insufficient memory to drain"), move_refused, (), _ASSUMED, heeds=VOTES | MEMORY),
+    Rule("ME07", _W, msg("Insufficient memory to drain"), move_refused, (), _ASSUMED, heeds=VOTES | CAPACITY),
     Rule(
         "ME08",
         _W,
@@ -412,7 +420,7 @@ RULES: tuple[Rule, ...] = (
         larger_than_numa_node,
         ("S54",),
         _ASSUMED,
-        heeds=MEMORY | PROCESSORS,
+        heeds=CAPACITY,
     ),
     Rule(
         "ME09",
@@ -420,8 +428,8 @@ RULES: tuple[Rule, ...] = (
         msg("Windows version limit exceeded"),
         host_limits_exceeded,
         ("S55",),
-        heeds=VOTES | MEMORY | PROCESSORS,
+        heeds=VOTES | CAPACITY,
     ),
-    Rule("ME10", _I, msg("CPU overcommit"), cpu_overcommit, (), _ASSUMED, heeds=VOTES | MEMORY | PROCESSORS),
-    Rule("ME11", _W, msg("Insufficient memory headroom"), too_little_headroom, (), _ASSUMED, heeds=VOTES | MEMORY),
+    Rule("ME10", _I, msg("CPU overcommit"), cpu_overcommit, (), _ASSUMED, heeds=VOTES | CAPACITY),
+    Rule("ME11", _W, msg("Insufficient memory headroom"), too_little_headroom, (), _ASSUMED, heeds=VOTES | CAPACITY),
 )

@@ -11,8 +11,19 @@ from designer.analysis.design_cache import same_except
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
-from designer.analysis.rule import FIGURES, MEMORY, VOTES, Observation, Rule
-from designer.analysis.rules import active_active, cluster, groups, links, membership, memory, pairs, products, quorum
+from designer.analysis.rule import CAPACITY, FIGURES, VOTES, Observation, Rule
+from designer.analysis.rules import (
+    active_active,
+    cluster,
+    groups,
+    hosts,
+    links,
+    membership,
+    memory,
+    pairs,
+    products,
+    quorum,
+)
 from designer.analysis.rules.site_losses import missed_recovery, unsurvivable
 from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
 from designer.base.memoize import memoize
@@ -31,12 +42,14 @@ from designer.resilience.evaluation.single_failures import failing_elements, lef
 from designer.resilience.evaluation.verdict import Verdict
 from designer.topology.carriers import cable_routes
 
-_HEEDS = VOTES | MEMORY
+_HEEDS = VOTES | CAPACITY
 
 
 _SPECIFIC_RULES = {
     Cause.QUORUM: ("QU01", "QU02", "QU03", "QU04", "QU20"),
     Cause.MEMORY: ("ME01",),
+    Cause.PROCESSORS: ("ME12",),
+    Cause.VERSION: ("ME12",),
     Cause.NO_OWNER: ("CL10",),
     Cause.DOMINO: ("ST19",),
     Cause.NO_STORAGE: ("ST05",),
@@ -47,7 +60,7 @@ _SPECIFIC_RULES = {
 _MAY_BE_INTENDED = {Cause.NOT_CLUSTERED, Cause.DOMINO, Cause.STALE_COPY, Cause.MANUAL_FAILOVER}
 _RULE_BY_ID = {
     rule.id: rule
-    for module in (active_active, cluster, groups, links, membership, memory, pairs, products, quorum)
+    for module in (active_active, cluster, groups, hosts, links, membership, memory, pairs, products, quorum)
     for rule in module.RULES
 }
 
@@ -74,8 +87,8 @@ def outage_after_node_failure(design: Design) -> Iterator[Observation]:
     """
     failures = (failure for failure in _failures(design) if isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.ERROR)
-    hosts = (element for element in unsurvivable(design) if isinstance(element, Node))
-    yield from missed_recovery(design, hosts, Severity.WARNING if is_unstretched(design) else Severity.ERROR)
+    nodes = (element for element in unsurvivable(design) if isinstance(element, Node))
+    yield from missed_recovery(design, nodes, Severity.WARNING if is_unstretched(design) else Severity.ERROR)
 
 
 def outage_after_other_failure(design: Design) -> Iterator[Observation]:

@@ -58,7 +58,7 @@ def claims_on(context: EventContext, case: Case, vm_id: str) -> Claims:
 
 
 def with_room(context: EventContext, ways: Iterable[FailoverOption], vm_id: str) -> tuple[FailoverOption, ...]:
-    """Keep the options whose node has enough memory for the VM (docs/model/memory.md)."""
+    """Keep the options whose node can start the VM (docs/model/memory.md)."""
     return tuple(way for way in ways if can_start_on(context.plan, context.state, vm_id, way.node))
 
 

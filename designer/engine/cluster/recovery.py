@@ -29,6 +29,7 @@ from designer.engine.narration.waiting import (
     STAYS_OFF,
     explain_decision,
     explain_failover_threshold,
+    explain_incompatible_hosts,
     explain_local_disks,
     explain_memory_shortage,
     explain_restart_in_place,
@@ -43,6 +44,8 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import held_at_least_mib, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
+from designer.resilience.cluster.host_fit import Misfit, why_off
+from designer.resilience.cluster.misfit_texts import incompatibility_text
 from designer.resilience.failover.options import choose_with_anti_affinity, is_started_by_hand, options, owners_of
 from designer.storage.failover_table import RoleAction
 
@@ -141,7 +144,8 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
         return None
     fitting = fitting or next(iter(fits), None)
     if fitting is None:
-        _wait_for(context, vm, Waiting.MEMORY if choices else _no_node_reason(case, vm, living), None)
+        misfit = why_off(plan.design, vm, (option.node for option in choices))
+        _wait_for(context, vm, Waiting(misfit) if choices else _no_node_reason(case, vm, living), None)
         return None
     if fitting.effort >= FailoverKind.MANUAL_SWAP:
         _wait_for(context, vm, Waiting.PERSON, fitting)
@@ -277,7 +281,7 @@ def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting)
         return explain_local_disks(vm.name, plan.name(vm.node))
     if reason is Waiting.STORAGE and plan.design.is_single_site and not plan.design.pools:
         return explain_unreachable_disk(vm.name)
-    if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
+    if reason not in {Waiting.STORAGE, *map(Waiting, Misfit)} or vm.id not in plan.bonds.of:
         return None
     claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.living)
     if claim is None:
@@ -293,11 +297,13 @@ def _explain_waiting(
     if option is not None and option.decision is not None:
         why, row = option.decision.why, f"{row} row {option.decision.row}"
     match reason:
-        case Waiting.MEMORY:
+        case Waiting.MEMORY | Waiting.PROCESSORS | Waiting.VERSION:
             able = {
                 option.node for option in failover_options(context, storage_case(context.plan, context.state), vm.id)
             }
-            rooms = tuple(_capacity_text(context, node) for node in context.plan.design.nodes if node.id in able)
+            rooms = tuple(_capacity_text(context, node, vm) for node in context.plan.design.nodes if node.id in able)
+            if reason is not Waiting.MEMORY:
+                return explain_incompatible_hosts(name, Misfit(reason), rooms[0])
             return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms)
         case Waiting.PERSON:
             assert option is not None
@@ -311,8 +317,10 @@ def _explain_waiting(
             return STAYS_OFF[reason].naming(vm=name)
 
 
-def _capacity_text(context: EventContext, node: Node) -> Message:
-    """Describe a node's free memory, or that it has reached the VM limit of its Windows version."""
+def _capacity_text(context: EventContext, node: Node, vm: VirtualMachine) -> Message:
+    """Describe a node's free memory, unless it is incompatible with the VM or has reached its VM limit."""
+    if (obstacle := incompatibility_text(context.plan.design, node, vm)) is not None:
+        return obstacle
     held = vms_on(context.plan, context.state, node.id)
     most = facts(node.os).max_vms_per_host
     if len(held) >= most:

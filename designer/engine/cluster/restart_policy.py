@@ -15,7 +15,7 @@ from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.pending_timeout import limit_us
-from designer.engine.kernel.queries import case_of, replicates, vms_on
+from designer.engine.kernel.queries import can_start_on, case_of, replicates
 from designer.engine.kernel.restart_limits import (
     failovers_allowed,
     failovers_left,
@@ -56,7 +56,6 @@ from designer.engine.narration.restarts import (
 )
 from designer.model.array import PairState
 from designer.model.workload import RestartAction
-from designer.resilience.cluster.admission import can_start
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.dependencies import WORDS
@@ -412,5 +411,5 @@ def _has_lost_its_place(context: EventContext, group: GroupState) -> bool:
     plan, state = context.plan, context.state
     if context.vm(group.vm).condition in ON_A_NODE:
         return False
-    fits = can_start(plan.nodes[group.owner], vms_on(plan, state, group.owner, without=group.vm), plan.vms[group.vm])
+    fits = can_start_on(plan, state, group.vm, group.owner)
     return not fits or claim_against(context, case_of(plan, state), group.vm, (group.owner,)) is not None

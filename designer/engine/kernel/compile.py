@@ -38,7 +38,7 @@ from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
-from designer.resilience.cluster.admission import share_out
+from designer.resilience.cluster.admission import share_out, unfit_vms
 from designer.resilience.cluster.condition import Case, Condition, idle_vms
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.storage_affinity import StorageAffinity, storage_affinity_of
@@ -286,8 +286,8 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
         raise _no_quorum_error(design, quorum)
     starts = pairs_at_start(design)
     pairs = tuple(_initial_pair(plan, lun, start) for lun, start in zip(design.luns, starts, strict=True))
-    idle = idle_vms(design, quorum.living, starts)
-    running = {vm.id for vm in design.vms} - {*idle}
+    idle, unfit = idle_vms(design, quorum.living, starts), unfit_vms(design)
+    running = {vm.id for vm in design.vms} - {*idle, *unfit}
     case = Case(design, Condition(Down(), Votes((), 0, quorum.living), starts, ()), Down())
     return plan, ClusterState(
         nodes=tuple(
@@ -303,7 +303,7 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
         pairs=pairs,
         writes=tuple(_initial_writes(plan, pair, running) for pair in pairs),
         groups=tuple(_initial_group(plan, group, online=group.vm in running) for group in design.groups),
-        vms=tuple(_with_carrier(case, vm) for vm in _initial_vms(plan, running)),
+        vms=tuple(_with_carrier(case, vm) for vm in _initial_vms(plan, running, unfit)),
     )
 
 
@@ -446,12 +446,14 @@ def _with_carrier(case: Case, state: VmState) -> VmState:
     return replace(state, through=redirected_through(case, vm, vm.node))
 
 
-def _initial_vms(plan: Plan, running: set[str]) -> tuple[VmState, ...]:
+def _initial_vms(plan: Plan, running: set[str], unfit: frozenset[str]) -> tuple[VmState, ...]:
     assigned: dict[str, int] = {}
     for node in plan.design.nodes:
         here = tuple(vm for vm in plan.design.vms_on(node.id) if vm.id in running)
         assigned |= {share.vm: share.assigned_mib for share in share_out(node, here)}
     return tuple(
-        VmState(vm.id, vm.node, VmCondition.RUNNING if vm.id in running else VmCondition.OFF, assigned.get(vm.id, 0))
+        VmState(vm.id, vm.node, VmCondition.RUNNING, assigned[vm.id])
+        if vm.id in running
+        else VmState(vm.id, vm.node, VmCondition.OFF, 0, is_held_off=vm.id in unfit)
         for vm in plan.design.vms
     )

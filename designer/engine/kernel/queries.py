@@ -21,6 +21,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, access
 from designer.resilience.cluster.admission import held_at_least_mib, needed_mib
 from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
@@ -315,7 +316,8 @@ def can_start_on(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> b
     held_mib, count = load.held_mib[node_id], len(load.places[node_id])
     if plan.vm_index[vm_id] in load.places[node_id]:
         held_mib, count = held_mib - held_at_least_mib((vm,), node.os), count - 1
-    return held_mib + needed_mib(vm) <= node.available_mib and count < facts(node.os).max_vms_per_host
+    has_room = held_mib + needed_mib(vm) <= node.available_mib and count < facts(node.os).max_vms_per_host
+    return has_room and not incompatibility(plan.design, node, vm)
 
 
 def most_free_mib(plan: Plan, state: ClusterState, node_ids: tuple[str, ...]) -> int:

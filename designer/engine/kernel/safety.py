@@ -29,7 +29,6 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.tracking.differences import changed_places
 from designer.model.array import PairState
-from designer.resilience.cluster.admission import held_at_least_mib
 from designer.resilience.cluster.votes import has_dynamic_witness
 from designer.storage.pool_quorum import complete_racks
 from designer.topology.carriers import carried_links
@@ -223,10 +222,7 @@ def groups_stay_with_possible_owners(change: StateChange) -> Iterator[tuple[str,
 
 
 def memory_is_not_overcommitted(change: StateChange) -> Iterator[tuple[str, str]]:
-    """A VM starts only where it fits: the node can hold all its VMs at their minimum memory.
-
-    A node that is overcommitted in the design may return to that load. That is a finding (ME01), not an engine bug.
-    """
+    """A VM starts only where it fits: the node can hold all its VMs at their minimum memory."""
     arrived = {
         vm.node
         for old, vm in change.vm_changes
@@ -235,7 +231,7 @@ def memory_is_not_overcommitted(change: StateChange) -> Iterator[tuple[str, str]
     for node_id in sorted(arrived):
         node = change.plan.nodes[node_id]
         held = change.plan.residents.held_mib(change.after, node_id)
-        if held > node.available_mib and held > held_at_least_mib(change.plan.design.vms_on(node_id), node.os):
+        if held > node.available_mib:
             yield "memory-is-not-overcommitted", node_id
 
 

@@ -124,6 +124,8 @@ class Waiting(StrEnum):
     """Why a VM that should run is not started."""
 
     MEMORY = "memory"
+    PROCESSORS = "processors"
+    VERSION = "version"
     STORAGE = "storage"
     OWNERS = "owners"
     PERSON = "person"
@@ -324,7 +326,7 @@ class VmState:
     features from its node in the design, else empty.
 
     While the VM is paused for storage, ``only_copies`` names each LUN with the only array that has all its writes.
-    ``is_held_off`` marks the copy of a VM with Hyper-V Replica that its cluster must not start.
+    ``is_held_off`` marks a VM that its cluster never starts: a copy of Hyper-V Replica, or one unfit for its node.
     """
 
     id: str

@@ -5,6 +5,7 @@ from designer.base.units import duration_text, two_digits
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import ReplicaState
 from designer.engine.kernel.step_kind import StepKind
+from designer.resilience.cluster.host_fit import Misfit
 
 _OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
 
@@ -12,7 +13,11 @@ CANCELLED = msg("an administrator requested it")
 LINK_DOWN = msg("the link to the standby site is down")
 LINK_TOO_SLOW = msg("the link cannot keep up with the changes")
 NO_FAILBACK = msg("the way back is simulated only within a cluster")
-NO_MEMORY = msg("the standby site has no memory for them")
+MISFITS = {
+    Misfit.MEMORY: msg("the standby site has no memory for them"),
+    Misfit.PROCESSORS: msg("the standby nodes have too few logical processors"),
+    Misfit.VERSION: msg("the standby nodes do not accept the VM configuration version"),
+}
 NOT_CURRENT = msg("a failure has interrupted replication")
 NOTHING_DOWN = msg("no replicated VM is down")
 NOTHING_REPLICATED = msg("no running VM is replicated")
@@ -196,7 +201,20 @@ def explain_failover_rejected(reason: Message) -> Narration:
     )
 
 
-def explain_no_memory(count: int, site: str) -> Narration:
+def explain_misfit(misfit: Misfit, count: int, site: str) -> Narration:
+    if misfit is not Misfit.MEMORY:
+        return Narration(
+            msg_n(
+                "{n} replica cannot start: {reason}",
+                "{n} replicas cannot start: {reason}",
+                count,
+                reason=MISFITS[misfit],
+            ),
+            msg("A host needs a logical processor for each vCPU of a VM, and must accept its configuration version."),
+            msg("Hyper-V would refuse the start."),
+            "S420, S421",
+            StepKind.VM_STAYS_OFF,
+        )
     return Narration(
         msg_n("{n} replica finds no memory at {site}", "{n} replicas find no memory at {site}", count, site=site),
         msg("VMs start in order of priority until the memory is used up."),

@@ -5,12 +5,14 @@ from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.step_kind import StepKind
+from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.misfit_texts import LACKS
 
 
 def explain_restart_in_place(vm: str, node: str) -> Narration:
     return Narration(
         msg("The group of {vm} comes online on {node} again", vm=vm, node=node),
-        msg("No other node has enough memory left, and the VM does not depend on the failed resource."),
+        msg("No other node can start the VM, and it does not depend on the failed resource."),
         msg("The VM would stay off because of a resource that it does not need."),
         "docs/model/failover.md; S5",
         StepKind.GROUP_RESTARTED,
@@ -64,6 +66,16 @@ def explain_memory_shortage(vm: str, memory: Message, rooms: tuple[Message | str
         msg("A VM starts only on a node that has its startup memory plus overhead free and is below its VM limit."),
         msg("With more memory on a surviving node, or less startup memory, it would start."),
         "docs/model/memory.md; S51",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_incompatible_hosts(vm: str, misfit: Misfit, reason: Message) -> Narration:
+    return Narration(
+        msg("{vm} stays off: {reason}", vm=vm, reason=reason),
+        LACKS[misfit],
+        msg("Hyper-V would refuse the start."),
+        "docs/model/memory.md; S420, S421",
         StepKind.VM_STAYS_OFF,
     )
 

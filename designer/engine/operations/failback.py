@@ -24,6 +24,7 @@ from designer.engine.narration.failback import (
 from designer.engine.operations.movement import fail_back
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.admission import can_receive
+from designer.resilience.cluster.host_fit import misfit
 
 
 def evaluate_failback(context: EventContext) -> None:
@@ -79,7 +80,8 @@ def _better_owner(context: EventContext, group: GroupState) -> str | None:
     plan, state = context.plan, context.state
     rule = plan.group(group.vm)
     listed = (plan.home(group.vm),) if rule is None or not rule.preferred_owners else rule.preferred_owners
-    allowed = plan.possible_owners(group.vm)
+    vm = plan.vms[group.vm]
+    allowed = [owner for owner in plan.possible_owners(vm.id) if not misfit(plan.design, plan.nodes[owner], vm)]
     before = listed[: listed.index(group.owner)] if group.owner in listed else listed
     return next(
         (owner for owner in before if owner in allowed and is_up(state, owner) and not state.node(owner).paused), None

@@ -59,6 +59,7 @@ from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.model.scenario import Movement, MovementKind
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
+from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.network.migration_options import parallel_migrations
 from designer.resilience.network.migration_path import path_over, quality_of
 from designer.storage.access import reachable_arrays
@@ -477,6 +478,8 @@ def can_host(context: EventContext, vm_id: str, node_id: str) -> bool:
     if not is_up(state, node_id) or state.node(node_id).paused:
         return False
     if vm_id not in plan.roles and cpu_obstacle(boot_node(plan, context.vm(vm_id)), plan.nodes[node_id]) is not None:
+        return False
+    if incompatibility(plan.design, plan.nodes[node_id], plan.vms[vm_id]):
         return False
     running = vms_on(plan, state, node_id, without=vm_id)
     fits = can_receive(plan.nodes[node_id], running, plan.vms[vm_id], context.vm(vm_id).assigned_mib)

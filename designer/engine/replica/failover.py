@@ -1,9 +1,10 @@
 """Planned and unplanned failover, VM by VM. :mod:`designer.resilience.failover.replica_failover` gives the times."""
 
+from collections import Counter
 from collections.abc import Iterable
 
 from designer.base.record import evolve
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
@@ -78,8 +79,8 @@ class ReplicaFailovers:
         lost = {start.vm: self._protection.lost_us(run.primary.vm(start.vm)) for start in starts if start.node}
         with run.acting(run.primary) as context:
             for start in starts:
-                if start.node is None:
-                    context.put_vm(evolve(context.vm(start.vm), waits_for=Waiting.MEMORY))
+                if start.misfit is not None:
+                    context.put_vm(evolve(context.vm(start.vm), waits_for=Waiting(start.misfit)))
                 else:
                     _hold_off(context, start.vm)
                     run.begin(self._fail_over(start), start.failed_over_us)
@@ -87,8 +88,7 @@ class ReplicaFailovers:
             run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost.items()))
             self._protection.hand_over(lost, ReplicaStatus.FAILED_OVER)
             run.tell(narration.explain_failover(len(lost), self._site, run.replica.most_lost_us), Phase.MANUAL)
-        if len(lost) < len(starts):
-            run.tell(narration.explain_no_memory(len(starts) - len(lost), self._site), Phase.MANUAL)
+        self._tell_misfits(starts, Phase.MANUAL)
 
     def planned(self) -> None:
         """Move every running replicated VM, one after another, or refuse."""
@@ -105,7 +105,7 @@ class ReplicaFailovers:
                 for start in starts:
                     if start.node is None:
                         context.conclude(start.vm, RunOutcome.REFUSED)
-            run.tell(narration.explain_no_memory(len(starts) - len(placed), self._site), Phase.PRE_CHECK)
+            self._tell_misfits(starts, Phase.PRE_CHECK)
         self._queued = {start.vm for start in placed}
         for start in placed:
             turn_us = start.failed_over_us - run.clusters.settings.failover_ms * US_PER_MS
@@ -126,14 +126,19 @@ class ReplicaFailovers:
             if vm.condition not in ON_A_NODE and vm.down_since_us is not None and not vm.is_held_off:
                 self._run.begin(self._boot(side, vm.id, Phase.RESTART))
 
+    def _tell_misfits(self, starts: Iterable[ReplicaStart], phase: Phase) -> None:
+        for misfit, count in sorted(Counter(start.misfit for start in starts if start.misfit).items()):
+            self._run.tell(narration.explain_misfit(misfit, count, self._site), phase)
+
     def _obstacle(self, vms: list[VmState], starts: tuple[ReplicaStart, ...], *, has_stages: bool) -> Message | None:
+        misfits = [narration.MISFITS[start.misfit] for start in starts if start.misfit]
         obstacles = (
             (any(vm.down_since_us is not None for vm in vms), narration.RESYNC_DUE),
             (not any(map(is_serving, vms)), narration.NOTHING_REPLICATED),
             (not starts or not self._run.standby.quorum.living, narration.STANDBY_DOWN),
             (not self._protection.reaching().issuperset(start.vm for start in starts), narration.LINK_DOWN),
             (not has_stages, narration.LINK_TOO_SLOW),
-            (all(start.node is None for start in starts), narration.NO_MEMORY),
+            (len(misfits) == len(starts), msg("{items}", items=tuple(dict.fromkeys(misfits)))),
         )
         return next((reason for applies, reason in obstacles if applies), None)
 

@@ -279,15 +279,13 @@ def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
     """Start both clusters. The standby knows the replicas as VMs that are held off."""
     if not (clusters.primary.nodes and clusters.standby.nodes):
         raise SimulationRefused("run-without-nodes", msg("Hyper-V Replica needs a node at each of the two sites."))
-    own = {vm.id: vm for vm in compile_design(clusters.standby)[1].vms}
+    _, alone = compile_design(clusters.standby)
+    own, own_groups = {vm.id: vm for vm in alone.vms}, {group.vm: group for group in alone.groups}
     plan, state = compile_design(clusters.failed_over, begins_at_min)
     vms = tuple(own.get(vm.id) or VmState(vm.id, vm.node, VmCondition.OFF, 0, is_held_off=True) for vm in state.vms)
     groups = tuple(
-        group
-        if group.vm in own
-        else evolve(
-            group, resources=tuple(ResourceState(part.kind, ResourceStatus.OFFLINE) for part in group.resources)
-        )
+        own_groups.get(group.vm)
+        or evolve(group, resources=tuple(ResourceState(part.kind, ResourceStatus.OFFLINE) for part in group.resources))
         for group in state.groups
     )
     standby = evolve(state, vms=vms, groups=groups, next_serial=_STANDBY_SERIALS)

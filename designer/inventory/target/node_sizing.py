@@ -13,12 +13,11 @@ from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
 from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.hardware import NodeSize, cpu_steps, node_sizes
+from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, cpus_for, node_sizes
 from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib, surviving_nodes
 from designer.planning.storage_choice import Variant
 
 _PROPOSALS = 3
-_THREADS_PER_CORE = 2
 
 
 class NodeSizing:
@@ -81,8 +80,7 @@ class NodeSizing:
     def _size(self, survivors: int) -> NodeSize:
         size = self._target.node_size
         if size is None:
-            steps, needed = cpu_steps(self._era), self._needed_cores(survivors)
-            sockets, cores = next((step for step in steps if step[0] * step[1] >= needed), steps[-1])
+            sockets, cores = cpus_for(self._needed_cores(survivors), self._era)
             memory = max(memory_step_mib(self._needed_mib(survivors)), node_sizes(self._era)[0].memory_mib)
             size = NodeSize(sockets, cores, min(memory, self._limits.max_host_memory_mib))
         return replace(size, memory_mib=self._target.node_memory_mib or size.memory_mib)
@@ -92,7 +90,7 @@ class NodeSizing:
 
     def _needed_cores(self, survivors: int) -> float:
         shared = self._vcpus * self._growth / (100 * survivors * self._target.vcpus_per_core)
-        return max(shared, self._widest / _THREADS_PER_CORE)
+        return max(shared, self._widest / THREADS_PER_CORE)
 
     def _within_host_limits(self, survivors: int, percent: int) -> bool:
         vcpus = limits.VCPUS_PER_HOST if self._limits.minimum_memory else limits.VCPUS_PER_HOST_2008R2
@@ -125,6 +123,13 @@ class NodeSizing:
                 "{vm} needs {memory} and does not fit a node of {size}. Choose larger nodes, or exclude the VM.",
                 vm=name,
                 memory=memory_text(need),
+                size=size.label,
+            )
+        if self._widest > size.cores * THREADS_PER_CORE:
+            return msg(
+                "{vm} has more vCPUs than a node of {size} has logical processors. Choose larger nodes, or exclude the "
+                "VM.",
+                vm=max(self._vms, key=lambda vm: vm.vcpus).name,
                 size=size.label,
             )
         return msg(

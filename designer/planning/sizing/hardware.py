@@ -6,6 +6,8 @@ from designer.model.era import Era
 
 GIB = 1024
 
+THREADS_PER_CORE = 2
+
 
 @record
 class NodeSize:
@@ -83,6 +85,12 @@ def cpu_steps(era: Era) -> tuple[tuple[int, int], ...]:
     """Return the sockets and cores per socket that a node can have, from the fewest cores to the most."""
     usual = dict.fromkeys((size.sockets, size.cores_per_socket) for size in node_sizes(era))
     return (*usual, *_LARGER_CPUS[era][1])
+
+
+def cpus_for(cores: float, era: Era) -> tuple[int, int]:
+    """Return the first of :func:`cpu_steps` with this many cores, or else the last."""
+    steps = cpu_steps(era)
+    return next((step for step in steps if step[0] * step[1] >= cores), steps[-1])
 
 
 def cpu_family_of(size: NodeSize, era: Era) -> str:

@@ -11,7 +11,7 @@ from math import ceil
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
-from designer.planning.sizing.hardware import GIB, NodeSize, hardware_of
+from designer.planning.sizing.hardware import GIB, THREADS_PER_CORE, NodeSize, cpus_for, hardware_of
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""
@@ -125,10 +125,11 @@ def memory_step_mib(needed: int) -> int:
 def node_size_for(vms: Sequence[VirtualMachine], survivors: int, headroom_percent: int, era: Era) -> NodeSize:
     """Return the node size at which ``survivors`` nodes carry all VMs, within what the Windows version supports."""
     sizes = hardware_of(era).sizes
-    cores = sum(vm.vcpus for vm in vms) / survivors / _VCPUS_PER_CORE
-    cpus = next((size for size in sizes if size.sockets * size.cores_per_socket >= cores), sizes[-1])
+    shared = min(sum(vm.vcpus for vm in vms) / survivors / _VCPUS_PER_CORE, sizes[-1].cores)
+    widest = max((vm.vcpus for vm in vms if vm.is_vm), default=0)
+    sockets, cores = cpus_for(max(shared, widest / THREADS_PER_CORE), era)
     memory = max(sizes[0].memory_mib, node_memory_mib(vms, survivors, headroom_percent))
-    return NodeSize(cpus.sockets, cpus.cores_per_socket, min(memory, facts(era).max_host_memory_mib))
+    return NodeSize(sockets, cores, min(memory, facts(era).max_host_memory_mib))
 
 
 def volume_size_gib(used_gib: float, *, shared: bool) -> int:

@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.workload import StartPriority, VirtualMachine, VmMemory
+from designer.resilience.cluster.host_fit import incompatibility, misfit
 
 
 @record
@@ -85,14 +86,14 @@ class _FreeCapacity:
     """The memory and VM slots left on a node with its running VMs reduced to their floor."""
 
     def __init__(self, node: Node, running: Sequence[VirtualMachine]) -> None:
-        self._era = node.os
+        self.node = node
         self.mib = node.available_mib - held_at_least_mib(running, node.os)
         self.vms = facts(node.os).max_vms_per_host - len(running)
 
     def give_to(self, vm: VirtualMachine) -> None:
         """Subtract one more VM's floor and overhead."""
         memory = vm.memory
-        self.mib -= floor_mib(memory, self._era) + memory.overhead_mib
+        self.mib -= floor_mib(memory, self.node.os) + memory.overhead_mib
         self.vms -= 1
 
 
@@ -124,6 +125,26 @@ class Loads:
                 self._design.node(node_id), self._design.vms_by_id(self.vms[node_id])
             )
         return mib <= room.mib and room.vms > 0
+
+    def admits(self, node_id: str, vm: VirtualMachine, mib: int) -> bool:
+        """Whether the node has room for the VM's ``mib``, and is compatible with it."""
+        return self.has_room(node_id, mib) and not incompatibility(self._design, self._rooms[node_id].node, vm)
+
+
+def unfit_vms(design: Design) -> frozenset[str]:
+    """Return the VMs that their own nodes cannot start, in start order, when nothing has failed."""
+    unfit = set[str]()
+    for node in design.nodes:
+        left, vms = node.available_mib, design.vms_on(node.id)
+        if sum(map(needed_mib, vms)) <= left:
+            unfit |= {vm.id for vm in vms if incompatibility(design, node, vm)}
+            continue
+        for vm in in_start_order(design, vms):
+            if misfit(design, node, vm) or needed_mib(vm) > left:
+                unfit.add(vm.id)
+            else:
+                left -= held_at_least_mib((vm,), node.os)
+    return frozenset(unfit)
 
 
 def needed_mib(vm: VirtualMachine) -> int:
@@ -157,8 +178,12 @@ def share_out(node: Node, vms: Sequence[VirtualMachine]) -> tuple[Share, ...]:
 
 
 def held_mib(design: Design) -> dict[str, int]:
-    """Return each VM's assigned memory on its node in the design, by VM id."""
-    return {share.vm: share.assigned_mib for node in design.nodes for share in share_out(node, design.vms_on(node.id))}
+    """Return each VM's assigned memory on its node in the design, by VM id; its startup memory if it is unfit."""
+    held = {vm.id: vm.memory.startup_mib for vm in design.vms_by_id(sorted(unfit_vms(design)))}
+    for node in design.nodes:
+        running = [vm for vm in design.vms_on(node.id) if vm.id not in held]
+        held |= {share.vm: share.assigned_mib for share in share_out(node, running)}
+    return held
 
 
 def _water_fill(lacks: dict[int, int], weights: dict[int, int], left: int) -> Iterator[tuple[int, int]]:

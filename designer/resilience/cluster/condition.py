@@ -10,6 +10,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
+from designer.resilience.cluster.admission import unfit_vms
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
@@ -26,6 +27,7 @@ class Condition:
     """The settled cluster. ``vms`` gives the node that each VM runs on, or None if it is off.
 
     ``idle`` names VMs that never ran because they cannot run where the design places them; no failure affects them.
+    Of those, the ``unfit`` lack memory or processors there, and are never started elsewhere.
     ``crashes`` lists a VM once for each restart of its guest on the same node. ``failovers`` lists a VM with
     the new owner of its group once for each failover.
 
@@ -43,6 +45,7 @@ class Condition:
     clusters: tuple["Condition", ...] = ()
     stale: frozenset[str] = frozenset()
     backup_mbit: float | None = None
+    unfit: frozenset[str] = frozenset()
 
     def pair(self, lun_id: str) -> PairStatus:
         """The condition of one pair; raises ``KeyError`` for an unknown id."""
@@ -251,20 +254,23 @@ def _keeps_pool(design: Design, before: Down, down: Down) -> bool:
     return not design.pool_nodes or nodes_with_pool(design, down) == nodes_with_pool(design, before) - down.nodes
 
 
-def at_start(design: Design) -> Condition:
+def at_start(design: Design, *, ignores_sizes: bool = False) -> Condition:
     """Return the initial condition: no failures, and pairs and VMs as in the design. VMs that cannot run are off."""
     if design.replica is not None:
-        return joined_condition(design, Down(), tuple(map(at_start, each_cluster(design))))
+        starts = (at_start(cluster, ignores_sizes=ignores_sizes) for cluster in each_cluster(design))
+        return joined_condition(design, Down(), tuple(starts))
     pairs = pairs_at_start(design)
     votes = initial_votes(design)
     living = count_votes(design, votes, Down()).living
-    idle = frozenset(idle_vms(design, living, pairs))
+    unfit = frozenset[str]() if ignores_sizes else unfit_vms(design)
+    idle = unfit.union(idle_vms(design, living, pairs))
     return Condition(
         down=Down(),
         votes=replace(votes, members=living) if living else votes,  # a node that reaches no member never joined
         pairs=pairs,
         vms=tuple((vm.id, None if vm.id in idle else vm.node) for vm in design.vms),
         idle=idle,
+        unfit=unfit,
     )
 
 
@@ -278,6 +284,7 @@ def joined_condition(design: Design, down: Down, clusters: tuple[Condition, ...]
         pairs=tuple(pair for pair in (*primary.pairs, *standby.pairs) if pair.lun in design.by_id),
         vms=tuple((vm.id, places[vm.id]) for vm in design.vms),
         idle=primary.idle | standby.idle,
+        unfit=primary.unfit | standby.unfit,
         clusters=clusters,
     )
 

@@ -1,5 +1,6 @@
 """Whether a host can run a VM at all, even with nothing else on it, and why not (docs/model/memory.md)."""
 
+from collections.abc import Iterable
 from enum import StrEnum
 from functools import cache
 
@@ -25,11 +26,45 @@ def misfit(design: Design, node: Node, vm: VirtualMachine) -> Misfit | None:
 
     For a replica, pass the whole design and its VM: the configuration version depends on where the VM was created.
     """
+    is_too_large = vm.memory.startup_mib + vm.memory.overhead_mib > node.available_mib
+    return incompatibility(design, node, vm) or (Misfit.MEMORY if is_too_large else None)
+
+
+def incompatibility(design: Design, node: Node, vm: VirtualMachine) -> Misfit | None:
+    """Return the part of :func:`misfit` that no memory cures (S420, S421), for callers that count memory themselves."""
     if len(design.eras) > 1 and vm.is_vm and configuration_version(design, vm) not in facts(node.os).vm_versions:
         return Misfit.VERSION
-    if vm.vcpus > node.logical_processors and vm.is_vm:
-        return Misfit.PROCESSORS
-    return Misfit.MEMORY if vm.memory.startup_mib + vm.memory.overhead_mib > node.available_mib else None
+    return Misfit.PROCESSORS if vm.vcpus > node.logical_processors and vm.is_vm else None
+
+
+def why_off(design: Design, vm: VirtualMachine, node_ids: Iterable[str]) -> Misfit:
+    """Return why none of these nodes has started the VM: memory, unless all of them are incompatible."""
+    reasons = set()
+    for node_id in node_ids:
+        if (reason := incompatibility(design, design.node(node_id), vm)) is None:
+            return Misfit.MEMORY
+        reasons.add(reason)
+    return min(reasons, default=Misfit.MEMORY)
+
+
+def possible_hosts(design: Design, vm: VirtualMachine) -> tuple[Node, ...]:
+    """Return the nodes that may be asked to run the VM or its replica."""
+    group, home = design.group_of(vm.id), design.node(vm.node)
+
+    def may_host(node: Node) -> bool:
+        if design.replica is not None and node.site != home.site:
+            return _has_replica(design, vm)
+        return node is home or (group is not None and bool(vm.luns) and (group.hosts is None or node.id in group.hosts))
+
+    return tuple(filter(may_host, design.nodes))
+
+
+def lowered_version(design: Design, vm: VirtualMachine) -> str | None:
+    """Return the value for ``New-VM -Version``; None if the default of the VM's node will do."""
+    if len(design.eras) == 1 or not vm.is_vm:
+        return None
+    version = configuration_version(design, vm)
+    return None if version == facts(design.node(vm.node).os).vm_versions[-1] else f"{version}.0"
 
 
 def configuration_version(design: Design, vm: VirtualMachine) -> int:
@@ -38,9 +73,13 @@ def configuration_version(design: Design, vm: VirtualMachine) -> int:
     If there is none, it is the highest that its own node shares with most of their Windows versions.
     """
     home, eras = design.node(vm.node), design.eras
-    if design.replica is not None and not (vm.replicated and design.site(home.site).role is not SiteRole.SECONDARY):
+    if design.replica is not None and not _has_replica(design, vm):
         eras = frozenset(node.os for node in design.nodes_in(home.site))
     return _common_version(home.os, eras)
+
+
+def _has_replica(design: Design, vm: VirtualMachine) -> bool:
+    return vm.replicated and vm.is_vm and design.site(design.node(vm.node).site).role is not SiteRole.SECONDARY
 
 
 @cache

@@ -6,6 +6,7 @@ from enum import StrEnum
 from operator import attrgetter
 
 from designer.base.record import record
+from designer.resilience.cluster.host_fit import Misfit
 from designer.storage.failover_table import DataLoss
 
 
@@ -35,7 +36,7 @@ AUTOMATIC = frozenset({Outcome.L, Outcome.X, Outcome.T, Outcome.T_SPLIT})
 class VmVerdict:
     """The verdict for one VM. ``node`` is where it runs or would be started manually; None if nowhere.
 
-    ``rto_us`` is None for an outage until repair and for a VM that does not fit into memory. ``held_us`` is the part of
+    ``rto_us`` is None for an outage until repair and for a VM that fits on no node. ``held_us`` is the part of
     it spent waiting for the VM's failed node (ResiliencyDefaultPeriod). ``row`` is the row of the storage decision
     table.
 
@@ -55,6 +56,8 @@ class VmVerdict:
 
     ``uncovered`` means that a design with Hyper-V Replica leaves the VM out of its recovery on purpose: it runs at the
     standby, or it has no replica while others fail over. It does not count towards the outcome of all VMs.
+
+    ``misfit`` says why no node takes the VM. A VM that never fitted on its own node has it once that node is lost.
     """
 
     vm: str
@@ -77,10 +80,11 @@ class VmVerdict:
     io_pause_us: int = 0
     disconnected: bool = False
     uncovered: bool = False
+    misfit: Misfit | None = None
 
     @property
     def has_no_room(self) -> bool:
-        """Whether the VM is off only for lack of memory."""
+        """Whether the VM is off only because it fits on no node."""
         return not self.started and self.outcome not in {Outcome.N, Outcome.O}
 
 

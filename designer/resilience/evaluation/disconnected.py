@@ -33,7 +33,7 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
         vm, stayed = design.vm(verdict.vm), verdict.outcome is Outcome.N
         targets = migration_targets(case, vm, design.node(verdict.node or ""), recovery.quorum.living)
         needed = held[vm.id] + vm.memory.overhead_mib
-        target, path = next((way for way in targets if recovery.loads.has_room(way[0], needed)), ("", None))
+        target, path = next((way for way in targets if recovery.loads.admits(way[0], vm, needed)), ("", None))
         if path is None:
             verdicts[vm.id] = evolve(verdict, outcome=Outcome.O, disconnected=True)
             continue

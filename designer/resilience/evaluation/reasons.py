@@ -2,11 +2,14 @@
 
 from dataclasses import replace
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
+from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation import outcome_sentences as say
@@ -50,6 +53,7 @@ def reason(
     kind_of_vm = design.classes.vm_kinds.of
     kinds = {kind_of_vm[vm.vm] for vm in touched or vms}
     roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
+    off = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room)
     carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
     return sentences(
         None if quorum is None else quorum_text(design, quorum),
@@ -57,7 +61,7 @@ def reason(
         _redirected_afterwards_text(design, touched),
         carried,
         _resiliency_wait_text(touched),
-        _memory_text(design, touched, roles=roles),
+        *(_misfit_text(design, misfit, vm_ids, roles=roles) for misfit, vm_ids in sorted(off.items())),
         _unprotected_text(design) if unprotected else None,
         pool,
     )
@@ -84,7 +88,7 @@ def never_running_text(count: int, *, roles: bool = False) -> Message:
 
 
 def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: bool) -> Message | None:
-    """Build one sentence per group of VMs with the same outcome. VMs that lack memory are reported separately."""
+    """Build one sentence per group of VMs with the same outcome. VMs that fit nowhere are reported separately."""
     if not touched:
         return msg("No role is affected.") if roles else msg("No VM is affected.")
     groups: dict[tuple[Message, str, Message | None], list[VmVerdict]] = {}
@@ -234,10 +238,9 @@ def _unprotected_text(design: Design) -> Message | None:
     return msg("Replication has stopped: the data is unprotected until the pair is synchronized again.")
 
 
-def _memory_text(design: Design, vms: tuple[VmVerdict, ...], *, roles: bool) -> Message | None:
-    off = [vm.vm for vm in vms if vm.has_no_room]
-    if not off:
-        return None
+def _misfit_text(design: Design, misfit: Misfit, off: list[str], *, roles: bool) -> Message:
+    if misfit is not Misfit.MEMORY:
+        return sentences(msg("Cannot be placed: {vms}.", vms=named(design, off)), LACKS[misfit])
     return msg_n(
         "{who} does not fit into memory: {vms}.",
         "{who} do not fit into memory: {vms}.",

@@ -7,6 +7,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverOption
+from designer.resilience.cluster.host_fit import why_off
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import RecoveryState, claims_of
@@ -74,7 +75,7 @@ def restart_stopped(recovery: RecoveryState) -> list[VmStart]:
         has_quorum=bool(quorum.winners),
     ):
         failover = failovers[vm.id]
-        start = None if option is None else starter.start(vm, failover, option)
+        start = None if option is None or vm.id in case.before.unfit else starter.start(vm, failover, option)
         if start is None:
             recovery.verdicts[vm.id] = _left_off(recovery, vm, failover, option)
         else:
@@ -89,7 +90,10 @@ def _left_off(
     """Return the verdict that says why the VM does not start."""
     case = recovery.case
     if vm.id in case.before.idle:
-        return VmVerdict(vm.id, Outcome.O, None, stranded(case, vm).data_loss, None, started=False, never_ran=True)
+        hosts, loss = failover.choices.by_node, stranded(case, vm).data_loss
+        is_missed = vm.id in case.before.unfit and hosts and vm.node not in hosts
+        misfit = why_off(case.design, vm, (vm.node,)) if is_missed else None
+        return VmVerdict(vm.id, Outcome.O, None, loss, None, started=False, never_ran=True, misfit=misfit)
     if tried is not None:
         return kept_down(vm, never_online(case.design, vm, tried.effort) or "")
     if not failover.choices.by_node:
@@ -97,7 +101,7 @@ def _left_off(
     best = next(recovery.claims.unclaimed(vm.id, failover.options(vm)), None)
     if best is None:
         return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, bound=True)
-    return without_room(recovery.quorum, vm, best)
+    return without_room(recovery.quorum, vm, best, why_off(case.design, vm, failover.choices.by_node))
 
 
 def fail_over_faulty_groups(recovery: RecoveryState) -> None:
@@ -115,7 +119,7 @@ def fail_over_faulty_groups(recovery: RecoveryState) -> None:
 
 
 def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[FailoverOption, ...]:
-    """Return a group's options while other VMs stay put: nodes with enough memory and no storage conflict."""
+    """Return a group's options while other VMs stay put: nodes on which it fits, with no storage conflict."""
     case = recovery.case
     verdicts = ((other, recovery.verdicts[other.id]) for other in case.design.vms if other.id != vm.id)
     others = [(other, verdict) for other, verdict in verdicts if verdict.started]
@@ -124,4 +128,4 @@ def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[Fai
         if verdict.node is not None:
             loads.add(other, verdict.node)
     unclaimed = claims.open(vm.id, options(case, vm, recovery.quorum.living))
-    return tuple(option for option in unclaimed if loads.has_room(option.node, needed_mib(vm)))
+    return tuple(option for option in unclaimed if loads.admits(option.node, vm, needed_mib(vm)))

@@ -49,7 +49,8 @@ def settle(
     again = tuple(vm_id for vm_id in sorted(case.down.vms) if running[vm_id] == case.before.node_of(vm_id))
     restarted = {vm.vm: moved[vm.vm] for vm in touched if not vm.disconnected or vm.vm in failovers}
     failed_over = (*case.before.failovers, *_failovers(case, quorum, restarted))
-    return Condition(down, votes, settled, places, idle, (*case.before.crashes, *again), failed_over)
+    crashes = (*case.before.crashes, *again)
+    return Condition(down, votes, settled, places, idle, crashes, failed_over, unfit=case.before.unfit)
 
 
 def _failovers(case: Case, quorum: Quorum, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:

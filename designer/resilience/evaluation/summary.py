@@ -3,6 +3,7 @@
 from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.resilience.cluster.condition import Condition
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
 from designer.resilience.cluster.votes import Quorum
 from designer.storage.failover_table import LOSS_RANK, DataLoss
@@ -15,7 +16,7 @@ class Verdict:
     VMs that never ran do not count as survivors. The outcome is that of the others, or ``O`` if there are no others.
 
     ``rto_us`` is the recovery time of the last VM, including the wait for failed nodes: 0 for N, and None for O or if
-    no affected VM fits into memory. For a race (``R``) the other fields describe the default branch, and ``branches``
+    no affected VM fits on a node. For a race (``R``) the other fields describe the default branch, and ``branches``
     maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
     explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
     VMs that Hyper-V Replica must resynchronize.
@@ -47,6 +48,12 @@ class Verdict:
         return max(((vm.rto_us or 0, vm.held_us) for vm in self.vms if vm.started), default=(0, 0))[1]
 
     @property
+    def misfits(self) -> tuple[Misfit, ...]:
+        """The reason for each of ``not_started``."""
+        reasons = {vm.vm: vm.misfit for vm in self.vms} if self.not_started else {}
+        return tuple(reasons[vm_id] or Misfit.MEMORY for vm_id in self.not_started)
+
+    @property
     def left_out(self) -> tuple[str, ...]:
         """The VMs without a replica that stay off, although the outcome does not count them."""
         uncovered = (vm for vm in self.vms if vm.uncovered and not vm.never_ran)
@@ -72,8 +79,8 @@ def summed_up(
         outcome=outcome,
         unprotected=unprotected,
         data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
-        rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
-        not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
+        rto_us=None if outcome is Outcome.O or (outcome is not Outcome.N and not times) else max(times, default=0),
+        not_started=tuple(vm.vm for vm in touched if vm.has_no_room or vm.misfit),
         reason=reason,
         vms=vms,
         quorum=quorum,

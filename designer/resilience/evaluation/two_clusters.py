@@ -14,6 +14,7 @@ from designer.replica.links import replica_mbit
 from designer.replica.sizing import replica_load
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
+from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
@@ -95,6 +96,7 @@ def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standb
             DataLoss.SINCE_SUSPEND if start.vm in before.stale else DataLoss.INTERVAL,
             None if start.node is None else decided_us + start.reachable_us,
             started=start.node is not None,
+            misfit=start.misfit,
         )
         for start in failover_starts(clusters, lost, hosts, standby.after)
         if start.node is not None or local[start.vm].outcome is Outcome.O
@@ -147,7 +149,7 @@ def _failover_texts(
     clusters: Clusters, moved: Mapping[str, VmVerdict], local: Mapping[str, VmVerdict]
 ) -> tuple[Message | None, ...]:
     started = [vm for vm in moved.values() if vm.started]
-    off, replicated = len(moved) - len(started), {vm.id for vm in clusters.replicated}
+    replicated = {vm.id for vm in clusters.replicated}
     left = [vm for vm in clusters.primary.vms if vm.id not in moved and local[vm.id].outcome is Outcome.O]
     left = [vm for vm in left if not local[vm.id].never_ran]
     bare = [vm.id for vm in left if vm.id not in replicated]
@@ -163,7 +165,7 @@ def _failover_texts(
         )
         if started
         else None,
-        msg_n("{n} replica finds no memory there.", "{n} replicas find no memory there.", off) if off else None,
+        replicas_off_text(vm.misfit for vm in moved.values() if vm.misfit),
         msg_n(
             "{vms} has no replica, and stays off.",
             "{vms} have no replica, and stay off.",

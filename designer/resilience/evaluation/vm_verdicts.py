@@ -5,6 +5,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import has_halted_lun
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.isolation import held_us
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
@@ -42,9 +43,11 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: FailoverOpti
     )
 
 
-def without_room(quorum: Quorum, vm: VirtualMachine, best: FailoverOption) -> VmVerdict:
+def without_room(quorum: Quorum, vm: VirtualMachine, best: FailoverOption, misfit: Misfit) -> VmVerdict:
     """Return the verdict for a VM that has options, but fits on none of their nodes."""
-    return VmVerdict(vm.id, outcome_of(best, quorum), None, best.data_loss, None, started=False, row=best.row)
+    return VmVerdict(
+        vm.id, outcome_of(best, quorum), None, best.data_loss, None, started=False, row=best.row, misfit=misfit
+    )
 
 
 def stranded(case: Case, vm: VirtualMachine) -> VmVerdict:

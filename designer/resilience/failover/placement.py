@@ -47,13 +47,13 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
 def choose_option(
     design: Design, vm: VirtualMachine, turns: Iterable[Iterable[FailoverOption]], loads: Loads, *, mib: int
 ) -> FailoverOption | None:
-    """Return the best option of the first tier that has a node with ``mib`` free, or None."""
+    """Return the best option of the first tier that has a compatible node with ``mib`` free, or None."""
     if vm.id in design.kept_apart:
-        fitting = ([option for option in turn if loads.has_room(option.node, mib)] for turn in turns)
+        fitting = ([option for option in turn if loads.admits(option.node, vm, mib)] for turn in turns)
         return choose_with_anti_affinity(design, vm, next(filter(None, fitting), ()), loads.vms)
     for turn in turns:
         for option in turn:
-            if loads.has_room(option.node, mib):
+            if loads.admits(option.node, vm, mib):
                 return option
     return None
 
@@ -130,15 +130,20 @@ def placed(
     *,
     bonds: StorageAffinity,
     has_quorum: bool,
+    unfit: frozenset[str] = frozenset(),
 ) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
-    """Place the VMs. Return the running ones by node, and those that do not fit into memory, in start order.
+    """Place the VMs. Return the running ones by node, and those that fit on no node, in start order.
 
     ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
+    The ``unfit`` VMs never run, and count as left off once their node is lost.
     """
     staying, waiting, off = defaultdict[str, list[str]](list), {}, []
     for vm_id, first in specimens.items():
         ahead = prospects[first]
-        if ahead.stays is None:
+        if vm_id in unfit:
+            if any(ahead.turns) and all(option.node != design.vm(vm_id).node for option in chain(*ahead.turns)):
+                off.append(vm_id)
+        elif ahead.stays is None:
             waiting[vm_id] = ahead
         else:
             staying[ahead.stays].append(vm_id)

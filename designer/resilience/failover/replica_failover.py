@@ -15,6 +15,7 @@ from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
+from designer.resilience.cluster.host_fit import Misfit, incompatibility, why_off
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.failover.durations import start_ms, stop_us
 from designer.topology.carriers import management_network
@@ -30,6 +31,7 @@ class ReplicaStart:
     failed_over_us: int = 0
     booted_us: int = 0
     reachable_us: int = 0
+    misfit: Misfit | None = None
 
 
 @record
@@ -112,9 +114,11 @@ def failover_starts(
     loads = Loads(design, ((node_id, (vm_id,)) for vm_id, node_id in standby.vms if node_id is not None))
     starts, now_us = [], 0
     for vm in in_start_order(design, design.vms_by_id(vm_id for vm_id in vm_ids if hosts.get(vm_id))):
-        node_id = next((host for host in hosts[vm.id] if loads.has_room(host, needed_mib(vm))), None)
+        original = clusters.design.vm(vm.id)
+        able = (host for host in hosts[vm.id] if not incompatibility(clusters.design, design.node(host), original))
+        node_id = next((host for host in able if loads.has_room(host, needed_mib(vm))), None)
         if node_id is None:
-            starts.append(ReplicaStart(vm.id, None))
+            starts.append(ReplicaStart(vm.id, None, misfit=why_off(clusters.design, original, hosts[vm.id])))
             continue
         loads.add(vm, node_id)
         now_us += settings.failover_ms * US_PER_MS

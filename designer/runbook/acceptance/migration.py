@@ -11,7 +11,8 @@ from designer.model.node import Node
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.admission import can_receive, share_out
+from designer.resilience.cluster.admission import can_receive, share_out, unfit_vms
+from designer.resilience.cluster.host_fit import misfit
 
 
 def typical_migration(design: Design) -> Scenario | None:
@@ -35,7 +36,9 @@ def _migration(design: Design, sources: Sequence[Node], targets: Sequence[Node])
     vms = [vm for vm in design.vms if vm.is_vm and vm.node in homes and design.group_of(vm.id) is not None]
     if not vms or not targets:
         return None
-    vm = next((vm for vm in vms if _has_room(design, targets[0], vm)), vms[0])
+    unfit = unfit_vms(design)
+    able = (vm for vm in vms if vm.id not in unfit and not misfit(design, targets[0], vm))
+    vm = next((vm for vm in able if _has_room(design, targets[0], vm)), vms[0])
     movement = Movement(kind=MovementKind.LIVE, vm=vm.id, to=targets[0].id)
     return Scenario(id="document-migration", name="Live Migration", movement=movement)
 

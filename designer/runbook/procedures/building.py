@@ -64,7 +64,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
         own = (
             *hosts.switch_step(design, dialect),
             *disks.format_step(design, dialect),
-            *host_vm_steps(design, dialect),
+            *host_vm_steps(design, dialect, whole or design),
         )
         return RunbookProcedure(
             "Build", msg("Build and validate"), (about,), (*servers, *(() if networking else features), *own)
@@ -79,7 +79,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
         *_configuration_steps(design, dialect),
         *disks.disk_steps(design, dialect),
         _quorum_step(design, dialect),
-        *_workload_steps(design, dialect),
+        *_workload_steps(design, dialect, whole),
     )
     return RunbookProcedure("Build", msg("Build and validate"), (about,), steps)
 
@@ -260,10 +260,10 @@ def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Messag
     )
 
 
-def _workload_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
+def _workload_steps(design: Design, dialect: Dialect, whole: Design | None) -> Iterator[RunbookStep]:
     yield from disks.shared_volume_step(design, dialect)
     yield from place_volumes(design, dialect)
-    yield from vm_steps(design, dialect)
+    yield from vm_steps(design, dialect, whole)
     yield from networks.vm_network_step(design, dialect)
     yield from role_steps(design, dialect)
     for kind in storage_steps(design):

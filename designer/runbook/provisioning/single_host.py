@@ -9,7 +9,7 @@ from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
 from designer.runbook.provisioning.disks import volume_labels
-from designer.runbook.provisioning.vms import configuration_steps, creation_lines, vm_row
+from designer.runbook.provisioning.vms import configuration_steps, creation_lines, version_cell, vm_row
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter
 
@@ -23,7 +23,7 @@ def host_path(design: Design, lun: LunPair) -> str:
     return f"([string] ({volume}).DriveLetter + ':')"
 
 
-def host_vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
+def host_vm_steps(design: Design, dialect: Dialect, whole: Design) -> Iterator[RunbookStep]:
     vms = in_start_order(design, (vm for vm in design.vms if vm.is_vm))
     if not vms:
         return
@@ -31,16 +31,21 @@ def host_vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     running = msg("Every VM is running.")
     if not dialect.knows_hyper_v_cmdlets:
         yield RunbookStep(create, points=(msg("Create or import the VMs in Hyper-V Manager."),))
-        yield from configuration_steps(design, dialect, vms)
+        yield from configuration_steps(design, dialect, vms, whole)
         yield RunbookStep(start, seen=running)
         return
     rows = [
-        vm_row(design, vm, {"Folder": host_path(design, design.lun(vm.luns[0])) if vm.luns else f"${FOLDER.name}"})
+        vm_row(
+            design,
+            vm,
+            {"Folder": host_path(design, design.lun(vm.luns[0])) if vm.luns else f"${FOLDER.name}"},
+            **version_cell(whole, vm),
+        )
         for vm in vms
     ]
     yield RunbookStep(
         create, (RunbookCommand(repeated(rows, "$Path = $Folder + '\\'", *creation_lines(design, rows))),)
     )
-    yield from configuration_steps(design, dialect, vms)
+    yield from configuration_steps(design, dialect, vms, whole)
     starting = repeated(rows, "Start-VM -ComputerName $Node -Name $Name")
     yield RunbookStep(start, (RunbookCommand(starting),), (RunbookCommand("Get-VM"),), running)

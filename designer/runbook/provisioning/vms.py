@@ -2,12 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
+from designer.analysis.rule import eras_before
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.hosts import vm_vlans
+from designer.resilience.cluster.host_fit import configuration_version, lowered_version
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated, unless_found, when
 from designer.runbook.provisioning.checklists import merged
@@ -39,8 +42,11 @@ _NEW_VHD = (
 )
 
 
-def vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
-    """Yield the steps after which every VM is a clustered role that is still turned off."""
+def vm_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[RunbookStep]:
+    """Yield the steps after which every VM is a clustered role that is still turned off.
+
+    With Hyper-V Replica, ``whole`` is the design that has both clusters.
+    """
     members = [(vm, group) for group in design.groups if (vm := design.vm(group.vm)).is_vm]
     if not members:
         return
@@ -48,16 +54,18 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     members.sort(key=lambda member: place[member[0].node])
     scripted = [member for member in members if dialect.knows_hyper_v_cmdlets and member[0].luns]
     if scripted:
-        yield _creation(design, scripted)
+        yield _creation(design, scripted, whole or design)
     manual = [member for member in members if not (dialect.knows_hyper_v_cmdlets and member[0].luns)]
     for node in design.nodes:
         yield from _manual_creation(
             design, dialect, node.name, [member for member in manual if member[0].node == node.id]
         )
-    yield from configuration_steps(design, dialect, [vm for vm, _ in members])
+    yield from configuration_steps(design, dialect, [vm for vm, _ in members], whole or design)
 
 
-def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
+def configuration_steps(
+    design: Design, dialect: Dialect, vms: Sequence[VirtualMachine], whole: Design
+) -> Iterator[RunbookStep]:
     """Yield the steps between the creation of the VMs and their start."""
     yield _hardware(design, dialect, vms)
     yield from _vlan_step(design, dialect, vms)
@@ -65,16 +73,20 @@ def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualM
     yield RunbookStep(
         msg("Install the guests, or copy in the disks of existing VMs"),
         seen=msg("Every VM has been started once on its assigned node and shut down again."),
-        points=(*merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")), *_addresses(vms)),
+        points=(
+            *merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")),
+            *_addresses(vms),
+            *_version_points(whole, vms),
+        ),
         notes=(msg("Existing VMs are shut down before the final copy; notify their users of the downtime."),),
         runs_on=_OWN_NODE,
     )
 
 
-def _creation(design: Design, members: Sequence[_Member]) -> RunbookStep:
+def _creation(design: Design, members: Sequence[_Member], whole: Design) -> RunbookStep:
     kinds = multimap((design.lun(vm.luns[0]).csv, (vm, group)) for vm, group in members)
     commands = [
-        RunbookCommand(_create(design, same, is_shared=is_shared), _SOURCES) for is_shared, same in kinds.items()
+        RunbookCommand(_create(design, same, whole, is_shared=is_shared), _SOURCES) for is_shared, same in kinds.items()
     ]
     return RunbookStep(
         msg("Create the VMs and add them as clustered roles"),
@@ -85,8 +97,8 @@ def _creation(design: Design, members: Sequence[_Member]) -> RunbookStep:
     )
 
 
-def _create(design: Design, members: Sequence[_Member], *, is_shared: bool) -> str:
-    rows = [_creation_row(design, vm, group) for vm, group in members]
+def _create(design: Design, members: Sequence[_Member], whole: Design, *, is_shared: bool) -> str:
+    rows = [{**_creation_row(design, vm, group), **version_cell(whole, vm)} for vm, group in members]
     if is_shared:
         find: tuple[str, ...] = (CSV_PATH,)
     else:
@@ -104,6 +116,8 @@ def creation_lines(design: Design, rows: Sequence[Row]) -> tuple[str, ...]:
     new = "New-VM -ComputerName $Node -Name $Name -Path $Path -NoVHD"
     if has_generations(design):
         new += " -Generation $Generation"
+    if all("Version" in row for row in rows):
+        new += " -Version $Version"
     lacks_switch = quoted("") in switches
     return (
         *unless_found("Get-VM -ComputerName $Node -Name $Name", new if lacks_switch else f"{new} -SwitchName $VSwitch"),
@@ -129,6 +143,21 @@ def vm_row(design: Design, vm: VirtualMachine, place: Row, **role: str) -> Row:
         **role,
         "Generation": str(vm_generation(vm)),
     }
+
+
+def version_cell(whole: Design, vm: VirtualMachine) -> Row:
+    """Return the VM's configuration version where Windows versions differ and its node offers a choice (S420)."""
+    has_choice = len(whole.eras) > 1 and whole.node(vm.node).os not in eras_before(Era.W2016)
+    return {"Version": quoted(f"{configuration_version(whole, vm)}.0")} if has_choice else {}
+
+
+def _version_points(whole: Design, vms: Sequence[VirtualMachine]) -> Iterator[Message]:
+    for version in sorted({version for vm in vms if (version := lowered_version(whole, vm))}):
+        yield msg(
+            "Check with Get-VM that no VM that may run on the older nodes has a configuration version above {version}. "
+            "Create such a VM again from its disks, with New-VM -Version {version}.",
+            version=version,
+        )
 
 
 def _add_roles(rows: Sequence[Row], *creation: str) -> str:

@@ -226,7 +226,8 @@ def _targets(design: Design, ends: SitePair) -> dict[str, str]:
             continue
         owners = [node_id for node_id in owners_of(design, group) if design.node(node_id).site == ends.other.id]
         if owners:
-            targets[vm.id] = next((node_id for node_id in owners if loads.has_room(node_id, needed_mib(vm))), owners[0])
+            able = (node_id for node_id in owners if loads.admits(node_id, vm, needed_mib(vm)))
+            targets[vm.id] = next(able, owners[0])
             loads.add(vm, targets[vm.id])
     return targets
 

@@ -11,6 +11,8 @@ from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history
+from designer.resilience.cluster.host_fit import Misfit, misfit
+from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
@@ -156,7 +158,10 @@ def _planned(clusters: Clusters, heading: RunbookProcedure, source: Design, targ
             msg("Check the health of replication"),
             looks=(show(source),),
             seen=EVERY_VM_REPLICATES,
-            points=(msg("The users have agreed to the downtime, and no test failover is running."),),
+            points=(
+                msg("The users have agreed to the downtime, and no test failover is running."),
+                *_to_leave(clusters, target),
+            ),
             is_condition=True,
         ),
         RunbookStep(
@@ -170,6 +175,14 @@ def _planned(clusters: Clusters, heading: RunbookProcedure, source: Design, targ
         *_address_step(clusters),
     )
     return replace(heading, steps=steps, time_us=time_us or None)
+
+
+def _to_leave(clusters: Clusters, target: Design) -> Iterator[Message]:
+    design = clusters.design
+    if names := tuple(vm.name for vm in clusters.replicated if all(misfit(design, node, vm) for node in target.nodes)):
+        yield msg(
+            "No node of {name} can run {vms}. Name only the other VMs in $VMNames.", name=name_of(target), vms=names
+        )
 
 
 def _unplanned(clusters: Clusters) -> RunbookProcedure:
@@ -218,7 +231,7 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
             msg("The replicas are running, and their applications have been checked."),
             notes=(
                 msg("If only some VMs are down, name only those in $VMNames."),
-                *_left_off(clusters, len(effect.not_started)),
+                *_left_off(clusters, effect.misfits),
             ),
         ),
         *_address_step(clusters),
@@ -236,9 +249,9 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
     return RunbookProcedure("Loss", UNPLANNED, (about,), steps, effect.outage_us or None)
 
 
-def _left_off(clusters: Clusters, without_memory: int) -> Iterator[Message]:
-    if without_memory:
-        yield msg_n("{n} replica finds no memory there.", "{n} replicas find no memory there.", without_memory)
+def _left_off(clusters: Clusters, misfits: tuple[Misfit, ...]) -> Iterator[Message]:
+    if (text := replicas_off_text(misfits)) is not None:
+        yield text
     if bare := len(clusters.primary.vms) - len(clusters.replicated):
         yield msg_n(
             "{n} VM has no replica; restore it from a backup.",

@@ -34,6 +34,7 @@ from tests.support.pool_designs import POOL_CASES
 from tests.support.replica_findings import REPLICA_CASES
 from tests.support.roles import with_role
 from tests.support.storage_findings import PRODUCT_CASES
+from tests.support.unstretched import single_site
 from tests.unit.analysis.rules.test_single_failures import CASES as FAILURE_CASES
 
 THIRD = WitnessPlace.THIRD
@@ -451,15 +452,20 @@ CASES: dict[str, Case] = {
     # 96 GiB on two sockets: 49,152 MiB a NUMA node, 44,236 of which count.
     "ME08": (lambda: memory(sound(), startup_mib=44_237), lambda: memory(sound(), startup_mib=44_236)),
     "ME09": (lambda: vm(vcpus=5), lambda: vm(vcpus=4)),
-    # 2 sockets × 1 core × 1 thread = 2 logical processors, 16 virtual ones at 8 : 1.
+    # 2 sockets × 1 core × 1 thread = 2 logical processors, 16 virtual ones at 8 : 1. Each VM has two.
     "ME10": (
-        lambda: changed(vm(vcpus=17), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
-        lambda: changed(vm(vcpus=12), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
+        lambda: changed(single_site(1, vms=9), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
+        lambda: changed(single_site(1, vms=8), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
     ),
     # Two VMs of 4 GiB take 8,304 MiB with overhead: 90 % of two nodes of 4,613.3 MiB.
     "ME11": (
         lambda: changed_all(sound(), "nodes", memory_mib=4613 + 2048, reserve_mib=2048),
         lambda: changed_all(sound(), "nodes", memory_mib=4614 + 2048, reserve_mib=2048),
+    ),
+    "ME12": (lambda: vm(vcpus=25), lambda: vm(vcpus=24)),
+    "ME13": (
+        lambda: changed(changed_all(sound(), "nodes", os=Era.W2025), "nodes", "s1", os=Era.W2022),
+        lambda: changed_all(sound(), "nodes", os=Era.W2025),
     ),
     "MG01": (lambda: node(cpu_vendor=CpuVendor.AMD), lambda: node(cpu_vendor=CpuVendor.INTEL)),
     "MG02": (
@@ -532,8 +538,8 @@ def test_dependencies_that_lead_nowhere_are_refused_by_the_design_itself(clauses
 
 
 def test_every_rule_of_the_rule_book_is_kept():
-    """docs/rules.md: 30 on storage, 20 on the cluster, 15 on quorum, 11 on memory, 13 on migration, 2 on networks."""
-    counts = {"ST": 30, "CL": 20, "QU": 15, "ME": 11, "MG": 13, "NE": 2}
+    """docs/rules.md: 30 on storage, 20 on the cluster, 15 on quorum, 13 on memory, 13 on migration, 2 on networks."""
+    counts = {"ST": 30, "CL": 20, "QU": 15, "ME": 13, "MG": 13, "NE": 2}
     book = {f"{family}{number:02d}" for family, count in counts.items() for number in range(1, count + 1)}
 
     further = {"CL21", "CL22", "CL23", "CL24", "ST31", "ST32", "ST33", "ST34", "ST35", "NE03", "NE04"}
@@ -915,7 +921,7 @@ def test_rules_have_the_severity_of_the_rule_book():
         "ST36 ST37 ST38 ST42 ST44 ST45 ST46 ST48 SD01 SD02 SD03 SD04 SD05 SD06 SD07 SD08 SD09 SD13 SD14 SD15 "
         "HR01 HR02 HR04 HR05 HR08 HR09 "
         "CL01 CL02 CL03 CL04 "
-        "CL07 CL08 CL21 CL30 CL31 CL34 CL35 QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 MG01 MG03 "
+        "CL07 CL08 CL21 CL30 CL31 CL34 CL35 QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 ME12 MG01 MG03 "
         "NE03 NE09 NE12 NE13 NE14 NE15 NE16 SF01"
     )
     infos = "ST28 ST43 ST47 SD11 HR13 HR14 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23"

@@ -199,3 +199,18 @@ def test_a_repeated_guest_address_is_a_remark_and_stays_out_of_the_plan():
     assert any(
         "192.168.56.1" in text and "10.0.0.1)" in text and "app2" in text and "app3" not in text for text in said(found)
     )
+
+
+def test_only_unknown_processors_are_raised_for_the_widest_vm_and_that_is_said():
+    hosts = (*HOSTS[:3], replace(HOSTS[3], sockets=1, cores_per_socket=8))
+    found = draft(Machine("a", host="north1.lan", processors=64, memory_mib=8192), hosts=hosts)
+
+    assert [node.logical_processors for node in found.design.nodes] == [64, 64, 64, 16]
+    assert any("unknown CPUs" in text for text in said(found))
+
+
+def test_nodes_of_unknown_memory_can_start_the_largest_vm():
+    hosts = tuple(Host(f"{dc}{n}", datacenter=dc) for dc in ("north", "south") for n in range(4))
+    design = draft(Machine("a", host="north1", memory_mib=524_288), hosts=hosts).design
+
+    assert all(node.available_mib > 524_288 for node in design.nodes)

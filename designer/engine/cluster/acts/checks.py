@@ -13,6 +13,7 @@ from designer.engine.narration.movement import explain_host_check, explain_memor
 from designer.engine.narration.storage import wording_for_move
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
+from designer.resilience.cluster.misfit_texts import incompatibility_text
 from designer.topology.down import Down
 
 
@@ -32,12 +33,13 @@ def check_state(context: EventContext, procedure: Procedure, stage: Stage) -> No
 
 
 def check_hosts(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    """Check CPU compatibility and, for a live migration, that a network connects the nodes."""
+    """Check that the target suits the VM and, for a live migration, that a network connects the nodes."""
     plan, source, target = context.plan, procedure.source, procedure.target
     first, second = plan.nodes[source], plan.nodes[target]
-    if procedure.kind not in {ProcedureKind.LIVE, ProcedureKind.QUICK}:
+    problem = incompatibility_text(plan.design, second, plan.vms[procedure.subject])
+    if problem is None and procedure.kind not in {ProcedureKind.LIVE, ProcedureKind.QUICK}:
         return
-    problem = cpu_obstacle(boot_node(plan, context.vm(procedure.subject)), second)
+    problem = problem or cpu_obstacle(boot_node(plan, context.vm(procedure.subject)), second)
     group = context.group(procedure.subject)
     if problem is not None and group is not None and group.is_away and procedure.kind is ProcedureKind.QUICK:
         context.put_group(replace(group, is_away=False))  # otherwise automatic failback would retry endlessly
