@@ -192,3 +192,18 @@ def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
 
     assert window.findChild(TourCard).isVisible()
     assert [_area(part).top() for part in parts] == without_card
+
+
+def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: Shell, qtbot: QtBot) -> None:
+    shell.open_all(())
+    window, controller = _seen(shell).window, _seen(shell).controller
+    controller.set_mode(Mode.COMPARE)
+    shell.start_tour()
+    window.findChild(TourCard).button.click()
+    qtbot.waitUntil(lambda: window.tour.step == 1)
+    assert controller.mode is Mode.DESIGN
+
+    window.actions_set.trigger("tool.pan")
+    qtbot.waitUntil(window.canvas.view.hasFocus)
+    qtbot.keyClick(window.canvas.view, Qt.Key.Key_Escape)
+    assert (window.canvas.tool_name, window.tour.step) == ("select", 1)

@@ -26,6 +26,7 @@ from designer.app.canvas.tools.tool import Pointer, Tool
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 
+_COMMAND_MODIFIERS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
 _NAVIGATION_KEYS = frozenset(
     {Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down}
 )
@@ -203,6 +204,10 @@ class CanvasView(PictureView):
         if event.key() == Qt.Key.Key_Space and not event.isAutoRepeat() and self._tool is not None:
             self._space_held = True
             self._show_cursor()
+            event.accept()
+            return
+        is_typed = event.text().isalnum() and not event.modifiers() & _COMMAND_MODIFIERS
+        if is_typed and self._tool is not None and self._tool.type_text(event.text()):
             event.accept()
             return
         # With nothing to undo, the window's Undo action is disabled and its shortcut arrives here.

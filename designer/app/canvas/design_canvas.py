@@ -140,7 +140,7 @@ class DesignCanvas(QWidget):
         self._use("select", SelectTool(self.host) if self._drawn.is_overview else PickTool(self.host))
 
     def use_pan(self) -> None:
-        self._use("pan", PanTool())
+        self._use("pan", PanTool(self.host))
 
     def use_link(self) -> None:
         self._use("link", ConnectTool(self.host))
@@ -154,13 +154,11 @@ class DesignCanvas(QWidget):
         """Let the user link ``source`` to one of the targets with the keyboard."""
         tool = JoinTool(self.host, source, targets)
         self._use("join", tool)
-        self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         tool.begin()
 
     def use_place(self, placeable: Placeable) -> None:
         """Place the palette entry with the next click."""
         self._use("place", PlaceTool(self.host, placeable))
-        self.view.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def place_at_pointer(self, placeable: Placeable) -> None:
         """Activate the place tool and preview the entry at once; without a pointer, also show a keyboard hint."""
@@ -182,6 +180,8 @@ class DesignCanvas(QWidget):
         self.tool_name = name
         self.host.preview(None)
         self.view.set_tool(tool)
+        if name != "select":  # so that Escape reaches a tool that was chosen from a menu
+            self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         self.overlays.reset_for_tool(name)
         self.tool_changed.emit(name)
 

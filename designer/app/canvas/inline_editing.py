@@ -39,7 +39,7 @@ class InlineEditing(QObject):
         if self._field is not None:
             self._submit(*self._field.entry)
 
-    def begin(self, element_id: str) -> bool:
+    def begin(self, element_id: str, typed: str = "") -> bool:
         """Open an editor on the element's symbol; return False if it has no symbol, or neither name nor text."""
         design, item = self._controller.design, self._view.canvas.value.symbol_of(element_id)
         element = None if design is None else design.find(element_id)
@@ -48,7 +48,7 @@ class InlineEditing(QObject):
         if isinstance(element, Note):
             self._begin_note(element_id, item, element.text)
         else:
-            self._begin_name(element_id, item, design.name_of(element_id))
+            self._begin_name(element_id, item, design.name_of(element_id), typed)
         return True
 
     def _begin_note(self, element_id: str, item: SceneItem, text: str) -> None:
@@ -58,7 +58,7 @@ class InlineEditing(QObject):
         editor.reposition(self._view.mapFromScene(item.bounds.x, item.bounds.y), item.bounds, self._view.current_scale)
         self._open(editor)
 
-    def _begin_name(self, element_id: str, item: SceneItem, name: str) -> None:
+    def _begin_name(self, element_id: str, item: SceneItem, name: str, typed: str) -> None:
         """Open a name editor at the top of a symbol or in the middle of a link."""
         self.close()
         box = item.bounds
@@ -70,6 +70,8 @@ class InlineEditing(QObject):
         editor.setGeometry(QRect(corner.x() - (width // 2 if item.is_line else 0), corner.y(), width, _HEIGHT))
         editor.abandoned.connect(self.close)
         self._open(editor)
+        if typed:
+            editor.insert(typed)
 
     def close(self) -> None:
         """Close the editor and discard uncommitted text."""

@@ -181,9 +181,9 @@ class CanvasToolHost(QObject):
     def start_link(self, at: Point) -> None:
         self.link_started.emit(at)
 
-    def rename(self, element_id: str) -> None:
+    def rename(self, element_id: str, typed: str = "") -> None:
         """Edit the name or note text inline; fall back to the inspector if the canvas shows neither."""
-        if not self._editor.begin(element_id):
+        if not self._editor.begin(element_id, typed):
             self.show_properties()
 
     # Feedback and requests to the window

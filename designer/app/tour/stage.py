@@ -5,6 +5,8 @@ from collections.abc import Collection
 from PySide6.QtCore import QPoint, QRect, QSize
 from PySide6.QtWidgets import QApplication, QMainWindow, QWidget
 
+from designer.app.canvas.canvas_view import CanvasView
+from designer.app.canvas.inline_editing import NameEditor
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.welcome import WelcomePage
@@ -37,12 +39,21 @@ class TourStage:
         """Whether a mouse button is held down."""
         return QApplication.mouseButtons().value != 0
 
+    def is_editing(self) -> bool:
+        """Whether the keyboard is in a name on the canvas, or in a tool that Escape leaves."""
+        focus = QApplication.focusWidget()
+        is_in_tool = isinstance(focus, CanvasView) and not self._actions.action("tool.select").isChecked()
+        return isinstance(focus, NameEditor) or (is_in_tool and self._controller.mode is Mode.DESIGN)
+
     def has_drawn(self, parts: Collection[str]) -> bool:
         """Whether the next steps with these ids are done."""
         return not any(step.id in parts for step in self._open_steps())
 
     def open_empty(self) -> None:
         self._actions.trigger("file.blank")
+
+    def show_canvas(self) -> None:
+        self._controller.set_mode(Mode.DESIGN)
 
     def draw(self, parts: Collection[str]) -> None:
         """Take the next steps, in their order, until those with these ids are done."""
@@ -55,6 +66,7 @@ class TourStage:
 
     def migrate(self) -> None:
         if (design := self._controller.design) is not None:
+            self.show_canvas()
             self._controller.select(vm.id for vm in design.vms[:1])
             self._actions.trigger("simulate.move")
 

@@ -17,7 +17,7 @@ _TICK_MS = 700
 
 
 class Tour(QObject):
-    """Polls the window for progress; changes it only through the buttons of the cards."""
+    """Polls the window for progress; changes the design only through the buttons of the cards."""
 
     ended = Signal()
     """The card is gone, and focus must be restored."""
@@ -85,7 +85,7 @@ class Tour(QObject):
             self._next.start()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Escape ends the tour, unless it is needed for a menu, a dialog or a drag."""
+        """Escape ends the tour, unless it is needed for a menu, a dialog, a drag or the canvas."""
         if (
             event.type() is QEvent.Type.KeyPress
             and isinstance(event, QKeyEvent)
@@ -93,6 +93,7 @@ class Tour(QObject):
             and QApplication.activePopupWidget() is None
             and QApplication.activeModalWidget() is None
             and not self._stage.is_held()
+            and not self._stage.is_editing()
         ):
             self.end()
             return True
@@ -107,6 +108,8 @@ class Tour(QObject):
             return
         self._index, self._is_ticked = at, False
         step = STEPS[at]
+        if step.is_done is not None:  # the last step only tells, and leaves the animation playing
+            self._stage.show_canvas()
         self._card.set_text(msg("{step} of {n}", step=at + 1, n=len(STEPS)), step.title, step.text, step.button)
         self._stage.make_room(None if self._stage.is_open() else self._card.size())
         announce(self._window, self._card.accessibleName())

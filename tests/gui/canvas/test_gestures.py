@@ -856,3 +856,21 @@ def test_the_view_follows_what_keys_move_out_of_it(window: MainWindow) -> None:
 
     assert view.viewport().rect().contains(at(window, middle(window, "p1")))
     assert view.current_scale == scale
+
+
+@pytest.mark.parametrize("key", [Qt.Key.Key_Escape, Qt.Key.Key_V, Qt.Key.Key_H])
+def test_the_keyboard_leaves_the_pan_tool(window: MainWindow, key: Qt.Key) -> None:
+    press_key(window, Qt.Key.Key_H)
+    assert window.canvas.tool_name == "pan"
+
+    press_key(window, key)
+    assert window.canvas.tool_name == "select"
+
+
+@pytest.mark.parametrize("name", ["hv02", "Node7"])
+def test_typing_after_a_click_renames_the_node(window: MainWindow, name: str) -> None:
+    click(window, middle(window, "s1"))
+    for key in (*name, Qt.Key.Key_Return):
+        QTest.keyClick(QApplication.focusWidget(), key)
+
+    assert (design_of(window).node("s1").name, window.canvas.tool_name, steps(window)) == (name, "select", 1)

@@ -112,8 +112,8 @@ class ToolHost(Protocol):
         """Switch to the link tool, with a link begun at the element here, if any."""
         ...
 
-    def rename(self, element_id: str) -> None:
-        """Start inline editing of the element's name."""
+    def rename(self, element_id: str, typed: str = "") -> None:
+        """Start inline editing of the element's name, which ``typed`` replaces if given."""
         ...
 
     def part_at(self, point: Point) -> ClickedPart | None:

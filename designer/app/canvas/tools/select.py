@@ -84,6 +84,7 @@ class SelectTool(CanvasTool):
         self._gesture = _Gesture.NONE
         self._pressed: Pointer | None = None
         self._element: str | None = None
+        self._clicked: str | None = None
         self._was_selected = False
         self._is_inside = False
         """Whether the press was inside a site, where dragging starts a rubber band instead of moving the site."""
@@ -152,6 +153,7 @@ class SelectTool(CanvasTool):
         if not pointer.is_left:
             return
         gesture, self._gesture = self._gesture, _Gesture.NONE
+        self._clicked = self._element if gesture is _Gesture.PRESSED else None
         if gesture is _Gesture.PRESSED:
             self._click(pointer)
         elif gesture is _Gesture.WIRING:
@@ -186,6 +188,17 @@ class SelectTool(CanvasTool):
             self._host.rename(part.element_id)
         else:
             self._host.open_part(part, edits=True)
+
+    def type_text(self, text: str) -> bool:
+        """Rename what was just clicked. In a site, and after any other way of selecting, letters are shortcuts."""
+        clicked, self._clicked = self._clicked, None
+        if clicked is None or self.is_holding or self._host.selection != (clicked,):
+            return False
+        element = self._find(clicked)
+        if isinstance(element, Site) or not hasattr(element, "name"):
+            return False
+        self._host.rename(clicked, text)
+        return True
 
     def _renames(self, part: ClickedPart) -> bool:
         """Return whether the part is a note, or the name or the blank area of a card."""

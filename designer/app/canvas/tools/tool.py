@@ -57,6 +57,10 @@ class Tool:
         """Handle a key press; return whether it was consumed."""
         return False
 
+    def type_text(self, text: str) -> bool:
+        """Handle a typed letter or digit before it counts as a key; return whether it was consumed."""
+        return False
+
     def drag_over(self, data: QMimeData, at: Point) -> bool:
         """Handle a drag over the canvas; return whether it can be dropped there."""
         return False
