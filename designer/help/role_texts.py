@@ -5,6 +5,7 @@ from collections.abc import Iterable
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
+from designer.model.reference.guests import GuestFamily, guest_family
 from designer.model.workload import VirtualMachine, WorkloadKind
 
 _NAMES = {
@@ -28,6 +29,18 @@ def has_only_vms(design: Design) -> bool:
 def counted(count: int, *, roles: bool) -> Message:
     """Count VMs, or roles of any kind, as the subject of a sentence."""
     return msg_n("{n} role", "{n} roles", count) if roles else msg_n("{n} VM", "{n} VMs", count)
+
+
+def unknown_guests_text(vms: Iterable[VirtualMachine]) -> Message | None:
+    """Say how many VMs are licensed as Windows Server only for want of a known guest OS; None if none is."""
+    count = sum(vm.is_vm and guest_family(vm.guest_os) is GuestFamily.UNKNOWN for vm in vms)
+    if not count:
+        return None
+    return msg_n(
+        "{n} VM has no recognised guest OS and counts as Windows Server for licensing.",
+        "{n} VMs have no recognised guest OS and count as Windows Server for licensing.",
+        count,
+    )
 
 
 def role_counts(roles: Iterable[VirtualMachine], *, spelled_out: bool = False) -> Message:

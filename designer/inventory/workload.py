@@ -8,6 +8,7 @@ from math import ceil
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.help.role_texts import unknown_guests_text
 from designer.inventory.draft import ImportOptions, Line
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, is_dynamic, memory_of
@@ -113,7 +114,7 @@ def build_workload(
         vms=vms,
         groups=tuple(_group(placed, local[placed.vm_id], index, crew) for index, placed in enumerate(housed)),
         lines=tuple(lines),
-        assumptions=tuple(_assumptions(housed, own_luns=own_luns)),
+        assumptions=(*_assumptions(housed, own_luns=own_luns), *filter(None, (unknown_guests_text(vms),))),
     )
 
 

@@ -1,6 +1,5 @@
 """CPU and licence counts of a design, without prices."""
 
-import re
 from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum
@@ -12,6 +11,7 @@ from designer.analysis.rule import eras_before
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.help.role_texts import unknown_guests_text
 from designer.model.array import ReplicationLicence, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -21,6 +21,7 @@ from designer.model.products import (
     needed_licences,
 )
 from designer.model.reference import limits
+from designer.model.reference.guests import guest_family
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
@@ -37,8 +38,6 @@ LICENCE_LABELS: dict[ReplicationLicence, str] = {
 ENABLER_LABELS: dict[EnablerProduct, str] = {
     product.enabler: product.label for product in PRODUCTS if product.enabler is not EnablerProduct.NONE
 }
-_WINDOWS_SERVER = re.compile(r"^$|windows(?! (?:xp|vista|7|8|10|11)\b)", re.IGNORECASE)
-"""A guest OS that is not named counts as Windows Server."""
 
 
 def replication_label(product: StorageProduct, mode: ReplicationMode) -> str:
@@ -180,7 +179,7 @@ def _windows(design: Design) -> Iterator[LicenceCount]:
             guests = [_most_guests(*hosts[node.id]) for node in nodes]
             units = [once * max(1, -(-count // covered)) for once, count in zip(units, guests, strict=True)]
             if max(guests) > covered:
-                reason = sentences(reason, _stacking_reason(covered, max(guests)))
+                reason = sentences(reason, _stacking_reason(covered, max(guests)), unknown_guests_text(design.vms))
         if len(hosts) < len(design.nodes):
             reason = sentences(reason, msg("Standby hosts under disaster-recovery rights are left out."))
         yield LicenceCount(f"{facts(era).label} {edition.value.capitalize()}", metric, sum(units), reason)
@@ -218,7 +217,7 @@ def _covered_guests(era: Era, edition: Edition) -> int | None:
 
 def _most_guests(design: Design, node: Node) -> int:
     """Count the Windows Server VMs that the node may have to run at once: those it may own, as far as they fit."""
-    guests = (vm for vm in design.vms if vm.is_vm and _WINDOWS_SERVER.search(vm.guest_os))
+    guests = (vm for vm in design.vms if vm.is_vm and guest_family(vm.guest_os).needs_server_licence)
     sizes = sorted(vm.memory.startup_mib for vm in guests if _may_own(design, node, vm))
     return sum(total <= node.available_mib for total in accumulate(sizes))
 

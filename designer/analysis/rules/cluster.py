@@ -15,6 +15,7 @@ from designer.model.era import Era, facts
 from designer.model.node import Edition, has_edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, Validation
 from designer.model.reference import limits
+from designer.model.reference.guests import normalised_guest
 from designer.model.reference.limits import Standing
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
@@ -199,7 +200,7 @@ def guest_without_dynamic_memory(design: Design) -> Iterator[Observation]:
         if vm.memory.is_dynamic
         and vm.is_vm
         and vm.guest_os
-        and not any(guest in vm.guest_os.lower() for guest in limits.DYNAMIC_MEMORY_GUESTS)
+        and not any(guest in normalised_guest(vm.guest_os) for guest in limits.DYNAMIC_MEMORY_GUESTS)
     ]
     if wrong:
         yield Observation(

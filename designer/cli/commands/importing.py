@@ -30,6 +30,7 @@ from designer.inventory.inventory import Subject
 from designer.inventory.kinds import Format, InventoryKind
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
+from designer.inventory.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
@@ -46,6 +47,8 @@ def add_options(options: Options) -> None:
     options.option("-o", "--output", metavar="OUT", about=msg("project file to create"))
     kinds = (_AUTO, *dict.fromkeys(known.kind.value for known in FORMATS))
     options.choice("--kind", kinds, default=_AUTO, about=msg("format of the export"))
+    encoding = msg("encoding of a text file, such as windows-1252 (default: detected)")
+    options.option("--encoding", metavar="NAME", about=encoding)
     add_column_options(options)
     pattern = msg("hosts of this site, by name, cluster or datacenter, as in “esx-b*”; repeatable")
     options.repeatable("--primary", metavar="PATTERN", about=pattern)
@@ -74,7 +77,7 @@ def run(arguments: Namespace, console: Console) -> int:
     target = target_of(arguments)
     refuse_onto_input(arguments.output, arguments.inventory)
     name = shortened_name(arguments.inventory)
-    contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large))
+    contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large), arguments.encoding)
     kind = None if arguments.kind == _AUTO else InventoryKind(arguments.kind)
     file_format, reading = read(contents, kind, column_choices(arguments))
     options = ImportOptions(
@@ -97,8 +100,17 @@ def run(arguments: Namespace, console: Console) -> int:
     project = _project(draft, file_format, title, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     if arguments.json:
-        console.json(_document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading)))
+        document = _document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading))
+        console.json(document | {"encoding": contents.encoding})
     else:
+        if contents.encoding and is_legacy(contents.encoding):
+            console.say(
+                msg(
+                    "The text was read as {encoding}. If names look wrong, choose another with --encoding.",
+                    encoding=contents.encoding,
+                )
+            )
+            console.line("")
         print_mapping(mapping_of(reading), console)
         _print_summary(draft, arguments.output, console)
     return 0

@@ -16,6 +16,7 @@ from itertools import islice
 
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.table import InventoryTable
+from designer.inventory.parsing.text_encoding import detect_encoding, is_legacy, text_in
 from designer.inventory.parsing.text_lists import Lines, delimited, separator_of
 from designer.inventory.parsing.workbook import Workbook, open_workbook
 
@@ -40,7 +41,7 @@ _BROKEN = (zipfile.BadZipFile, zlib.error, RuntimeError, OSError, ValueError, EO
 
 @dataclass(frozen=True)
 class Contents:
-    """The bytes of a file and its name for messages.
+    """The bytes of a file, its name for messages, and the encoding of its text if the user has chosen one.
 
     Each view is parsed on first use and cached. Any of them may raise
     :class:`~designer.inventory.parsing.errors.InventoryUnreadable`.
@@ -48,6 +49,7 @@ class Contents:
 
     name: str
     data: bytes
+    chosen_encoding: str | None = None
 
     @cached_property
     def members(self) -> tuple[str, ...]:
@@ -73,12 +75,32 @@ class Contents:
         if "[Content_Types].xml" in self.members:
             return ()
         listed = [name for name in self.members if name.lower().endswith(_DOCUMENTS)]
-        return tuple(Contents(f"{self.name} ({name})", self.member(name)) for name in listed[:_MAX_DOCUMENTS])
+        return tuple(
+            Contents(f"{self.name} ({name})", self.member(name), self.chosen_encoding)
+            for name in listed[:_MAX_DOCUMENTS]
+        )
 
     @cached_property
     def text(self) -> str | None:
         """The text without its byte order mark; None for an archive or other binary data."""
-        return None if self.data.startswith((b"PK\x03\x04", _COMPOUND)) else decoded(self.data)
+        if self.is_container:
+            return None
+        text = decoded(self.data, self.encoding)
+        if text is None and self.chosen_encoding:
+            raise errors.wrong_encoding(self.name, self.chosen_encoding)
+        return text
+
+    @cached_property
+    def encoding(self) -> str | None:
+        """The encoding of the text, or of an archive's texts, a legacy one first; None without any text."""
+        if not self.is_container:
+            return self.chosen_encoding or detect_encoding(self.data)
+        encodings = (part.encoding for part in self._documents if not part.is_container)
+        return max(encodings, key=is_legacy, default=None)
+
+    @property
+    def is_container(self) -> bool:
+        return self.data.startswith((b"PK\x03\x04", _COMPOUND))
 
     @cached_property
     def workbook(self) -> Workbook | None:
@@ -162,19 +184,9 @@ class Contents:
         return archive
 
 
-def decoded(data: bytes) -> str | None:
-    """Decode UTF-8 or UTF-16, with or without a BOM, falling back to Windows-1250; None for binary data."""
-    if data.startswith((b"\xff\xfe", b"\xfe\xff")):
-        text = _or_none(data, "utf-16")
-    elif len(data) > 3 and data[1] == data[3] == 0:
-        text = _or_none(data, "utf-16-le")
-    elif len(data) > 3 and data[0] == data[2] == 0:
-        text = _or_none(data, "utf-16-be")
-    else:
-        text = _or_none(data, "utf-8-sig")
-        if text is None:
-            # Windows PowerShell may write the system code page; its ASCII range is the same everywhere.
-            text = _or_none(data, "cp1250") or _or_none(data, "cp1252")
+def decoded(data: bytes, encoding: str | None = None) -> str | None:
+    """Decode text in this encoding, or else in the detected one; None for binary data."""
+    text = text_in(data, encoding or detect_encoding(data))
     if text is not None and text.count("\0", 0, 4096) * 4 < len(text[:4096]):
         text = _DEBRIS.sub("", text)
     return None if text is None or _CONTROL.search(text, 0, 4096) else text
@@ -187,10 +199,3 @@ def _levels(value: object) -> int:
         depth += 1
         level = [child for item in containers for child in (item.values() if isinstance(item, dict) else item)]
     return depth
-
-
-def _or_none(data: bytes, encoding: str) -> str | None:
-    try:
-        return data.decode(encoding)
-    except UnicodeDecodeError:
-        return None

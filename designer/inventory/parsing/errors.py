@@ -24,6 +24,15 @@ def damaged(name: str) -> InventoryUnreadable:
     return InventoryUnreadable("inventory-damaged", msg("{name} is damaged. Export it again.", name=name))
 
 
+def wrong_encoding(name: str, encoding: str) -> InventoryUnreadable:
+    message = msg(
+        "{name} cannot be read as “{encoding}”. Choose another encoding, such as utf-8, windows-1250 or windows-1252.",
+        name=name,
+        encoding=encoding,
+    )
+    return InventoryUnreadable("inventory-encoding", message)
+
+
 def too_large(name: str) -> InventoryUnreadable:
     """For a file that exceeds the size limits, packed or unpacked."""
     message = msg(

@@ -229,3 +229,19 @@ def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
     assert question.isVisible()
     assert "What are the real names of Host 1 and Host 2?" in question.text()
     shown(window).reject()
+
+
+def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window, tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_bytes("Name;Memory GB;vCPU\nGenève;8;2\n".encode("cp1252"))
+    drop(window, path)
+    dialog = shown(window)
+    box, grid = dialog.columns.encoding, dialog.columns.grid
+    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1252 (detected)", "Genève")
+
+    QTest.keyClick(box, Qt.Key.Key_Down)
+    assert "cannot be read as “utf-8”" in dialog.refusal.text()
+
+    QTest.keyClick(box, Qt.Key.Key_Down)
+    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1250", "Genčve")
+    dialog.reject()

@@ -138,6 +138,15 @@ def test_only_windows_server_guests_need_licences(guest, expected):
     assert licence_counts(design)[0].count == expected
 
 
+@pytest.mark.parametrize(("guest", "is_said"), [("Win2019", False), ("unknown", True), ("", True)])
+def test_a_guest_that_is_not_recognised_is_licensed_and_counted(guest, is_said):
+    """Enterprise covers four guests, so each of three nodes needs two licences for six."""
+    windows = licence_counts(changed_all(hosting(Era.W2008R2SP1, Edition.ENTERPRISE, 6), "vms", guest_os=guest))[0]
+
+    assert windows.count == 3 * 2
+    assert ("6 VMs have no recognised guest OS" in str(windows.reason)) is is_said
+
+
 def test_a_node_is_not_licensed_for_guests_that_it_cannot_run():
     small = hosting(Era.W2008R2SP1, Edition.ENTERPRISE, 6, secondary_memory_mib=16 * 1024)
     barred = changed_all(hosting(Era.W2008R2SP1, Edition.ENTERPRISE, 6), "groups", possible_owners=("p1", "p2"))

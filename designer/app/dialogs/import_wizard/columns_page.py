@@ -31,6 +31,7 @@ from designer.inventory.column_mapping import (
     TableMapping,
 )
 from designer.inventory.inventory import Inventory
+from designer.inventory.parsing.text_encoding import COMMON_ENCODINGS
 from designer.inventory.questions import Question
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2
@@ -72,10 +73,16 @@ class ColumnsPage(QWidget):
         head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         head.setTextElideMode(Qt.TextElideMode.ElideRight)
         self.unused = FactTable(context, "unusedParts", msg("Not used"))
+        self.encoding = ChoiceBox()
+        self.encoding.setAccessibleName(context.text(msg("Encoding")))
+        self.encoding.activated.connect(self._choose_encoding)
+        self._encoding_row = layouts.container(
+            layouts.row(plain_label(context, msg("Encoding")), grows(self.encoding), spacing=PADDING)
+        )
         self._lay_out()
 
     def _lay_out(self) -> None:
-        sheets = layouts.column(section_head(self._context, msg("Sheets")), self.sheets, spacing=4)
+        sheets = layouts.column(section_head(self._context, msg("Sheets")), self.sheets, self._encoding_row, spacing=4)
         unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
         below = layouts.row(grows(sheets), grows(unused, 3), spacing=2 * PADDING)
         layout = layouts.column(grows(self.grid, 3), self.questions, self.totals, spacing=PADDING)
@@ -88,6 +95,10 @@ class ColumnsPage(QWidget):
     def show_source(self, source: ImportSource) -> None:
         mapping = self._mapping = source.mapping
         self._show_questions(source.estate)
+        if source.encoding is not None and not self.encoding.count():
+            detected = msg("{encoding} (detected)", encoding=source.encoding)
+            set_choices(self.encoding, self._context, {None: detected, **{name: name for name in COMMON_ENCODINGS}})
+        self._encoding_row.setVisible(bool(self.encoding.count()))
         rows = [
             FactRow((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)
             for sheet in mapping.sheets
@@ -218,6 +229,10 @@ class ColumnsPage(QWidget):
             self._add_choices(ColumnChoices((*((rival, kept) for rival in rivals), (column.heading, field))))
         elif column.field is not None:
             self._add_choices(ColumnChoices(units=((column.field, key),)))
+
+    def _choose_encoding(self) -> None:
+        self._choices = NO_CHOICES  # they name headings, which may now read differently
+        self.changed.emit()
 
     def _choose_sheet(self, name: str, is_read: bool) -> None:
         sheets = self._mapping.sheets

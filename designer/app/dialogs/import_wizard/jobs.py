@@ -30,6 +30,7 @@ class ImportSource:
     reading: Reading | None = None
     refusal: DesignerError | None = None
     shapes: tuple[DoubtfulShape, ...] = ()
+    encoding: str | None = None
 
     @property
     def estate(self) -> Inventory | None:
@@ -45,19 +46,19 @@ class Proposal:
     scene: Scene | None = None
 
 
-def read_source(path: Path, choices: ColumnChoices) -> ImportSource:
+def read_source(path: Path, choices: ColumnChoices, encoding: str | None = None) -> ImportSource:
     """Parse the file. Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table."""
     name = shortened_name(path.name)
-    contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large))
+    contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding)
     try:
         file_format, reading = read(contents, None, choices)
     except DesignerError as refusal:
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise
-        return ImportSource(mapping, refusal=refusal)
+        return ImportSource(mapping, refusal=refusal, encoding=contents.encoding)
     shapes = reading.doubtful_shapes() if isinstance(reading, DrawnReading) else ()
-    return ImportSource(mapping_of(reading), file_format.product, reading, shapes=shapes)
+    return ImportSource(mapping_of(reading), file_format.product, reading, shapes=shapes, encoding=contents.encoding)
 
 
 def propose_variants(reading: Reading, options: ImportOptions) -> Proposal:

@@ -133,7 +133,7 @@ class ImportWizard(Wizard):
         self._context.tasks.forget(PROPOSING)
         self._proposal, self._busy = None, msg("Reading {name}", name=self._path.name)
         self._show()
-        job = partial(read_source, self._path, self.columns.choices())
+        job = partial(read_source, self._path, self.columns.choices(), self.columns.encoding.currentData())
         self._context.tasks.submit(READING, job, self._on_source, name=self._busy, heavy=True)
 
     def _on_source(self, outcome: JobOutcome[ImportSource]) -> None:
