@@ -22,6 +22,7 @@ class Source:
 
 _VENDOR_SITES = (
     "learn.microsoft.com/azure/",
+    "learn.microsoft.com/powershell/",
     "learn.microsoft.com/previous-versions/",
     "learn.microsoft.com/troubleshoot/",
     "learn.microsoft.com/windows",

@@ -1,8 +1,6 @@
 """Rules for two clusters with Hyper-V Replica (docs/storage/hyper-v-replica.md)."""
 
-from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from functools import wraps
 from math import ceil
 
@@ -11,6 +9,7 @@ from designer.analysis.figures.survivors import after_site_loss, left_out_for
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Check, Observation, Rule, eras_before
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
 from designer.model.design import Design
@@ -20,13 +19,11 @@ from designer.model.reference.limits import REPLICA_HISTORY_2012, Standing
 from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
+from designer.model.write_load import DAY_S
 from designer.planning.network.routing import carried_roles
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_links, site_links
 from designer.replica.sizing import (
-    DAY_S,
-    GB_PER_GIB,
-    disks_gib,
     production_vms,
     replica_load,
     schedule_of,
@@ -328,13 +325,13 @@ def no_standby_controller(design: Design, clusters: Clusters) -> Iterator[Observ
 @_with_replica
 def slow_host_ports(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR15: a host sends or receives the changes of its own VMs or replicas through its management adapter."""
-    load, disks, network = replica_load(design), disks_gib(design), management_network(design)
-    replicated, held, needs = set(ids(clusters.replicated)), Counter[str](), {}
-    for vm in (*clusters.primary.vms, *clusters.failed_over.vms):
-        held[vm.node] += round(disks[vm.id]) if vm.id in replicated else 0
+    network, replicated, needs = management_network(design), set(ids(clusters.replicated)), {}
+    held = multimap(
+        (vm.node, vm.id) for vm in (*clusters.primary.vms, *clusters.failed_over.vms) if vm.id in replicated
+    )
     for node in design.nodes:
         rates = [node.rate_of(nic) for nic in node.nics if network and nic.network == network.id]
-        if rates and (needed := replace(load, data_gb=held[node.id] * GB_PER_GIB).needed_mbit) > max(rates):
+        if rates and (needed := replica_load(design, held.get(node.id, ())).needed_mbit) > max(rates):
             needs[node.id] = needed
     if needs:
         yield Observation(

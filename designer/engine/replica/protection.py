@@ -26,7 +26,7 @@ from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
 from designer.engine.replica.lag import Lag, backlog_growth
 from designer.replica.links import replica_mbit
-from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load
+from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.replica_failover import protected_vms
@@ -214,8 +214,7 @@ class Protection:
         self._tell(narration.explain_caught_up(), 0, 0, 0)
 
     def _logged_load(self) -> ReplicaLoad:
-        disks = disks_gib(self._run.design)
-        return evolve(self._sending, data_gb=sum(disks[vm_id] for vm_id in self._logging) * GB_PER_GIB)
+        return evolve(replica_load(self._run.design, self._logging), link_mbit=self._sending.link_mbit)
 
     def _tell(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""

@@ -9,9 +9,10 @@ from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS, microseconds
 from designer.model.design import Design
 from designer.model.replica import ReplicaSettings
+from designer.model.write_load import write_load
 from designer.replica.clusters import Clusters
 from designer.replica.links import replica_mbit
-from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load, schedule_of
+from designer.replica.sizing import ReplicaLoad, replica_load, replica_writes, schedule_of
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
@@ -54,12 +55,12 @@ def planned_failovers(clusters: Clusters, load: ReplicaLoad | None = None) -> di
     design, settings, load = clusters.design, clusters.settings, load or replica_load(clusters.design)
     if not load.keeps_up:
         return {}
-    disks = disks_gib(design)
+    writes, total_mib_s = write_load(design), replica_writes(design).average_mib_s
     sending_s = {vm.id: load.catch_up_s(schedule_of(settings, vm).interval_s) for vm in clusters.replicated}
     return {
         vm.id: PlannedFailover(
             stop_us(design, vm),
-            microseconds(sending_s[vm.id] * disks[vm.id] * GB_PER_GIB / (load.data_gb or 1)),
+            microseconds(sending_s[vm.id] * writes.of_vms((vm.id,)).average_mib_s / (total_mib_s or 1)),
             settings.failover_ms * US_PER_MS,
             start_ms(design, vm) * US_PER_MS,
             _readdress_us(settings),

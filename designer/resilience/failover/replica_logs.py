@@ -1,25 +1,29 @@
 """When the logs of Hyper-V Replica, which lie beside the VMs' disks, fill their volumes while nothing is sent."""
 
-from collections import Counter
 from collections.abc import Iterable
-from math import ceil
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
-from designer.base.units import duration_text, microseconds
+from designer.base.units import MIB_PER_GIB, duration_text, microseconds
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import DAY_S, disks_gib, replica_load, replicated_vms
+from designer.model.write_load import write_load
+from designer.replica.sizing import LOG_LIMIT_PERCENT, replicated_vms
 from designer.storage.capacity.usage import volume_usage
 
 
 def seconds_until_full(design: Design, vms: Iterable[VirtualMachine] | None = None) -> dict[str, float]:
     """Return the time by LUN id, for volumes that fill before the logs of ``vms``, or of all, reach their limit."""
-    load, disks, logged = replica_load(design), disks_gib(design), Counter[str]()
-    for vm in replicated_vms(design) if vms is None else vms:
-        logged.update({lun_id: ceil(disks[vm.id] / len(vm.luns)) for lun_id in vm.luns})
-    free = {key: use.size_gib - use.used_gib for key, use in volume_usage(design).items() if logged[key]}
-    times = {key: gib * 100 / (logged[key] * load.change_percent) * DAY_S for key, gib in free.items()}
-    return {key: time_s for key, time_s in times.items() if 0 <= time_s < load.log_limit_s}
+    load, usage, times = write_load(design), volume_usage(design), {}
+    streams = (stream for vm in (replicated_vms(design) if vms is None else vms) for stream in load.by_vm[vm.id])
+    by_lun = group_by(streams, lambda stream: stream.lun)
+    for lun_id, use in usage.items():
+        logs = by_lun.get(lun_id, ())
+        logged_gib = sum(load.disks_gib[log.vm] / len(load.by_vm[log.vm]) for log in logs)
+        free_gib, mib_s = use.size_gib - use.used_gib, load.total(logs).average_mib_s
+        if mib_s and 0 <= free_gib < logged_gib * LOG_LIMIT_PERCENT / 100:
+            times[lun_id] = round(free_gib * MIB_PER_GIB / mib_s, 3)
+    return times
 
 
 def filling_text(design: Design, vms: Iterable[VirtualMachine] | None = None) -> Message | None:

@@ -547,7 +547,7 @@ def test_every_rule_of_the_rule_book_is_kept():
     further |= {"QU16", "QU17", "QU18", "QU19", "ST51"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
 
-    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 17)}
+    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 18)}
 
 
 def test_sound_design_has_no_error():

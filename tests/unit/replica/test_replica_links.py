@@ -14,7 +14,7 @@ from designer.model.replica import ReplicaAuthentication
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
-from tests.support.designs import changed
+from tests.support.designs import changed, changed_all
 from tests.support.findings import found
 from tests.support.log_queue import log_queue
 from tests.support.replica_findings import firewalled, free_space, ten_terabytes, with_second_link
@@ -112,6 +112,14 @@ def test_packet_loss_limits_the_rate_until_it_is_repaired():
     assert result(design, fault)["replica"]["backlog_gb"] == pytest.approx((MEAN - 11.68 * 0.8) * 3.6, abs=0.01)
     assert result(design, fault, f"+{WAN}@600")["replica"]["state"] == "replicating"
     assert result(design, PLANNED, fault)["outcome"] == "refused"
+
+
+@pytest.mark.parametrize("mib_s", [0, 2])
+def test_a_hosts_backlog_is_what_its_own_vms_write(mib_s):
+    design = changed(changed_all(ten_terabytes(), "vms", write_mib_s=0), "vms", "vm-01", write_mib_s=mib_s)
+
+    backlog_gb = result(design, "nic:p1/net-client")["replica"]["backlog_gb"]
+    assert backlog_gb == pytest.approx(mib_s * 2**20 * 8 * 3600 / 1e9, abs=0.02)
 
 
 def test_heavy_packet_loss_stalls_replication():

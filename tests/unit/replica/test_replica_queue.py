@@ -32,6 +32,11 @@ def test_the_rpo_is_the_greatest_age_of_the_replica_whenever_the_peak_begins(usa
     assert load(usable_mbit, interval_s).rpo_s == pytest.approx(oldest, abs=1)
 
 
+@pytest.mark.parametrize("peak_mbit", [10, 14, 20])
+def test_the_rpo_follows_a_lower_peak(peak_mbit):
+    assert load(15, peak_factor=peak_mbit / 10).rpo_s == pytest.approx(oldest_s(15, 300, peak_mbit), abs=1)
+
+
 def test_the_needed_link_is_the_least_on_which_no_log_of_a_grown_peak_waits():
     needed = load(0).needed_mbit
 
