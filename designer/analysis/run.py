@@ -31,6 +31,7 @@ from designer.analysis.rules import (
     single_failures,
     storage_network,
     storage_pool,
+    storage_ports,
     storage_replica,
 )
 from designer.base.memoize import memoize
@@ -65,6 +66,7 @@ RULES: tuple[Rule, ...] = tuple(
             *cabling.RULES,
             *host_network.RULES,
             *storage_network.RULES,
+            *storage_ports.RULES,
             *single_failures.RULES,
         ),
         key=lambda rule: (_FAMILIES.index(rule.id[:2]), rule.id),

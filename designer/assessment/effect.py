@@ -3,7 +3,7 @@
 from enum import IntEnum
 from math import inf
 
-from designer.assessment.outcome_words import Impact
+from designer.assessment.outcome_words import Impact, pause_length
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
@@ -74,6 +74,7 @@ class Effect:
     paused_count: int = 0
     migrated_count: int = 0
     moved_count: int = 0
+    is_path_pause: bool = False
 
     @property
     def on_site_count(self) -> int:
@@ -150,6 +151,11 @@ class WorstCase:
     @property
     def io_pause_s(self) -> float:
         return max(effect.io_pause_s for effect in self.effects)
+
+    @property
+    def io_pause_text(self) -> Message:
+        longest = max(self.effects, key=lambda effect: (effect.io_pause_s, not effect.is_path_pause))
+        return pause_length(microseconds(longest.io_pause_s), is_assumed=longest.is_path_pause)
 
     @property
     def off_count(self) -> int:

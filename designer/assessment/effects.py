@@ -13,6 +13,7 @@ from designer.assessment.outcome_words import (
     is_at_other_site,
     is_loss_assumed,
     is_only_migration,
+    is_path_pause,
     protection_note,
 )
 from designer.base.memoize import memoize
@@ -163,6 +164,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         changes_site=moves,
         splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in stopped),
         unreachable_count=sum(vm.started and vm.outcome is Outcome.O for vm in down),
+        is_path_pause=design.uses_iscsi and is_path_pause(worse),
         paused_count=sum(vm.paused for vm in recovered),
         migrated_count=sum(vm.disconnected and not vm.paused for vm in recovered),
         moved_count=sum(is_at_other_site(design, vm) for vm in recovered if not (vm.paused or vm.disconnected)),

@@ -150,11 +150,20 @@ def is_loss_assumed(design: Design, verdict: Verdict) -> bool:
     return is_split and has_synchronous_replica(design)
 
 
+def is_path_pause(verdict: Verdict) -> bool:
+    """Whether the longest I/O pause is the assumed one of a failed iSCSI path."""
+    return verdict.io_pause_us > max((vm.io_pause_us for vm in verdict.vms), default=0)
+
+
+def pause_length(time_us: int, *, is_assumed: bool) -> Message:
+    return msg("an assumed {time}", time=duration_text(time_us)) if is_assumed else duration_text(time_us)
+
+
 def _io_pause_note(verdict: Verdict) -> Message | None:
     """Say how long the I/O waits in a failure that stops no VM; None if it does not wait."""
     if verdict.outcome is not Outcome.N or not verdict.io_pause_us:
         return None
-    return msg("I/O pauses for {time}", time=duration_text(verdict.io_pause_us))
+    return msg("I/O pauses for {time}", time=pause_length(verdict.io_pause_us, is_assumed=is_path_pause(verdict)))
 
 
 def protection_note(design: Design, verdict: Verdict) -> Message | None:

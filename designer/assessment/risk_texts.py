@@ -13,7 +13,6 @@ from designer.assessment.failure_names import PartClass
 from designer.assessment.outcome_words import left_out_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
-from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.era import Era
@@ -83,10 +82,9 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
         is_exposed = design.replica is not None and effect.protection_note is not None and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
         return sentences(*_recoveries(design, effect), exposure)
-    pause = duration_text(microseconds(worst.io_pause_s))
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
     return sentences(
-        msg("The VMs keep running; disks pause for {time}.", time=pause)
+        msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
         if worst.io_pause_s
         else msg("The VMs keep running."),
         *(msg("{title}.", title=capitalised(note)) for note in notes),

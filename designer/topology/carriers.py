@@ -65,7 +65,7 @@ def as_carried(design: Design, link: ReplicationLink, working: Sequence[NetworkL
     limits = [link.rate_mbit]
     if link.protocol is LinkProtocol.SMB:
         networks = _networks_of(design, link)
-        limits += (sum(_mbit_on(node, networks) for node in design.nodes_in(site)) for site in sites_of(design, link))
+        limits += (sum(mbit_on(node, networks) for node in design.nodes_in(site)) for site in sites_of(design, link))
     if not routes:
         return link.evolve(rate_mbit=min(filter(None, limits)))
     names = {line.route for line in routes}
@@ -99,6 +99,14 @@ def management_network(design: Design) -> Network | None:
     return next((network for role in roles for network in design.networks if role in network.roles), None)
 
 
+def mbit_on(node: Node, networks: frozenset[str]) -> int:
+    """Return the bandwidth of the node's adapters on these networks, which may share ports."""
+    nics = [nic for nic in node.nics if nic.network in networks]
+    ports = {port for nic in nics for port in node.ports_of(nic)}
+    adapters_mbit = sum(map(node.rate_of, nics))
+    return min(adapters_mbit, sum(port.rate_mbit for port in ports)) if ports else adapters_mbit
+
+
 def _has_own_circuits(design: Design, link: ReplicationLink) -> bool:
     if not design.switches:
         return False
@@ -112,10 +120,3 @@ def _networks_of(design: Design, link: ReplicationLink) -> frozenset[str]:
     if own or link.protocol is not LinkProtocol.SMB:
         return own
     return frozenset(network.id for network in design.networks if network.is_clustered)
-
-
-def _mbit_on(node: Node, networks: frozenset[str]) -> int:
-    nics = [nic for nic in node.nics if nic.network in networks]
-    ports = {port for nic in nics for port in node.ports_of(nic)}
-    adapters_mbit = sum(map(node.rate_of, nics))
-    return min(adapters_mbit, sum(port.rate_mbit for port in ports)) if ports else adapters_mbit

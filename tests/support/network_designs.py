@@ -81,4 +81,6 @@ NETWORK_CASES = {
     "NE22": (lambda: with_port(on_iscsi(), 3, teamed=True), on_iscsi),
     "NE23": (lambda: network(stretch(), stretched=True), lambda: network(stretch(), "net-vms", stretched=True)),
     "NE24": (lambda: network(stretch(), "net-replication", rdma=Rdma.IWARP), stretch),
+    "NE25": (lambda: with_port(on_iscsi(), 3, card=1), lambda: with_port(on_iscsi(), 3, card=3)),
+    "NE26": (lambda: changed_all(on_iscsi(), "luns", write_mib_s=20_000, peak_write_mib_s=20_000), on_iscsi),
 }

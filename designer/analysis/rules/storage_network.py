@@ -96,6 +96,21 @@ def rdma_between_sites(design: Design) -> Iterator[Observation]:
         )
 
 
+def iscsi_on_one_card(design: Design) -> Iterator[Observation]:
+    """NE25: the iSCSI ports of one network card fail together. ST24 reports a single port."""
+    networks = ids(iscsi_networks(design))
+    cards = {node.id: [port.card for port in _ports_on(node, networks)] for node in design.nodes}
+    if nodes := tuple(node_id for node_id, own in cards.items() if len(own) > len(set(own)) == 1):
+        yield Observation(
+            nodes,
+            msg(
+                "On {nodes}, all iSCSI ports are on one network card. Its failure cuts every path to the storage.",
+                nodes=named(design, nodes),
+            ),
+            msg("Use a port of each of two cards for iSCSI."),
+        )
+
+
 def _ports_on(node: Node, networks: tuple[str, ...]) -> set[Port]:
     return {port for nic in node.nics if nic.network in networks for port in node.ports_of(nic)}
 
@@ -113,4 +128,5 @@ RULES: tuple[Rule, ...] = (
     Rule("NE22", _W, msg("iSCSI shares its ports or network"), iscsi_not_dedicated, ("S143",)),
     Rule("NE23", Severity.INFO, msg("Stretched pools are not routed"), stretch_not_routed, ("S240",)),
     Rule("NE24", _W, msg("RDMA between the sites"), rdma_between_sites, ("S240",)),
+    Rule("NE25", _W, msg("iSCSI depends on one network card"), iscsi_on_one_card, (), Standing.JUDGEMENT),
 )

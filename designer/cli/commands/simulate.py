@@ -104,7 +104,11 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
     """The assumptions and caveats behind the figures of this run."""
     running = ((vm.id, vm.node) for vm in timeline.end.vms if vm.condition is VmCondition.RUNNING)
     serving = {pair.id: pair.source for pair in timeline.end.pairs if len(pair.arrays_writable) > 1}
-    notes = [io_pause_text(design, timeline.io_pause_us), crossing_text(design, running, serving), figures_note(design)]
+    notes = [
+        io_pause_text(design, timeline.arbitration_pause_us),
+        crossing_text(design, running, serving),
+        figures_note(design),
+    ]
     if any(vm.restarted and not design.vm(vm.id).is_vm for vm in timeline.end.vms):
         notes.append(msg("The start and stop times of services are assumptions."))
     if any(step.subject == REPLICA for step in timeline.steps):

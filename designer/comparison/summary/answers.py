@@ -73,7 +73,7 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
     if time is not None and effect.is_race:
         time = msg("{time} at worst", time=time)
     if effect.recovery is Recovery.UNAFFECTED and worst.io_pause_s:
-        text, time = msg("No restart"), msg("I/O pauses for {time}", time=time_text(worst.io_pause_s))
+        text, time = msg("No restart"), msg("I/O pauses for {time}", time=worst.io_pause_text)
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
     loss = _loss_note(design, worst)
     left_out = left_out_note(len(effect.left_out)) if effect.left_out else None

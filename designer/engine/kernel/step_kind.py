@@ -16,6 +16,7 @@ class StepKind(StrEnum):
     REPLICATION_LINK_QUALITY = "replication-link-quality"
     WITNESS_PATH_QUALITY = "witness-path-quality"
     HOST_PATH_QUALITY = "host-path-quality"
+    PATH_FAILOVER = "path-failover"
     VM_DISCONNECTED = "vm-disconnected"
     VM_RECONNECTED = "vm-reconnected"
 

@@ -173,6 +173,12 @@ class Timeline:
 
     @cached_property
     def io_pause_us(self) -> int:
+        """The longest pause of I/O, for an arbitration or the failover of an iSCSI path."""
+        paths = (step.duration_us for step in self.steps if step.kind is StepKind.PATH_FAILOVER)
+        return max((self.arbitration_pause_us, *paths))
+
+    @cached_property
+    def arbitration_pause_us(self) -> int:
         """The longest pause of I/O while active-active arrays arbitrate. Within the disk timeout it is no downtime."""
         paused = (step for step in self.steps if step.phase is Phase.ARBITRATE and step.subject in step.state.io_pauses)
         return max((step.duration_us for step in paused), default=0)

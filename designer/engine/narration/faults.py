@@ -1,6 +1,7 @@
 """Step explanations for faults, repairs and the VMs that they take down."""
 
 from designer.base.texts import Message, msg
+from designer.base.units import duration_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.group import explain_stop
@@ -61,4 +62,14 @@ def explain_disk_response(vm: str) -> Narration:
         msg("The disk resource would have failed and the VM gone down."),
         "docs/model/timings.md",
         StepKind.DISK_RESPONDS,
+    )
+
+
+def explain_path_failover(nodes: tuple[str, ...], pause_us: int) -> Narration:
+    return Narration(
+        msg("I/O on {nodes} pauses for {time} (assumed)", nodes=nodes, time=duration_text(pause_us)),
+        msg("The iSCSI initiator holds the requests of a lost path for LinkDownTime; then MPIO uses another path."),
+        msg("Without another path, the nodes would lose their disks."),
+        "docs/networks.md#iscsi; S430; assumed",
+        StepKind.PATH_FAILOVER,
     )

@@ -12,8 +12,8 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.link import FABRIC, PART, FabricTrigger, PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.witness import WITNESS
-from designer.engine.kernel.state import ON_A_NODE, FabricState, NodeCondition, NodeState, PartState, Phase
-from designer.engine.narration.faults import explain_fault, explain_node_crash, explain_repair
+from designer.engine.kernel.state import ON_A_NODE, FabricState, NodeCondition, NodeState, PartState, Phase, VmCondition
+from designer.engine.narration.faults import explain_fault, explain_node_crash, explain_path_failover, explain_repair
 from designer.engine.narration.quorum import explain_race
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
 from designer.engine.operations.degradation import degrade, evaluate_links, restore
@@ -21,13 +21,14 @@ from designer.engine.operations.guest_crashes import crash_guests
 from designer.engine.operations.pool_repair import change_drives, record_without_room
 from designer.engine.operations.uplinks import reconnect_vms
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, newly_down, newly_up
+from designer.storage.path_failover import path_changes, path_pause_us
 from designer.topology.down import Down
 from designer.topology.links import nodes_without_uplink
 
 
 def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Fail all ``losses`` at the same instant; VMs on failed nodes go down with them."""
-    before = contact(context)
+    before, was_down = contact(context), context.down
     down = newly_down(context.plan.design, context.down, losses)
     for node_id in sorted(down.nodes):
         context.node_does(node_id, NodeTrigger.CRASH)
@@ -59,6 +60,8 @@ def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     evaluate_links(context, worse)
     fault_resources(context, losses)
     crash_guests(context, tuple(vm_id for vm_id in sorted(down.vms) if context.vm(vm_id) not in lost))
+    context.cause = cause
+    _fail_over_paths(context, was_down)
     context.cause = cause
     for vm in context.with_same_cause(lost):
         narration = explain_node_crash(
@@ -112,6 +115,17 @@ def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
         _follow_up(context, contact_changed=contact(context) != before or bool(freed) or let_in)
     for loss in forced:
         force(context, loss.id)
+
+
+def _fail_over_paths(context: EventContext, before: Down) -> None:
+    design = context.plan.design
+    if not design.uses_iscsi or not (time_us := path_pause_us(design)):
+        return
+    changes = path_changes(design, before, context.down)
+    running = (vm for vm in context.state.vms if vm.condition is VmCondition.RUNNING)
+    if nodes := sorted({vm.node for vm in running if changes(vm.id, vm.node)}):
+        narration = explain_path_failover(tuple(map(context.plan.name, nodes)), time_us)
+        context.record(narration, phase=Phase.DETECT, subject=nodes[0], duration_us=time_us)
 
 
 def _clear_quarantine(context: EventContext, node_ids: frozenset[str]) -> bool:

@@ -85,6 +85,8 @@ ASYNC_CYCLES = Limit(2, ("S32",), _VERIFY)
 
 MIN_REPLICATION_PATHS = Limit(2, ("S62",), _ASSUMED)
 MIN_HOST_PATHS = Limit(2, (), _ASSUMED)
+PATH_FAILOVER_S = Limit(15, ("S430",), _ASSUMED)
+"""The default of the iSCSI initiator's LinkDownTime stands in for a measurement."""
 MIN_FABRICS = Limit(2, (), _ASSUMED)
 SET_ADAPTERS = Limit(8, ("S240",))
 GROUP_NAME_LENGTH = Limit(32, ("S33",), _VERIFY)

@@ -49,7 +49,7 @@ class VmVerdict:
 
     ``through`` is the node that carries its I/O in CSV redirected access, else empty. ``paused`` means that it waits on
     its node during a storage failover and resumes without a reboot. ``io_pause_us`` is how long its I/O stops while
-    active-active arrays arbitrate.
+    active-active arrays arbitrate, and ``path_pause_us`` while MPIO leaves a failed iSCSI path.
 
     ``disconnected`` means that its virtual switch has lost all links. It keeps running, but is unreachable until it has
     been live migrated (``L``), or until the repair (``O``). If the cluster loses quorum too, it is not ``started``.
@@ -81,6 +81,7 @@ class VmVerdict:
     disconnected: bool = False
     uncovered: bool = False
     misfit: Misfit | None = None
+    path_pause_us: int = 0
 
     @property
     def has_no_room(self) -> bool:

@@ -17,6 +17,7 @@ from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
 from designer.storage.lookup import kind_of, kinds_of
+from designer.storage.path_failover import path_pause_text
 from designer.storage.volumes import needs_cluster
 
 _BY_OUTCOME = {
@@ -55,11 +56,15 @@ def reason(
     roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
     off = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room)
     carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
+    pause = path_pause_text(max((vm.path_pause_us for vm in vms), default=0)) if design.uses_iscsi else None
     return sentences(
         None if quorum is None else quorum_text(design, quorum),
-        _move_text(design, touched, len(vms) - len(touched), roles=roles) if touched or carried is None else None,
+        _move_text(design, touched, len(vms) - len(touched), roles=roles)
+        if touched or not (carried or pause)
+        else None,
         _redirected_afterwards_text(design, touched),
         carried,
+        pause,
         _resiliency_wait_text(touched),
         *(_misfit_text(design, misfit, vm_ids, roles=roles) for misfit, vm_ids in sorted(off.items())),
         _unprotected_text(design) if unprotected else None,

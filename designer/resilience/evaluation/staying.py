@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
@@ -23,6 +23,7 @@ from designer.resilience.failover.pending_timeout import pending_limit_ms
 from designer.resilience.failover.representatives import as_own, host_classes
 from designer.resilience.failover.vm_failover import Failover
 from designer.storage.failover_table import DataLoss
+from designer.storage.path_failover import path_changes, path_pause_us
 from designer.storage.volumes import needs_cluster
 
 
@@ -87,6 +88,15 @@ def continue_paused(recovery: RecoveryState) -> None:
         )
         recovery.place(vm, home, option)
         recovery.paused.append(vm.id)
+
+
+def with_path_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
+    """Add the pause of the VMs whose I/O moves to another iSCSI path, even if the cluster stops them later."""
+    if case.ground or not case.design.uses_iscsi:
+        return vms
+    changes, time_us = path_changes(case.design, case.before.down, case.down), path_pause_us(case.design)
+    waiting = {vm_id for vm_id, node_id in case.before.vms if node_id and changes(vm_id, node_id)} - case.down.vms
+    return tuple(evolve(vm, path_pause_us=time_us) if vm.vm in waiting else vm for vm in vms)
 
 
 def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | None:

@@ -39,8 +39,8 @@ class Verdict:
 
     @property
     def io_pause_us(self) -> int:
-        """How long the I/O of VMs that keep running stops while active-active arrays arbitrate."""
-        return max((vm.io_pause_us for vm in self.vms), default=0)
+        """How long the I/O of VMs that keep running stops while arrays arbitrate or an iSCSI path fails over."""
+        return max((max(vm.io_pause_us, vm.path_pause_us) for vm in self.vms), default=0)
 
     @property
     def held_us(self) -> int:
@@ -92,6 +92,8 @@ def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
     """Return the VM's present verdict, with the earlier outcome, time, data loss or I/O pause if that was worse."""
     if earlier.io_pause_us > now.io_pause_us:
         now = evolve(now, io_pause_us=earlier.io_pause_us)
+    if earlier.path_pause_us > now.path_pause_us:
+        now = evolve(now, path_pause_us=earlier.path_pause_us)
     if earlier.outcome is Outcome.N or earlier.never_ran or (earlier.disconnected and earlier.outcome is Outcome.O):
         return now
     if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place

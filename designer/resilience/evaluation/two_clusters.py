@@ -128,7 +128,7 @@ def _cluster_text(
     if not is_struck or not cluster.sites:
         return None
     site = cluster.sites[0].name
-    if affected(vms):
+    if affected(vms) or any(vm.path_pause_us for vm in vms):
         quorum = None if is_single_host(cluster) or not verdict.quorum.standings else verdict.quorum
         return reason(cluster, quorum, vms, unprotected=False)
     if is_single_host(cluster) or not verdict.quorum.standings:

@@ -23,7 +23,7 @@ from designer.resilience.evaluation.recovery import RecoveryState
 from designer.resilience.evaluation.restarts import fail_over_faulty_groups, restart_stopped
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
-from designer.resilience.evaluation.staying import continue_paused, keep_running
+from designer.resilience.evaluation.staying import continue_paused, keep_running, with_path_pauses
 from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
 from designer.resilience.failover.options import has_lossy_option
@@ -77,7 +77,7 @@ def evaluate_in_turn(design: Design, instants: Sequence[Instant], verdict_of: Ca
 def evaluate_vms(
     design: Design, before: Condition, instant: Instant, earlier: tuple[VmVerdict, ...] = ()
 ) -> tuple[VmVerdict, ...]:
-    """Return only the VMs' verdicts, which needs no settling, no explanation and no other ending of a race."""
+    """Return only the VMs' verdicts, without settling, path pauses, explanation or the other ending of a race."""
     if design.replica is not None:
         return _evaluate_from(design, before, (instant,), earlier).vms
     case, quorum = apply_instant(design, before, instant)
@@ -143,7 +143,7 @@ def _recover(case: Case, quorum: Quorum) -> tuple[RecoveryState, tuple[VmVerdict
 
 def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
     recovery, vms = _recover(case, quorum)
-    case = recovery.case
+    case, vms = recovery.case, with_path_pauses(case, vms)
     after = settle(case, quorum, affected(vms), recovery.failovers)  # 7. Settling
     if earlier:
         vms = tuple(map(worst_of, earlier, vms))

@@ -11,7 +11,7 @@ from designer.planning.network.layouts import with_san
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests
 from tests.support.agreement import differences
-from tests.support.designs import changed_all
+from tests.support.designs import changed, changed_all
 from tests.support.findings import found
 from tests.support.unstretched import single_site
 
@@ -60,3 +60,28 @@ def test_one_port_adds_the_unavailability_of_one_switch(san, switch):
     part = next(part for part in wire(with_ports(san, 1), reliability()).parts if part.id == switch)
 
     assert one.exact()[0] - two.exact()[0] == pytest.approx(part.unavailability, rel=0.02)
+
+
+def too_slow(design, peak_mib_s):
+    """Each of the two nodes runs one VM on a volume of its own. 1 Gbit/s is 119.2 MiB/s."""
+    for vm in design.vms:
+        design = changed(design, "luns", vm.luns[0], write_mib_s=1, peak_write_mib_s=peak_mib_s)
+    return [finding.subjects for finding in found(design, "NE26")]
+
+
+@pytest.mark.parametrize("san", SanProtocol)
+@pytest.mark.parametrize("nodes", [("p1",), ("p1", "p2")])
+def test_two_host_ports_of_1_gbit_carry_238_mib_s(san, nodes):
+    design = with_ports(san, 4)
+    for node in map(design.node, nodes):
+        ports = tuple(port if port.teamed else port.evolve(rate_mbit=1000) for port in node.ports)
+        design = changed(design, "nodes", node.id, ports=ports, hba_rate_mbit=1000)
+
+    assert (too_slow(design, 238), too_slow(design, 239)) == ([], [nodes])
+
+
+@pytest.mark.parametrize("san", SanProtocol)
+def test_two_array_ports_of_1_gbit_carry_119_mib_s_for_each_of_two_volumes(san):
+    design = changed_all(with_ports(san, 2), "san_links", rate_mbit=1000)
+
+    assert (too_slow(design, 119), too_slow(design, 120)) == ([], [("array-p",)])

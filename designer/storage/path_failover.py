@@ -1,0 +1,53 @@
+"""The I/O pause while MPIO leaves a failed iSCSI path (docs/networks.md#iscsi)."""
+
+from collections.abc import Callable
+from functools import cache
+
+from designer.base.texts import Message, msg
+from designer.base.units import US_PER_MS, US_PER_S, duration_text
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.reference import limits
+from designer.topology.down import Down
+from designer.topology.links import Links
+from designer.topology.reach import reach_in
+
+
+def path_pause_us(design: Design) -> int:
+    """Return the length of the pause. A request that times out is retried on another path, so it is never downtime."""
+    return min(limits.PATH_FAILOVER_S.value * US_PER_S, design.cluster.timings.disk_io_timeout_ms * US_PER_MS)
+
+
+def path_pause_text(pause_us: int) -> Message | None:
+    if not pause_us:
+        return None
+    return msg("I/O pauses for {time} (assumed) until MPIO uses another iSCSI path.", time=duration_text(pause_us))
+
+
+def path_changes(design: Design, before: Down, after: Down) -> Callable[[str, str], bool]:
+    """Return a predicate of a VM and its node: whether one of its volumes loses a path in use, and keeps another.
+
+    A node uses its own site's array while it reaches that. The pause after an array's failure is the product's.
+    """
+    old, new = reach_in(design, before), reach_in(design, after)
+
+    @cache
+    def changes(arrays: frozenset[str], node_id: str) -> bool:
+        node = design.node(node_id)
+        had, has = _paths(old, node, arrays - after.arrays), _paths(new, node, arrays)
+        near = {path for path in had if design.site_of(path[0]) == node.site}
+        return node_id not in after.nodes and bool(has) and not has.issuperset(near or had)
+
+    return lambda vm_id, node_id: any(changes(design.lun(key).arrays, node_id) for key in design.vm(vm_id).luns)
+
+
+def _paths(links: Links[bool], node: Node, arrays: frozenset[str]) -> set[tuple[str, int, bool]]:
+    """Return the working paths as (array, fabric, whether none of the site's host paths has failed)."""
+    reached = links.host_paths(node)
+    return {
+        (link.array, fabric, links.up("paths", node.site))
+        for link in links.design.san_links_of(node.id)
+        if link.array in arrays and reached[link.array]
+        for fabric, works in enumerate(links.iscsi_paths(node, link))
+        if works
+    }
