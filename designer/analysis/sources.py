@@ -467,6 +467,18 @@ SOURCES: dict[str, Source] = {
         "HPE: NimbleOS help, Timeout Values",
         "infosight.hpe.com/InfoSight/media/cms/active/public/pubs_NimbleOS_5.0.x_Help.whz/wbi1486590879561.html",
     ),
+    "S440": Source(
+        "Microsoft: Set up IP addressing to connect to a secondary on-premises site after failover",
+        "learn.microsoft.com/azure/site-recovery/hyper-v-vmm-networking",
+    ),
+    "S441": Source(
+        "Microsoft: Site Recovery Deployment Planner report for Hyper-V, initial replication batching",
+        "learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report",
+    ),
+    "S442": Source(
+        "Microsoft: Msvm_ReplicationSettingData class",
+        "learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata",
+    ),
 }
 
 

@@ -1,16 +1,18 @@
 """How the VMs change site on purpose, and what the link between the sites must offer."""
 
-from math import ceil
+from math import ceil, fsum
 
+from designer.analysis.figures.migration_estimate import moves_of
 from designer.assessment.blackout import worst_blackout
 from designer.assessment.demand import Demand
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit
+from designer.model.site import SiteRole
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_load
 from designer.resilience.failover.replica_failover import planned_failovers
@@ -19,11 +21,15 @@ from designer.storage.selection import protected_volumes
 
 @record
 class SiteSwitch:
-    """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible."""
+    """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible.
+
+    ``total_s`` is the time to move all VMs of the primary site, one after another.
+    """
 
     is_live: bool
     downtime_s: float | None
     reason: Message
+    total_s: float = 0
 
 
 @record
@@ -38,18 +44,33 @@ class LinkNeed:
 def site_switch(design: Design) -> SiteSwitch | None:
     """Return None for a single site."""
     if design.replica is None:
-        blackout = worst_blackout(design)
-        return None if design.is_single_site else SiteSwitch(True, blackout.time_s, blackout.reason)
+        if design.is_single_site:
+            return None
+        blackout, home = worst_blackout(design), design.site_with_role(SiteRole.PRIMARY)
+        return SiteSwitch(True, blackout.time_s, blackout.reason, evacuation_s(design, home.id) if home else 0)
     stages = planned_failovers(clusters_of(design)).values()
     if not stages:
         return SiteSwitch(False, None, msg("No replica is kept current, so a planned failover is impossible."))
-    slowest = max(stages, key=lambda stage: stage.downtime_us)
-    reason = msg(
-        "Each VM shuts down, sends its last changes and boots at the other site. No data is lost; the {time} of "
-        "downtime rest on assumed times.",
-        time=duration_text(slowest.downtime_us),
+    longest_us, total_us = max(stage.downtime_us for stage in stages), max(stage.end_us for stage in stages)
+    reason = sentences(
+        msg(
+            "Each VM in turn shuts down, sends its last changes and boots at the other site. No data is lost. With the "
+            "assumed times, a VM is down for up to {time}, and the whole switch takes {total}.",
+            time=duration_text(longest_us),
+            total=duration_text(total_us),
+        ),
+        msg("A VM that depends on static DNS records or firewall rules is unreachable until the end.")
+        if design.replica.changes_addresses
+        else None,
     )
-    return SiteSwitch(False, seconds(slowest.downtime_us), reason)
+    return SiteSwitch(False, seconds(longest_us), reason, seconds(total_us))
+
+
+def evacuation_s(design: Design, site_id: str) -> float:
+    """Estimate the time to live-migrate the VMs of a site to the other, one after another."""
+    moves = moves_of(design)
+    across = (moves.across(vm) for vm in design.vms if design.node(vm.node).site == site_id)
+    return fsum(move.total_s for move in across if move is not None)
 
 
 def link_need(design: Design, demand: Demand) -> LinkNeed | None:

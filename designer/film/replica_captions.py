@@ -3,13 +3,14 @@
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import US_PER_MS, duration_text, exact_duration_text
+from designer.base.units import duration_text
 from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of
+from designer.resilience.failover.replica_failover import network_change_us
 
 
 def protection_texts(state: ClusterState) -> tuple[Message, ...]:
@@ -60,13 +61,14 @@ def _own_reason(title: Message) -> Callable[[Design, Passage], Caption]:
 
 def _boots(design: Design, _passage: Passage) -> Caption:
     clusters = clusters_of(design)
-    pace = exact_duration_text(clusters.settings.failover_ms * US_PER_MS)
     title = msg("The replicas boot at {site}", site=clusters.standby.sites[0].name)
-    return title, msg("One VM is failed over every {time}, in order of priority.", time=pace)
+    return title, msg("The VMs are failed over one after another, in order of priority.")
 
 
 def _addresses(design: Design, _passage: Passage) -> Caption:
-    time = duration_text(clusters_of(design).settings.readdress_ms * US_PER_MS)
+    time = duration_text(network_change_us(clusters_of(design)))
+    if clusters_of(design).moves_subnet:
+        return msg("The VMs' subnet is moved"), msg("The gateway and the routes are assumed to take {time}.", time=time)
     return msg("Clients find the new IP addresses"), msg("DNS and caches are assumed to take {time}.", time=time)
 
 

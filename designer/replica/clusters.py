@@ -17,7 +17,7 @@ from designer.model.array import LunCopy, LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.layout import Layout
-from designer.model.link import Network, WitnessPath
+from designer.model.link import Network, NetworkRole, WitnessPath
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.replica import ReplicaSettings
@@ -68,6 +68,14 @@ class Clusters:
     @cached_property
     def replicated(self) -> tuple[VirtualMachine, ...]:
         return replicated_vms(self.design)
+
+    @cached_property
+    def moves_subnet(self) -> bool:
+        """Whether the VMs keep their addresses in a subnet that is at one site at a time, and moves whole (S440)."""
+        networks, links = self.design.networks, self.design.network_links
+        guests = [it for it in networks if it.is_for_vms] or [it for it in networks if NetworkRole.CLIENT in it.roles]
+        bridged = (net.stretched and any(net.id in it.networks or not it.networks for it in links) for net in guests)
+        return not self.settings.changes_addresses and not (guests and all(bridged))
 
     def broker_name(self, cluster: Design) -> str:
         """Return the name of the cluster's Replica Broker, or that of a single host, which needs none (S272)."""

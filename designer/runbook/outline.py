@@ -1,21 +1,20 @@
 """The runbook's procedures and their expected times, from verdicts and migration estimates, without a simulation."""
 
 from collections.abc import Iterator
-from math import fsum
 
-from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effects import effect_of
+from designer.assessment.site_link import evacuation_s
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_S, duration_text
+from designer.base.units import duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.forcing import WHEN_QUORUM, WHEN_STORAGE
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE
-from designer.runbook.timing.rehearsal import SitePair, cut_of, ends_of
+from designer.runbook.timing.rehearsal import cut_of, ends_of
 from designer.runbook.two_clusters.setup import replication_procedure
 from designer.runbook.unstretched import has_replication, operating_procedures
 from designer.storage.racks import SiteText, worded_for
@@ -40,7 +39,7 @@ def outline(design: Design) -> Iterator[ProcedureOutline]:
     if ends is None or not design.vms:
         return
     home, other = ends.home.name, ends.other.name
-    moving_us = evacuation_us(design, ends)
+    moving_us = microseconds(evacuation_s(design, ends.home.id))
     moving = duration_text(moving_us)
     yield ProcedureOutline(
         msg("Move the VMs to {site}", site=other),
@@ -80,13 +79,6 @@ def _unstretched(design: Design) -> Iterator[ProcedureOutline]:
     for procedure in (*setting_up, *operating_procedures(design, dialect)):
         time = msg("about {time}", time=duration_text(procedure.time_us)) if procedure.time_us else None
         yield ProcedureOutline(procedure.title, procedure.about[0], time)
-
-
-def evacuation_us(design: Design, ends: SitePair) -> int:
-    """Estimate the time to live-migrate the VMs of the home site to the other site, one after another."""
-    moves = moves_of(design)
-    across = (moves.across(vm) for vm in design.vms if design.node(vm.node).site == ends.home.id)
-    return round(fsum(move.total_s for move in across if move is not None) * US_PER_S)
 
 
 def _outage(design: Design, event: str) -> Message:

@@ -14,6 +14,8 @@ from designer.model.link import SanProtocol
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import StartPriority
 from designer.planning.network.addresses import addressed_clusters
+from designer.replica.clusters import clusters_of
+from designer.runbook.two_clusters.setup import copies_at_once
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.unstretched import replicated, single_site
@@ -51,7 +53,7 @@ def story(shape: str) -> dict[str, Result]:
         "fail": {"Fail": "site-p"},
         "refused": {"Run": "Loss", "At": "accepts the loss", "Answer": "no", **standby},
         "too large": {"Type": "Set-MockTooLarge 'VM-03'"},
-        "partly": {"Run": "Loss", "At": "replicas are running", "Answer": "no", **standby},
+        "partly": {"Run": "Loss", "At": "failed over are running", "Answer": "no", **standby},
         "fits": {"Type": "Set-MockTooLarge ''"},
         "loss": {"Run": "Loss", "From": 3, **standby},
         "repair": {"Repair": True},
@@ -174,6 +176,31 @@ def test_a_crashed_nodes_vms_are_resynchronized_on_their_new_node() -> None:
 
     assert not acts["stale"].changes
     assert acts["resync"].changes == ["changed: resynchronized VM-01 on P2"]
+
+
+def test_a_partial_failover_and_its_way_back_leave_the_running_vms_alone(tmp_path: Path) -> None:
+    acts = {
+        "set up": {"Run": "BuildReplication", "On": "P1"},
+        "off": {"Type": "Stop-VM -ComputerName 'P1' -Name 'VM-01' -TurnOff"},
+        "partial": {"Run": "Partial", "On": "S1", "IsResumed": True},
+        "protect": {"Run": "Protect", "On": "P1"},
+        "home": {"Run": "Return", "On": "P1"},
+    }
+    first, _, partial, protect, home = perform(design_of("3+2"), acts, tmp_path).values()
+
+    assert [partial.error, protect.error, home.error] == [None] * 3
+    assert done(partial, "VM-01") == ["failed over at S", "started at S", "completed at S"]
+    assert all(" VM-01 on " in change for change in partial.changes + protect.changes + home.changes)
+    assert home.vms == first.vms
+
+
+def test_first_copies_over_a_slow_link_wait_for_each_other(tmp_path: Path) -> None:
+    design = replicated(2, 2, vms=8, link_mbit=6)
+    result = perform(design, {"set up": {"Run": "BuildReplication", "On": "P1"}}, tmp_path)["set up"]
+    at_once = [int(event.removeprefix("copying: ")) for event in result.events if event.startswith("copying")]
+
+    assert (result.error, len(at_once)) == (None, 8)
+    assert max(at_once) == copies_at_once(clusters_of(design)) < 8
 
 
 def test_an_earlier_point_replaces_the_latest_before_the_failover_is_completed(tmp_path: Path) -> None:

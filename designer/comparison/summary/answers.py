@@ -166,7 +166,9 @@ def site_switch(variant: Assessment) -> OverviewAnswer:
     if switch.downtime_s is None:
         return OverviewAnswer(msg("Not possible"), switch.reason, None, Judgement.DOUBTFUL)
     text = msg("Live migration") if switch.is_live else msg("Shutdown and boot")
-    return OverviewAnswer(text, switch.reason, msg("{time} for each VM", time=time_text(switch.downtime_s)))
+    each = time_text(switch.downtime_s)
+    both = msg("{time} per VM; {total} in all", time=each, total=time_text(switch.total_s))
+    return OverviewAnswer(text, switch.reason, both if switch.total_s else msg("{time} for each VM", time=each))
 
 
 def link_need(variant: Assessment) -> OverviewAnswer:

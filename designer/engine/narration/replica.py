@@ -22,6 +22,7 @@ NOT_CURRENT = msg("a failure has interrupted replication")
 NOTHING_DOWN = msg("no replicated VM is down")
 NOTHING_REPLICATED = msg("no running VM is replicated")
 RESYNC_DUE = msg("VMs have gone down and must be resynchronized first")
+SUBNET_IN_USE = msg("moving the subnet would cut off the VMs that still run")
 STANDBY_DOWN = msg("the standby site cannot start the replicas")
 
 
@@ -328,17 +329,29 @@ def explain_new_address(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} runs on {node} with a new IP address", vm=vm, node=node),
         msg("Clients reach it once DNS and their caches have the new address."),
-        msg("With its old address, it would be reachable at once."),
+        msg("In a stretched subnet, it would be reachable at once."),
         "assumed",
         StepKind.VM_RUNNING,
     )
 
 
-def explain_reachable(vm: str, outage_us: int) -> Narration:
+def explain_kept_address(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} runs on {node} and waits for its subnet", vm=vm, node=node),
+        msg("The subnet moves as a whole, after the last VM has booted."),
+        msg("In a stretched subnet, it would be reachable at once."),
+        "S440",
+        StepKind.VM_RUNNING,
+    )
+
+
+def explain_reachable(vm: str, outage_us: int, *, moves_subnet: bool = False) -> Narration:
     return Narration(
         msg("Clients reach {vm} after {time} of downtime", vm=vm, time=duration_text(outage_us)),
-        msg("DNS and the clients' caches have its new address."),
-        msg("Clients would still try the old address."),
+        msg("Its subnet is now routed to this site.")
+        if moves_subnet
+        else msg("DNS and the clients' caches have its new address."),
+        msg("Clients would still try the old site."),
         "assumed",
         StepKind.VM_RECONNECTED,
     )

@@ -5,7 +5,6 @@ from collections.abc import Iterable
 
 from designer.base.record import evolve
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_MS
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -52,7 +51,7 @@ class ReplicaFailovers:
         busy = (task for task in primary.state.procedures if task.kind is not ProcedureKind.RETRY)
         if primary.running_nodes and (not primary.quorum.living or any(busy)):
             return
-        down = self._down_vms()
+        down = [] if self._subnet_stays() else self._down_vms()
         if down and not self._is_need_told:
             run.tell(narration.explain_failover_needed(len(down)), Phase.MANUAL)
         self._is_need_told = bool(down)
@@ -71,6 +70,9 @@ class ReplicaFailovers:
         while (regroup := run.standby.state.procedure_of(CLUSTER)) is not None and regroup.stage is not None:
             yield max(regroup.since_us + regroup.stage.duration_us - run.now_us, 1)
         down = self._down_vms()
+        if down and self._subnet_stays():
+            run.tell(narration.explain_failover_rejected(narration.SUBNET_IN_USE), Phase.MANUAL)
+            return
         starts = self._starts(vm.id for vm in down) if run.standby.quorum.living else ()
         if not starts:
             reason = narration.STANDBY_DOWN if down else narration.NOTHING_DOWN
@@ -83,7 +85,7 @@ class ReplicaFailovers:
                     context.put_vm(evolve(context.vm(start.vm), waits_for=Waiting(start.misfit)))
                 else:
                     _hold_off(context, start.vm)
-                    run.begin(self._fail_over(start), start.failed_over_us)
+                    run.begin(self._fail_over(start, start.reachable_us - start.booted_us), start.failed_over_us)
         if lost:
             run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost.items()))
             self._protection.hand_over(lost, ReplicaStatus.FAILED_OVER)
@@ -107,9 +109,9 @@ class ReplicaFailovers:
                         context.conclude(start.vm, RunOutcome.REFUSED)
             self._tell_misfits(starts, Phase.PRE_CHECK)
         self._queued = {start.vm for start in placed}
+        stages = planned_failovers(run.clusters, self._protection.current_load(), (start.vm for start in placed))
         for start in placed:
-            turn_us = start.failed_over_us - run.clusters.settings.failover_ms * US_PER_MS
-            run.begin(self._switch(start, stages[start.vm]), turn_us)
+            run.begin(self._switch(start, stages[start.vm]), stages[start.vm].turn_us)
 
     def refuse(self, reason: Message) -> None:
         with self._run.acting(self._run.primary) as context:
@@ -141,6 +143,10 @@ class ReplicaFailovers:
             (len(misfits) == len(starts), msg("{items}", items=tuple(dict.fromkeys(misfits)))),
         )
         return next((reason for applies, reason in obstacles if applies), None)
+
+    def _subnet_stays(self) -> bool:
+        clusters, primary = self._run.clusters, self._run.primary
+        return clusters.moves_subnet and any(is_serving(primary.vm(vm.id)) for vm in clusters.replicated)
 
     def _down_vms(self) -> list[VmState]:
         primary = self._run.primary
@@ -194,7 +200,7 @@ class ReplicaFailovers:
             words, time_us = narration.explain_reversal(name), stages.reversal_us
             context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
         yield stages.reversal_us
-        yield from self._fail_over(start)
+        yield from self._fail_over(start, stages.readdress_us)
 
     def _may_leave(self, vm_id: str) -> bool:
         primary = self._run.primary
@@ -214,7 +220,7 @@ class ReplicaFailovers:
         if run.primary.plan.group(vm_id) is None:
             self.power_on(run.primary, (vm_id,))
 
-    def _fail_over(self, start: ReplicaStart) -> Story:
+    def _fail_over(self, start: ReplicaStart, readdress_us: int) -> Story:
         """Make the replica the VM, boot it, and wait until clients find it."""
         run, standby, vm_id = self._run, self._run.standby, start.vm
         old = run.primary.vm(vm_id)
@@ -223,7 +229,7 @@ class ReplicaFailovers:
             replica = evolve(context.vm(vm_id), is_held_off=False, outage_us=old.outage_us)
             context.put_vm(evolve(replica, down_since_us=old.down_since_us, waits_for=None))
             context.own(vm_id, start.node or replica.node)
-        yield from self._boot(standby, vm_id, Phase.ONLINE, readdress_us=start.reachable_us - start.booted_us)
+        yield from self._boot(standby, vm_id, Phase.ONLINE, readdress_us=readdress_us)
 
     def _boot(self, side: Side, vm_id: str, phase: Phase, *, readdress_us: int = 0) -> Story:
         """Boot a VM where it is. If a fault interferes, its cluster takes over."""
@@ -250,7 +256,8 @@ class ReplicaFailovers:
             words = explain_running(name, node, run.now_us - (booted.down_since_us or 0), kept_us=None)
             if readdress_us:
                 context.put_vm(evolve(booted, condition=VmCondition.RUNNING))
-                words = narration.explain_new_address(name, node)
+                explain = narration.explain_kept_address if run.clusters.moves_subnet else narration.explain_new_address
+                words = explain(name, node)
             context.record(
                 words, phase=phase, subject=vm_id, before="starting", after="running", duration_us=readdress_us
             )
@@ -266,7 +273,9 @@ class ReplicaFailovers:
             outage_us = self._run.now_us - vm.down_since_us
             with self._run.acting(side) as context:
                 context.put_vm(evolve(vm, down_since_us=None, outage_us=max(vm.outage_us, outage_us)))
-                words = narration.explain_reachable(side.plan.name(vm_id), outage_us)
+                words = narration.explain_reachable(
+                    side.plan.name(vm_id), outage_us, moves_subnet=self._run.clusters.moves_subnet
+                )
                 context.record(words, phase=Phase.RESUME, subject=vm_id)
 
 

@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
+from designer.replica.clusters import clusters_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
@@ -131,6 +132,8 @@ def replica_assumptions(design: Design) -> Iterator[tuple[Message, Message]]:
     yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
     if settings.changes_addresses:
         yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
+    elif clusters_of(design).moves_subnet:
+        yield msg("The VMs' subnet is moved"), exact_duration_text(settings.move_subnet_ms * 1000)
     yield msg("Change rate"), change_rate_text(design)
 
 

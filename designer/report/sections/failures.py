@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import reduce
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effect import Effect
@@ -36,8 +37,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import Verdict
-from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE
-from designer.runbook.two_clusters.operations import UNPLANNED
+from designer.runbook.recovery import recovery_procedures
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 
@@ -118,12 +118,13 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
 
 
 def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
-    """Name the procedure that starts the VMs which wait for an administrator."""
+    """Name the procedures that start the VMs which wait for an administrator."""
     if not effect.waiting_count:
         return "–"
-    if design.replica is not None and effect.changes_site:
-        return UNPLANNED
-    return FORCE_STORAGE if worse_ending(verdict).quorum.winners else FORCE_QUORUM
+    titles = tuple(recovery_procedures(design, worse_ending(verdict)))
+    return (
+        reduce(lambda first, then: msg("{first}, then {second}", first=first, second=then), titles) if titles else "–"
+    )
 
 
 def _failures_table(variant: AnalysedDesign) -> Table:

@@ -59,7 +59,7 @@ _CHAPTERS = {
     DesignSchedule.CABLES: Chapter.CABLING,
     DesignSchedule.ZONES: Chapter.STORAGE,
 }
-_NEED_FAILBACK = ("Move", "Loss")
+_NEED_FAILBACK = ("Move", "Loss", "Partial")
 """The procedures that leave VMs away from their home nodes and therefore need a failback."""
 
 

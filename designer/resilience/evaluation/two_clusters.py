@@ -85,6 +85,8 @@ def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standb
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
     lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id])]
+    if _subnet_stays(clusters, local):
+        return {}
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
     outcome = Outcome.M_T if standby.quorum.living else Outcome.QT
     decided_us = clusters.design.cluster.timings.manual_decision_ms * US_PER_MS
@@ -108,6 +110,12 @@ def _uncovered(clusters: Clusters, local: Mapping[str, VmVerdict], *, fails_over
     own = {vm.id for vm in clusters.standby.vms if local[vm.id].outcome is not Outcome.N}
     bare = (vm.id for vm in clusters.primary.vms if fails_over and vm.is_vm and not vm.replicated)
     return own.union(vm_id for vm_id in bare if local[vm_id].outcome is Outcome.O)
+
+
+def _subnet_stays(clusters: Clusters, local: Mapping[str, VmVerdict]) -> bool:
+    """Whether VMs that are down cannot fail over, because others still use their subnet at the primary."""
+    are_down = (_stays_down(local[vm.id]) for vm in clusters.replicated if not local[vm.id].never_ran)
+    return clusters.moves_subnet and set(are_down) == {True, False}
 
 
 def _stays_down(vm: VmVerdict) -> bool:
@@ -175,6 +183,9 @@ def _failover_texts(
         if bare
         else None,
         msg("The replicas cannot be started.") if len(left) > len(bare) else None,
+        msg("No VM is failed over, because moving the subnet would cut off those that still run.")
+        if _subnet_stays(clusters, local)
+        else None,
     )
 
 

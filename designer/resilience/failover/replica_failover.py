@@ -8,7 +8,6 @@ from collections.abc import Iterable, Mapping
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS, microseconds
 from designer.model.design import Design
-from designer.model.replica import ReplicaSettings
 from designer.model.write_load import write_load
 from designer.replica.clusters import Clusters
 from designer.replica.links import replica_mbit
@@ -37,40 +36,67 @@ class ReplicaStart:
 
 @record
 class PlannedFailover:
-    """The stages of one VM's planned failover, in their order. It is down for all of them, and loses no data (S271)."""
+    """The stages of one VM's planned failover, in their order. It is down for all of them, and loses no data (S271).
+
+    ``turn_us`` is when its shutdown begins. ``readdress_us`` lasts from its boot until clients reach it.
+    """
 
     shutdown_us: int
     last_changes_us: int
     reversal_us: int
     boot_us: int
     readdress_us: int
+    turn_us: int = 0
 
     @property
     def downtime_us(self) -> int:
         return self.shutdown_us + self.last_changes_us + self.reversal_us + self.boot_us + self.readdress_us
 
+    @property
+    def end_us(self) -> int:
+        return self.turn_us + self.downtime_us
 
-def planned_failovers(clusters: Clusters, load: ReplicaLoad | None = None) -> dict[str, PlannedFailover]:
-    """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval."""
+
+def planned_failovers(
+    clusters: Clusters, load: ReplicaLoad | None = None, vm_ids: Iterable[str] | None = None
+) -> dict[str, PlannedFailover]:
+    """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval.
+
+    The VMs, by default all, go in start order. Each boots while the next shuts down.
+    """
     design, settings, load = clusters.design, clusters.settings, load or replica_load(clusters.design)
     if not load.keeps_up:
         return {}
     writes, total_mib_s = write_load(design), replica_writes(design).average_mib_s
     sending_s = {vm.id: load.catch_up_s(schedule_of(settings, vm).interval_s) for vm in clusters.replicated}
-    return {
-        vm.id: PlannedFailover(
+    moves, turn_us = {}, 0
+    for vm in in_start_order(design, clusters.replicated if vm_ids is None else design.vms_by_id(vm_ids)):
+        moves[vm.id] = move = PlannedFailover(
             stop_us(design, vm),
             microseconds(sending_s[vm.id] * writes.of_vms((vm.id,)).average_mib_s / (total_mib_s or 1)),
             settings.failover_ms * US_PER_MS,
             start_ms(design, vm) * US_PER_MS,
-            _readdress_us(settings),
+            readdress_us=0,
+            turn_us=turn_us,
         )
-        for vm in clusters.replicated
-    }
+        turn_us = move.end_us - move.boot_us
+    reached = _reached_us(clusters, {vm_id: move.end_us for vm_id, move in moves.items()})
+    return {vm_id: evolve(move, readdress_us=reached[vm_id] - move.end_us) for vm_id, move in moves.items()}
 
 
-def _readdress_us(settings: ReplicaSettings) -> int:
+def network_change_us(clusters: Clusters) -> int:
+    """Return the time to direct clients to new addresses or to move the subnet. A stretched subnet needs neither."""
+    settings = clusters.settings
+    if clusters.moves_subnet:
+        return settings.move_subnet_ms * US_PER_MS
     return settings.readdress_ms * US_PER_MS if settings.changes_addresses else 0
+
+
+def _reached_us(clusters: Clusters, booted_us: Mapping[str, int]) -> dict[str, int]:
+    """Return when clients reach each VM. A subnet moves once, after the last boot."""
+    earliest_us = max(booted_us.values(), default=0) if clusters.moves_subnet else 0
+    change_us = network_change_us(clusters)
+    return {vm_id: max(time_us, earliest_us) + change_us for vm_id, time_us in booted_us.items()}
 
 
 def in_cluster(cluster: Design, instant: Instant) -> Instant:
@@ -124,8 +150,9 @@ def failover_starts(
         loads.add(vm, node_id)
         now_us += settings.failover_ms * US_PER_MS
         booted_us = now_us + start_ms(design, vm) * US_PER_MS
-        starts.append(ReplicaStart(vm.id, node_id, now_us, booted_us, booted_us + _readdress_us(settings)))
-    return tuple(starts)
+        starts.append(ReplicaStart(vm.id, node_id, now_us, booted_us))
+    reached = _reached_us(clusters, {start.vm: start.booted_us for start in starts if start.node})
+    return tuple(evolve(start, reachable_us=reached.get(start.vm, 0)) for start in starts)
 
 
 def load_after(design: Design, condition: Condition) -> ReplicaLoad:

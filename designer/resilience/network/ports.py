@@ -3,8 +3,15 @@
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
+from designer.model.reference.limits import PORTS
 from designer.model.replica import ReplicaAuthentication
 from designer.storage.lookup import nodes_replicate
+
+MANAGEMENT_PORTS = msg(
+    "Build and failover also need WinRM and RPC between the sites: {ports}.",
+    ports=tuple(PORTS[use][1].value for use in (PortUse.WINRM, PortUse.RPC, PortUse.DYNAMIC)),
+)
+"""The procedures of Hyper-V Replica manage both clusters from one node."""
 
 PURPOSES = {
     PortUse.HEARTBEAT: msg("Cluster heartbeat"),

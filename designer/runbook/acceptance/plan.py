@@ -20,6 +20,7 @@ from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
+from designer.runbook.recovery import recovery_procedures
 from designer.storage.racks import has_racks
 from designer.topology.carriers import carriers_of
 
@@ -180,14 +181,23 @@ def _failure(design: Design, row: Row) -> tuple[str, Message, Message, Message, 
     effect = effect_of(design, instants, row.verdict)
     method = fault_method(design, instants[0])
     if design.replica is not None:
-        method = sentences(method, _follow_up(effect, row))
+        method = sentences(method, _follow_up(design, effect, row))
     step = msg("{base}\n{range}", base=row.title, range=method)
     others = [vm.vm for vm in row.verdict.vms if vm.uncovered and not vm.never_ran]
     return row.event, step, _expected(effect), _pass_limit(design, effect, others), method
 
 
-def _follow_up(effect: Effect, row: Row) -> Message | None:
-    """Say what an administrator must do, because nothing fails over between two clusters by itself."""
+def _follow_up(design: Design, effect: Effect, row: Row) -> Message | None:
+    """Say what an administrator must do, because nothing fails over between two clusters by itself.
+
+    Protecting the VMs again takes a full copy, so only the test of the whole site completes its failover.
+    """
+    if effect.outcome is Outcome.M_T and not row.event.startswith("site:"):
+        return msg(
+            "Then follow {procedures}, but do not complete the failover. Cancel it with Stop-VMFailover, which "
+            "discards the replicas' new writes. After the repair, direct the clients back and resynchronize.",
+            procedures=tuple(msg("“{name}”", name=title) for title in recovery_procedures(design, row.verdict)),
+        )
     if effect.outcome is Outcome.M_T:
         return msg("Then run an unplanned failover; after the repair, protect the VMs again and fail back.")
     if row.verdict.resync_due:

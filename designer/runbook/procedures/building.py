@@ -58,6 +58,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
         *((*features, *networking) if networking else ()),
         *hosts.domain_steps(design),
         *iscsi_steps(design, dialect),
+        *hosts.multipath_step(design, dialect),
     )
     if is_plain_host(design):
         about = msg("Builds the Hyper-V host {name} as designed. It is in no cluster.", name=design.nodes[0].name)

@@ -3,15 +3,17 @@
 from collections.abc import Iterator, Sequence
 
 from designer.assessment.effects import FailureKind, single_effects
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
+from designer.replica.clusters import clusters_of
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE, forcing_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
+    PARTIAL,
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
@@ -76,7 +78,7 @@ def _node_failure(design: Design, production: Design) -> RunbookProcedure:
             seen=msg("The failed node's VMs run on the other nodes."),
             notes=(
                 msg("The cluster restarts them automatically, as far as its memory allows."),
-                *((resync,) if design.replica else ()),
+                *((resync, *_if_no_room(design)) if design.replica else ()),
             ),
         ),
         RunbookStep(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
@@ -105,7 +107,13 @@ def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
     about = [msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")]
     if design.replica:
         about.append(msg("Each cluster has its own quorum, so the loss of one site does not stop the other."))
-    return RunbookProcedure("Quorum", FORCE_QUORUM, tuple(about), steps)
+    return RunbookProcedure("Quorum", FORCE_QUORUM, (*about, *_if_no_room(design)), steps)
+
+
+def _if_no_room(design: Design) -> Iterator[Message]:
+    clusters = clusters_of(design)
+    if design.replica and clusters.replicated and clusters.standby.nodes and not clusters.moves_subnet:
+        yield msg("For VMs that find no room, continue with “{procedure}”.", procedure=PARTIAL)
 
 
 def _storage(design: Design, cluster: Design) -> RunbookProcedure:

@@ -18,7 +18,7 @@ from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, Instruction, commands_of
 from designer.runbook.provisioning.addressing import address_points
-from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, FORCE_STORAGE, RunbookCommand, RunbookStep, StaffRole
+from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.arbitration import arbitration_of, lacks_preference
@@ -52,7 +52,7 @@ class ActiveActiveSteps(StorageSteps):
             )
             step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
             yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
-        yield _multipath_step(design, dialect)
+        yield _mapping_step(design)
 
     def change_preference(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
         """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
@@ -127,9 +127,7 @@ class ActiveActiveSteps(StorageSteps):
             yield _until_in_sync(step, design, mirrored, mirrors)
 
 
-def _multipath_step(design: Design, dialect: Dialect) -> RunbookStep:
-    """Build the step that installs MPIO, without which a node sees each path as a disk of its own."""
-    verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
+def _mapping_step(design: Design) -> RunbookStep:
     uniform = any(design.array(link.array).site != design.node(link.node).site for link in design.san_links)
     seen = msg("Each volume appears once in Disk Management, with all of its paths.")
     mapping = (
@@ -137,22 +135,8 @@ def _multipath_step(design: Design, dialect: Dialect) -> RunbookStep:
         if uniform
         else msg("Map every volume to each node on the array of its own site only.")
     )
-    if design.uses_iscsi:  # MPIO came with the initiator
-        title = msg("Map the volumes to the nodes")
-        return RunbookStep(title, seen=seen, points=(mapping,), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
-    return RunbookStep(
-        msg("Configure MPIO on every node"),
-        (RunbookCommand(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
-        seen=seen,
-        points=(
-            msg(
-                "After the command below, claim the arrays' devices for MPIO and set the load balancing policy as "
-                "the vendor's guide describes. Restart the node."
-            ),
-            mapping,
-        ),
-        runs_on=EVERY_NODE,
-    )
+    title = msg("Map the volumes to the nodes")
+    return RunbookStep(title, seen=seen, points=(mapping,), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
 
 
 def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:

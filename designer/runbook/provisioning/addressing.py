@@ -9,6 +9,7 @@ from designer.model.link import Network
 from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan
 from designer.planning.network.hosts import host_networks
 from designer.planning.network.routing import TRANSIT, Router, planned_networks, routed_by, transits_of
+from designer.replica.clusters import clusters_of
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
@@ -34,12 +35,39 @@ def proposal_step(design: Design) -> Iterator[RunbookStep]:
         )
 
 
-def routing_step(design: Design) -> Iterator[RunbookStep]:
-    """Yield the step that gives the switches and the core routers their interfaces and routes."""
+def routing_step(design: Design, whole: Design | None = None) -> Iterator[RunbookStep]:
+    """Yield the steps that give the switches and the core routers their interfaces and routes.
+
+    If the design is the standby of ``whole``, the gateway of a subnet that moves at failover stays down.
+    """
+    clusters = clusters_of(whole or design)
+    waits = clusters.moves_subnet and design.node_ids <= clusters.standby.node_ids
+    idle = [network for network in design.networks if waits and network.is_for_vms]
+    yield from _live_routing_step(design, idle)
+    if waits:
+        yield RunbookStep(
+            msg("Prepare the VMs' gateway, and leave it shut down"),
+            seen=msg("The interface is down at this site, and the subnet is routed only to the primary site."),
+            points=tuple(
+                msg("Keep shut down until a failover: {interface}", interface=text)
+                for network in (idle if design.switches else ())
+                for text in _core_gateways(address_plan(design), network)
+            ),
+            notes=() if idle else (msg("The VMs need a subnet without hosts, because it moves with them."),),
+            references=("S440",),
+            owner=StaffRole.NETWORK,
+            runs_on=NETWORK_DEVICES,
+        )
+
+
+def _live_routing_step(design: Design, idle: list[Network]) -> Iterator[RunbookStep]:
     if not design.switches:
         return
     plan = address_plan(design)
-    items: tuple[tuple[str | Message, Message], ...] = (*_switch_routing(design, plan), *_core_routing(design, plan))
+    items: tuple[tuple[str | Message, Message], ...] = (
+        *_switch_routing(design, plan),
+        *_core_routing(design, plan, idle),
+    )
     if points := tuple(msg("{name}: {value}", name=name, value=text) for name, text in items):
         yield RunbookStep(
             msg("Configure the gateways and routes"),
@@ -143,12 +171,16 @@ def _switch_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[str, Me
             yield pair, msg("default route through {router}.", router=str(plan.routers[TRANSIT, site]))
 
 
-def _core_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[Message, Message]]:
+def _core_gateways(plan: AddressPlan, network: Network) -> Iterator[Message]:
+    own = {plan.subnets[key].subnet: router for key, router in plan.routers.items() if key[0] == network.id}
+    return (_gateway(network, router, subnet) for subnet, router in own.items())
+
+
+def _core_routing(design: Design, plan: AddressPlan, idle: list[Network]) -> Iterator[tuple[Message, Message]]:
     core = msg("Core routers")
-    for network in routed_by(design, Router.CORE):
-        own = {plan.subnets[key].subnet: router for key, router in plan.routers.items() if key[0] == network.id}
+    for network in (network for network in routed_by(design, Router.CORE) if network not in idle):
         shared = msg("A router at each site holds it.") if network.stretched and design.is_stretched else None
-        yield from ((core, sentences(_gateway(network, router, subnet), shared)) for subnet, router in own.items())
+        yield from ((core, sentences(text, shared)) for text in _core_gateways(plan, network))
     if reached := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:
         for (via, site), hop in plan.next_hops.items():
             if via == TRANSIT:

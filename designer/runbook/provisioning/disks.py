@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from operator import is_
 
 from designer.base.memoize import memoize
-from designer.base.texts import msg, msg_n
+from designer.base.texts import msg, msg_n, sentences
 from designer.model.array import LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
@@ -89,15 +89,16 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         if mirrored_volumes(design)
         else msg("Present the writable copies first, and each copy to the nodes of its own site only.")
     )
+    labels = [
+        msg("{lun}: use the label “{label}”.", lun=lun.name, label=label)
+        for lun in design.luns
+        if (label := volume_labels(design)[lun.id]) != lun.name
+    ]
     yield RunbookStep(
         msg("Present the LUNs and format them"),
         commands,
         seen=msg("Every LUN has one volume, labelled with its name unless another label is given."),
-        points=tuple(
-            msg("{lun}: use the label “{label}”.", lun=lun.name, label=label)
-            for lun in design.luns
-            if (label := volume_labels(design)[lun.id]) != lun.name
-        ),
+        points=(sentences(*labels),) if labels else (),
         notes=(
             *(() if design.is_single_site else (presenting,)),
             how,

@@ -56,6 +56,22 @@ def domain_steps(design: Design) -> Iterator[RunbookStep]:
     )
 
 
+def multipath_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
+    """Yield the step that installs MPIO for Fibre Channel. Even one adapter has a path to each storage processor."""
+    if design.san_links and not design.uses_iscsi:
+        verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
+        claiming = msg(
+            "After the command below, claim the arrays' devices for MPIO and set the load balancing policy as "
+            "the vendor's guide describes. Restart the node."
+        )
+        yield RunbookStep(
+            msg("Configure MPIO on every node"),
+            (RunbookCommand(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
+            points=(claiming,),
+            runs_on=EVERY_NODE,
+        )
+
+
 def switch_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that creates the virtual switch of each node without ports, on its adapter for clients."""
     title, rows, manual = msg("Create the virtual switch"), [], []

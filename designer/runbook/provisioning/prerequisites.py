@@ -40,7 +40,7 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
     if points := tuple(_network_points(design)):
         yield RunbookStep(msg("Prepare the networks"), points=points, owner=StaffRole.NETWORK, runs_on=NETWORK_DEVICES)
     yield from switch_steps(design, whole)
-    yield from routing_step(design)
+    yield from routing_step(design, whole)
     yield from fabric_steps(design)
     if points := tuple(_storage_points(design)):
         yield RunbookStep(

@@ -145,10 +145,15 @@ def planned_failover(clusters: Clusters, source: Design, target: Design) -> Runb
     )
 
 
-def unplanned_failover(standby: Design) -> RunbookCommand:
-    """A VM that cannot start must not hold up the others."""
+def unplanned_failover(standby: Design, running: Design | None = None) -> RunbookCommand:
+    """A VM that cannot start must not hold up the others. Those that are not off in the ``running`` cluster stay."""
+    sparing = (
+        "$Staying = @($Sources | Where-Object { $_.State -ne 'Off' } | ForEach-Object { $_.Name })",
+        "$VMs = @($VMs | Where-Object { $Staying -notcontains $_.Name })",
+    )
     return command(
         *find_vms(standby),
+        *((*find_vms(running, "Sources"), *sparing) if running else ()),
         *for_vms(
             "$_.ReplicationMode -eq 'Replica' -and $_.State -eq 'Off'",
             "try {",
@@ -191,8 +196,12 @@ def reverse_after_loss(clusters: Clusters) -> RunbookCommand:
     )
 
 
-def first_copy(cluster: Design) -> RunbookCommand:
-    ready = for_vms("$_.ReplicationState -eq 'ReadyForInitialReplication'", "Start-VMInitialReplication -VM $VM")
+def first_copy(cluster: Design, at_once: int | None) -> RunbookCommand:
+    copying = "Get-VM -ComputerName $Hosts | Where-Object { $_.ReplicationState -eq 'InitialReplicationInProgress' }"
+    waiting = (f"while (@({copying}).Count -ge {at_once}) {{ Start-Sleep -Seconds 60 }}",) if at_once else ()
+    ready = for_vms(
+        "$_.ReplicationState -eq 'ReadyForInitialReplication'", *waiting, "Start-VMInitialReplication -VM $VM"
+    )
     return command(*find_vms(cluster), *ready, source="S273")
 
 

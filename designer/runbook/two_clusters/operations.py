@@ -13,18 +13,28 @@ from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.cluster.host_fit import Misfit, misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
-from designer.resilience.failover.replica_failover import planned_failovers
+from designer.resilience.failover.replica_failover import network_change_us
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.steps import ANY_NODE, RunbookProcedure, RunbookStep, StaffRole, name_of
+from designer.runbook.steps import (
+    ANY_NODE,
+    FORCE_QUORUM,
+    NETWORK_DEVICES,
+    PARTIAL,
+    UNPLANNED,
+    RunbookProcedure,
+    RunbookStep,
+    StaffRole,
+    name_of,
+)
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, show
-from designer.runbook.two_clusters.setup import EVERY_VM_REPLICATES, copy_wait
+from designer.runbook.two_clusters.setup import EVERY_VM_REPLICATES, batch_note, copies_at_once, copy_wait
 
 HEALTH, TEST, RESYNC = msg("Check replication health"), msg("Test failover"), msg("Resume or resynchronize replication")
-PLANNED, UNPLANNED, PROTECT = msg("Planned failover"), msg("Unplanned failover"), msg("Protect the VMs again")
-FAILBACK = msg("Failback")
+PLANNED, PROTECT, FAILBACK = msg("Planned failover"), msg("Protect the VMs again"), msg("Failback")
 _RUNNING = msg("Every replicated VM is running and accessible to its users.")
+_STARTED = msg("The VMs that were failed over are running.")
 _OUTAGE_H = 4
 """The outage of the link for which the time to catch up is given."""
 
@@ -38,7 +48,9 @@ def replica_procedures(clusters: Clusters) -> Iterator[RunbookProcedure]:
     yield run_from(primary, _health(clusters))
     yield run_from(standby, _test(standby))
     yield run_from(both, _planned(clusters, RunbookProcedure("Move", PLANNED, (moving,)), primary, standby))
-    yield run_from(standby, _unplanned(clusters))
+    yield run_from(standby, unplanned := _unplanned(clusters))
+    if not clusters.moves_subnet:
+        yield run_from(both if is_single_host(standby) else standby, _partial(clusters, unplanned))
     yield run_from(both, _protect(clusters))
     yield run_from(both, _planned(clusters, RunbookProcedure("Return", FAILBACK, (returning,)), standby, primary))
     yield run_from(primary, _link_failure(clusters))
@@ -148,11 +160,8 @@ def _test(standby: Design) -> RunbookProcedure:
 
 
 def _planned(clusters: Clusters, heading: RunbookProcedure, source: Design, target: Design) -> RunbookProcedure:
-    """Each VM boots while the next one is moved."""
-    switch, time_us, moved_us = site_switch(clusters.design), 0, 0
-    for stages in planned_failovers(clusters).values():
-        time_us = max(time_us, moved_us + stages.downtime_us)
-        moved_us += stages.shutdown_us + stages.last_changes_us + stages.reversal_us
+    switch = site_switch(clusters.design)
+    time_us = microseconds(switch.total_s) if switch else 0
     steps = (
         RunbookStep(
             msg("Check the health of replication"),
@@ -168,11 +177,11 @@ def _planned(clusters: Clusters, heading: RunbookProcedure, source: Design, targ
             msg("Fail over the VMs to {name}, one at a time", name=name_of(target)),
             (commands.planned_failover(clusters, source, target),),
             (show(target),),
-            sentences(_RUNNING, EVERY_VM_REPLICATES),
-            time_us or None,
+            sentences(_STARTED, EVERY_VM_REPLICATES),
+            time_us - network_change_us(clusters) if time_us else None,
             notes=(switch.reason,) if switch else (),
         ),
-        *_address_step(clusters),
+        *_address_step(clusters, source, target),
     )
     return replace(heading, steps=steps, time_us=time_us or None)
 
@@ -228,17 +237,15 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
             msg("Fail over and start the replicas"),
             (commands.unplanned_failover(standby),),
             (show(standby),),
-            msg("The replicas are running, and their applications have been checked."),
-            notes=(
-                msg("If only some VMs are down, name only those in $VMNames."),
-                *_left_off(clusters, effect.misfits),
-            ),
+            _STARTED,
+            notes=(*_left_off(clusters, effect.misfits),),
         ),
-        *_address_step(clusters),
+        *_address_step(clusters, clusters.primary, standby),
         *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),
         RunbookStep(
             msg("Complete the failover"),
             (commands.complete_failover(standby),),
+            points=(msg("The applications have been checked."),),
             notes=(
                 msg("This deletes the recovery points, and the failover can no longer be cancelled."),
                 msg("The VMs are unprotected until “{procedure}” is done.", procedure=PROTECT),
@@ -246,7 +253,40 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
         ),
     )
     about = msg("When the VMs cannot run at {site}, because the site, its nodes or its storage failed.", site=site.name)
-    return RunbookProcedure("Loss", UNPLANNED, (about,), steps, effect.outage_us or None)
+    some = msg("If some VMs can still run there, use “{procedure}” instead.", procedure=PARTIAL)
+    if clusters.moves_subnet:
+        some = msg("The VMs share a subnet, so fail over all of them or none.")
+    return RunbookProcedure("Loss", UNPLANNED, (about, some), steps, effect.outage_us or None)
+
+
+def _partial(clusters: Clusters, unplanned: RunbookProcedure) -> RunbookProcedure:
+    """Follow the unplanned failover, but leave the primary running and spare its VMs."""
+    primary, standby = clusters.primary, clusters.standby
+    decision, checking, starting, *rest = unplanned.steps
+    in_a_cluster = (
+        msg("If the cluster had stopped, “{procedure}” is done; one decision covers both.", procedure=FORCE_QUORUM),
+        msg("The roles of those VMs are stopped in Failover Cluster Manager, so that no returning node starts them."),
+    )
+    points = (
+        msg("The VMs that cannot run on {name} are turned off. Leave the others running.", name=name_of(primary)),
+        *(() if is_single_host(primary) else in_a_cluster),
+        msg("VMs that are off on purpose are left out of $VMNames."),
+    )
+    decision = replace(decision, points=points, notes=(), seen=None)
+    starting = RunbookStep(
+        msg("Fail over only the VMs that are off"),
+        (commands.unplanned_failover(standby, primary),),
+        starting.looks,
+        _STARTED,
+        notes=(
+            msg(
+                "Without the link, name only those VMs in $VMNames and use the commands of “{procedure}”.",
+                procedure=UNPLANNED,
+            ),
+        ),
+    )
+    about = msg("When some VMs run at {site}, but the others cannot.", site=primary.sites[0].name)
+    return RunbookProcedure("Partial", PARTIAL, (about,), (decision, checking, starting, *rest))
 
 
 def _left_off(clusters: Clusters, misfits: tuple[Misfit, ...]) -> Iterator[Message]:
@@ -260,12 +300,31 @@ def _left_off(clusters: Clusters, misfits: tuple[Misfit, ...]) -> Iterator[Messa
         )
 
 
-def _address_step(clusters: Clusters) -> Iterator[RunbookStep]:
-    if clusters.settings.changes_addresses:
+def _address_step(clusters: Clusters, source: Design, target: Design) -> Iterator[RunbookStep]:
+    old, new, time_us = source.sites[0].name, target.sites[0].name, network_change_us(clusters) or None
+    if clusters.moves_subnet:
+        yield RunbookStep(
+            msg("Move the VMs' subnet to {site}", site=new),
+            seen=msg("Clients reach the VMs by name."),
+            time_us=time_us,
+            points=(
+                msg(
+                    "At {site}, shut down the VMs' gateway and withdraw its route. If the site is down, make sure that "
+                    "neither returns with it.",
+                    site=old,
+                ),
+                msg("At {site}, enable the gateway, advertise the subnet and apply its firewall rules.", site=new),
+            ),
+            notes=(msg("Whatever stays in this subnet at {site} is cut off.", site=old),),
+            references=("S440",),
+            owner=StaffRole.NETWORK,
+            runs_on=NETWORK_DEVICES,
+        )
+    elif clusters.settings.changes_addresses:
         yield RunbookStep(
             msg("Direct the clients to the new addresses"),
             seen=msg("Clients reach the VMs by name."),
-            time_us=clusters.settings.readdress_ms * US_PER_MS or None,
+            time_us=time_us,
             points=(msg("Update the DNS records that are not dynamic, the firewalls and the load balancers."),),
             owner=StaffRole.NETWORK,
         )
@@ -279,7 +338,7 @@ def _protect(clusters: Clusters) -> RunbookProcedure:
             (commands.turn_off_old(clusters),),
             (show(primary),),
             msg("Every VM that has been failed over is Off here."),
-            points=(msg("Keep the VMs' networks at this site cut off from the clients until this step is done."),),
+            points=(msg("Keep the old VMs cut off from the clients until this step is done."),),
             notes=(msg("The returning nodes may start their old VMs automatically."),),
             is_condition=True,
         ),
@@ -292,12 +351,17 @@ def _protect(clusters: Clusters) -> RunbookProcedure:
         ),
         RunbookStep(
             msg("Reverse the replication"),
-            (commands.complete_failover(standby), commands.reverse_after_loss(clusters), commands.first_copy(standby)),
+            (
+                commands.complete_failover(standby),
+                commands.reverse_after_loss(clusters),
+                commands.first_copy(standby, copies_at_once(clusters)),
+            ),
             (show(standby),),
             EVERY_VM_REPLICATES,
             copy_us,
             notes=(
                 msg("The time is that of a full copy."),
+                *batch_note(clusters),
                 msg(
                     "If the old VMs were destroyed, rebuild the site without them. Then remove each VM's replication "
                     "and enable it again towards {name}.",

@@ -12,7 +12,9 @@ from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
 from designer.replica.clusters import Clusters, each_cluster, is_single_host
 from designer.replica.links import replica_links
-from designer.replica.sizing import FIRST_COPY_NOTE, ReplicationSchedule, replica_load, schedules
+from designer.replica.sizing import FIRST_COPY_NOTE, ReplicationSchedule, disks_gib, replica_load, schedules
+from designer.resilience.failover.replica_logs import seconds_until_full
+from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
@@ -169,19 +171,43 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         *_placement_step(clusters),
         RunbookStep(
             msg("Send the first copy"),
-            (commands.first_copy(primary),),
+            (commands.first_copy(primary, copies_at_once(clusters)),),
             (commands.show(primary),),
             EVERY_VM_REPLICATES,
             copy_us,
             notes=(
                 msg("A VM is unprotected until its first copy is complete. Watch the free space of its volume."),
                 FIRST_COPY_NOTE,
+                *batch_note(clusters),
             ),
+            references=("S441",),
             wait=copy_wait(primary, copy_us),
         ),
         *_network_steps(clusters),
     )
     return RunbookProcedure("BuildReplication", SET_UP, (msg("Once, after both sites are built."),), steps, copy_us)
+
+
+def copies_at_once(clusters: Clusters) -> int | None:
+    """Return how many first copies may share the link; None if all may.
+
+    A VM's changes pile up until its copy ends (S441). The largest must end in half the time for which they have room.
+    """
+    load, disks = replica_load(clusters.design), disks_gib(clusters.design)
+    room_s = min((load.log_limit_s, *seconds_until_full(clusters.design).values())) / 2
+    if not load.keeps_up or load.first_copy_s <= room_s:
+        return None
+    sizes = [disks[vm.id] for vm in clusters.replicated]
+    return max(1, int(room_s / load.first_copy_s * sum(sizes) / max(sizes)))
+
+
+def batch_note(clusters: Clusters) -> Iterator[Message]:
+    if at_once := copies_at_once(clusters):
+        yield msg(
+            "The copies run in batches of {n}, so that unsent changes do not fill a volume. Keep the session open, or "
+            "run the step again to continue.",
+            n=at_once,
+        )
 
 
 def copy_wait(source: Design, expected_us: int | None) -> Wait:
@@ -204,7 +230,7 @@ def _link_step(clusters: Clusters) -> RunbookStep:
                 "TCP port {port} is open between all nodes and brokers, in both directions.",
                 port=str(clusters.settings.authentication.tcp_port),
             ),
-            msg("WinRM and RPC are open between the nodes of both sites, because these procedures manage both."),
+            MANAGEMENT_PORTS,
         ),
         owner=StaffRole.NETWORK,
         runs_on=NETWORK_DEVICES,
@@ -233,6 +259,7 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
         msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", len(clusters.replicated)),
         (command(*lines, source="S273"),),
         notes=(*notes, msg("After a crash, resynchronization starts automatically between 18:30 and 06:00.")),
+        references=("S442",),
     )
 
 

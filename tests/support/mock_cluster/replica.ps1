@@ -80,6 +80,7 @@ function Move-VMStorage { [CmdletBinding()] param([Parameter(Mandatory)] $VM, [s
 function Start-VMInitialReplication { [CmdletBinding()] param([Parameter(Mandatory)] $VM)
     demand $VM Primary ReadyForInitialReplication
     $VM.ReplicationState = 'InitialReplicationInProgress'; did copied $VM
+    $Events.Add("copying: $($Copies.Where({ $_.ReplicationState -eq 'InitialReplicationInProgress' }).Count)")
 }
 function Measure-VMReplication { [CmdletBinding()] param([string[]] $ComputerName) Get-VM -ComputerName $ComputerName }
 function Resume-VMReplication { [CmdletBinding()] param([Parameter(Mandatory)] $VM, [switch] $Resynchronize)

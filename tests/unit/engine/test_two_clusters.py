@@ -67,16 +67,16 @@ DESIGNS = {
 
 def test_a_planned_failover_takes_each_vm_through_its_stages_and_loses_nothing():
     timeline = played(replicated(vms=3), PLANNED)
-    own = [(step.kind.value, round(step.time_us / S)) for step in timeline.steps if step.subject == "vm-02"]
+    own = [(step.kind.value, step.time_us / S) for step in timeline.steps if step.subject == "vm-02"]
     last_s = own[2][1] - own[1][1]
 
     assert own == [
-        ("vm-shut-down", 10),
-        ("pending-writes-sent", 40),
-        ("replication-reversed", 40 + last_s),
-        ("vm-booting", 50 + last_s),
-        ("vm-running", 110 + last_s),
-        ("vm-reconnected", 410 + last_s),
+        ("vm-shut-down", pytest.approx(40 + last_s)),
+        ("pending-writes-sent", pytest.approx(70 + last_s)),
+        ("replication-reversed", pytest.approx(70 + 2 * last_s)),
+        ("vm-booting", pytest.approx(80 + 2 * last_s)),
+        ("vm-running", pytest.approx(140 + 2 * last_s)),
+        ("vm-reconnected", pytest.approx(440 + 2 * last_s)),
     ]
     assert timeline.outcome is RunOutcome.COMPLETED
     assert set(places(timeline).values()) == {"s1", "s2"}
@@ -115,7 +115,7 @@ def test_a_link_that_fails_during_a_planned_failover_leaves_the_other_vms_runnin
 
 
 def test_cancelling_a_planned_failover_spares_the_vms_whose_turn_has_not_come():
-    timeline = played(replicated(vms=4), PLANNED, "!movement@15")
+    timeline = played(replicated(vms=4), PLANNED, "!movement@50")
 
     assert [node[0] for node in places(timeline).values()] == list("sspp")
 

@@ -79,10 +79,10 @@ def test_what_leaves_the_vms_down_becomes_a_manual_failover(event):
     assert 300 < effect(event).rpo_s < 600
 
 
-def test_guests_that_keep_their_addresses_are_reached_sooner():
+def test_guests_that_keep_their_addresses_wait_for_their_subnet_instead_of_dns():
     design = replicated(settings=ReplicaSettings(changes_addresses=False))
 
-    assert effect("site:site-p", design).rto_s == MANUAL_S - 300
+    assert effect("site:site-p", design).rto_s == MANUAL_S - 300 + 900
 
 
 @pytest.mark.parametrize("interval_s", [30, 300, 900])

@@ -66,7 +66,7 @@ def test_long_lun_names_get_labels_of_their_own():
     design, label = with_luns(replica.replicated(volumes=2), "x" * 32 + "-1", "x" * 32 + "-2"), "x" * 30 + "~2"
     (step,) = format_step(design, Dialect.W2016)
 
-    assert label in ENGLISH.render(step.points[1])
+    assert label in ENGLISH.render(step.points[0])
     assert label in host_path(design, design.luns[1])
 
 

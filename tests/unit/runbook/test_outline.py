@@ -2,9 +2,10 @@
 
 import pytest
 
+from designer.assessment.site_link import evacuation_s
 from designer.base.texts import ENGLISH
 from designer.planning.blueprint import Blueprint, build
-from designer.runbook.outline import evacuation_us, outline
+from designer.runbook.outline import outline
 from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation, with_serial_migrations
 
 
@@ -15,7 +16,7 @@ def test_the_estimated_evacuation_takes_as_long_as_the_simulated_one() -> None:
 
     simulated = simulate_evacuation(with_serial_migrations(design), ends)
 
-    assert evacuation_us(design, ends) == pytest.approx(simulated.time_us, rel=0.05)
+    assert evacuation_s(design, ends.home.id) * 1e6 == pytest.approx(simulated.time_us, rel=0.05)
 
 
 def test_a_design_without_vms_is_only_built() -> None:

@@ -85,7 +85,7 @@ def test_storage_replica_is_paired_once_the_source_is_a_csv() -> None:
 
 
 def test_active_active_arrays_are_mirrored_before_the_nodes_see_them_and_need_no_failover() -> None:
-    assert is_in_order(text("snapmirror-active-sync", "Build"), "snapmirror create", "Multipath-IO", "Add-ClusterDisk")
+    assert is_in_order(text("snapmirror-active-sync", "Build"), "Multipath-IO", "snapmirror create", "Add-ClusterDisk")
     branch, *others = procedures("activecluster")["Loss"]
     assert not any(step.commands for step in others[branch.length :])
 

@@ -20,6 +20,7 @@ from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.hld.operations import standby_name_services
 from designer.report.terms import medium_text
+from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.storage.racks import SiteText
 
 _Row = tuple[Text, Message]
@@ -83,12 +84,13 @@ def client_topics(design: Design) -> Iterator[_Row]:
 
 def _wan(design: Design) -> Message:
     port = clusters_of(design).settings.authentication.tcp_port
-    return msg(
+    link = msg(
         "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
         rate=rate_text(int(replica_load(design).link_mbit)),
         need=rate_text(replica_load(design).needed_mbit),
         port=str(port),
     )
+    return sentences(link, MANAGEMENT_PORTS)
 
 
 def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
@@ -101,8 +103,10 @@ def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
 
 
 def _gateways(design: Design) -> Iterator[_Row]:
-    by_core = routed_by(design, Router.CORE)
+    moved = [network for network in design.networks if network.is_for_vms and clusters_of(design).moves_subnet]
+    by_core = [network for network in routed_by(design, Router.CORE) if network not in moved]
     for networks, holder in (
+        (moved, msg("the core router of the site that runs the VMs; the other's interface is shut down")),
         (
             [network for network in by_core if network.stretched],
             msg("a core router at each site, with a shared address (VRRP), which the surviving site takes over"),

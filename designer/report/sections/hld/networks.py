@@ -141,7 +141,7 @@ def _teaming(design: Design) -> Iterator[Message]:
 
 def _subnets(design: Design) -> Iterator[Message]:
     if design.replica is not None:
-        yield addresses_text(design.replica)
+        yield addresses_text(design)
         return
     clients = _client_networks(design)
     if clients and design.switches:

@@ -20,12 +20,15 @@ def planned_failover_section(assessment: Assessment) -> Section | None:
     if not failovers:
         return Section(title, (Paragraph(switch.reason),))
     vm_id, slowest = max(failovers.items(), key=lambda item: item[1].downtime_us)
+    last = msg("Clients find the new address")
+    if clusters_of(design).moves_subnet:
+        last = msg("The other VMs follow, and the subnet is moved")
     stages = (
         (msg("The guest shuts down"), slowest.shutdown_us),
         (msg("Its last changes are sent"), slowest.last_changes_us),
         (msg("The replica takes over, and replication is reversed"), slowest.reversal_us),
         (msg("The guest boots at the other site"), slowest.boot_us),
-        (msg("Clients find the new address"), slowest.readdress_us),
+        (last, slowest.readdress_us),
     )
     rows: tuple[Row, ...] = (
         *((stage, duration_text(time_us)) for stage, time_us in stages if time_us),

@@ -67,6 +67,8 @@ def extent_text(design: Design) -> Message:
 def times_note(design: Design) -> Message:
     if design.replica is not None and design.replica.changes_addresses:
         return msg("Times are estimates; a failover includes the guests' boot and change of address.")
+    if clusters_of(design).moves_subnet:
+        return msg("Times are estimates; a failover includes the guests' boot and the move of their subnet.")
     return msg("Times are estimates and end when the guest has booted.")
 
 

@@ -6,7 +6,7 @@ from designer.analysis.bom.sizing import SizingRow, replica_sizes
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
-from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.model.replica import ReplicaAuthentication
 from designer.model.write_load import change_text
 from designer.planning.network.addresses import address_plan
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
@@ -24,6 +24,7 @@ from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.sections.topics import Topic, topics_table
 from designer.resilience.evaluation.name_lists import named
+from designer.resilience.network.ports import MANAGEMENT_PORTS
 
 _LISTENER_RULES = {
     ReplicaAuthentication.KERBEROS: "Hyper-V Replica HTTP Listener (TCP-In)",
@@ -50,6 +51,7 @@ def setup_section(design: Design) -> Section:
     authentication = clusters.settings.authentication
     port = sentences(
         msg("TCP {port} between all hosts, in both directions for the failback.", port=str(authentication.tcp_port)),
+        MANAGEMENT_PORTS,
         msg("On every host, enable the rule “{rule}”.", rule=_LISTENER_RULES[authentication]),
         *citations(("S272",)),
     )
@@ -78,15 +80,17 @@ def change_rate_text(design: Design) -> Message:
     return msg("{first}, {second}", first=writes.text, second=change_text(replica_load(design).change_percent))
 
 
-def addresses_text(settings: ReplicaSettings) -> Message:
-    if settings.changes_addresses:
+def addresses_text(design: Design) -> Message:
+    if clusters_of(design).settings.changes_addresses:
         return msg("The VMs get other IP addresses at failover. DNS, firewall rules and load balancers must follow.")
+    if not clusters_of(design).moves_subnet:
+        return msg("The VMs keep their IP addresses, in a subnet that spans both sites.")
     return msg("The VMs keep their IP addresses, so the network team must move their subnet to the standby site.")
 
 
 def _topics(design: Design) -> Iterator[Topic]:
     clusters, load = clusters_of(design), replica_load(design)
-    settings, replicated = clusters.settings, {vm.id for vm in clusters.replicated}
+    replicated = {vm.id for vm in clusters.replicated}
     bare = [vm.id for vm in production_vms(design) if vm.id not in replicated]
     count = msg(
         "{n} of {total}, with {size} of disks.",
@@ -103,7 +107,7 @@ def _topics(design: Design) -> Iterator[Topic]:
         "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
     )
     yield msg("After a host crashes"), sentences(crash, *citations(("S274",)))
-    yield msg("VM addresses"), addresses_text(settings)
+    yield msg("VM addresses"), addresses_text(design)
 
 
 def _interval_text(counts: dict[int, int]) -> Message:

@@ -24,7 +24,7 @@ PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
         FilmChapter.START: msg_in("phase", "VMs start"),
         FilmChapter.SHUTDOWN: msg_in("phase", "VMs shut down"),
         FilmChapter.BACKLOG: msg_in("phase", "Backlog grows"),
-        FilmChapter.ADDRESSES: msg_in("phase", "New addresses"),
+        FilmChapter.ADDRESSES: msg_in("phase", "Client access"),
     }
 )
 PHASE_ROLES: Mapping[str, Role] = MappingProxyType(

@@ -1,0 +1,28 @@
+"""The procedures by which an administrator reaches the result that the evaluator gives for a failure."""
+
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.replica.clusters import clusters_of
+from designer.resilience.cluster.outcome import MANUAL, Outcome
+from designer.resilience.evaluation.summary import Verdict
+from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANNED, name_of
+
+
+def recovery_procedures(design: Design, verdict: Verdict) -> Iterator[Message]:
+    """Yield their titles in order, for a verdict that is no race."""
+    clusters = clusters_of(design)
+    standby = clusters.standby.node_ids if design.replica else frozenset()
+    running = [vm for vm in verdict.vms if vm.outcome is not Outcome.O and not (vm.has_no_room or vm.uncovered)]
+    local = {vm.outcome for vm in running if vm.node not in standby}
+    moved = {vm.outcome for vm in running if vm.node in standby} & MANUAL
+    if local & MANUAL:
+        if not verdict.quorum.winners:
+            yield FORCE_QUORUM
+        if verdict.quorum.winners or local & (MANUAL - {Outcome.Q}):
+            yield FORCE_STORAGE
+    if Outcome.QT in moved:
+        yield msg("{value} ({origin})", value=FORCE_QUORUM, origin=name_of(clusters.standby))
+    if moved:
+        yield PARTIAL if local and not clusters.moves_subnet else UNPLANNED
