@@ -140,7 +140,7 @@ def _intro() -> Message:
 
 def _name_lists(definitions: str) -> Iterator[Section]:
     if definitions:
-        text = msg("The commands use these lists of names. Set them first in every PowerShell session that you open.")
+        text = msg("The commands use these definitions. Enter them first in every PowerShell session that you open.")
         yield Section(msg("Lists of names"), (Paragraph(text), Commands(definitions)))
 
 

@@ -14,6 +14,8 @@ from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, ScriptParameter, name_of
 
 _IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { [array]::IndexOf($VMNames, $_.Name) }"
+LISTED_VMS = f"Get-VM -ComputerName $Hosts | {_IN_ORDER}"
+CLUSTER_HOSTS = "$Hosts = (Get-ClusterNode -Cluster $Of | Where-Object { 'Up', 'Paused' -contains $_.State }).Name"
 _SURELY = "-Confirm:$false -ErrorAction Stop"
 """A pasted loop must stop at an error too: a failover after a failed preparation would lose data."""
 _COLUMNS = "Name, ComputerName, State, ReplicationMode, ReplicationState, ReplicationHealth"
@@ -70,13 +72,12 @@ def find_hosts(cluster: Design) -> str:
     """Set ``$Hosts`` to the nodes that run."""
     if is_single_host(cluster):
         return f"$Hosts = {quoted(name_of(cluster))}"
-    nodes = f"Get-ClusterNode -Cluster {quoted(name_of(cluster))}"
-    return f"$Hosts = ({nodes} | Where-Object {{ 'Up', 'Paused' -contains $_.State }}).Name"
+    return CLUSTER_HOSTS.replace("$Of", quoted(name_of(cluster)))
 
 
 def find_vms(cluster: Design, variable: str = "VMs") -> tuple[str, str]:
     """Set the variable to the cluster's copies of the replicated VMs, in start order."""
-    return find_hosts(cluster), f"${variable} = @(Get-VM -ComputerName $Hosts | {_IN_ORDER})"
+    return find_hosts(cluster), f"${variable} = @({LISTED_VMS})"
 
 
 def for_vms(condition: str, *body: str, among: str = "VMs") -> tuple[str, ...]:

@@ -238,7 +238,7 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
             (commands.unplanned_failover(standby),),
             (show(standby),),
             _STARTED,
-            notes=(*_left_off(clusters, effect.misfits),),
+            notes=tuple(_left_off(clusters, effect.misfits)),
         ),
         *_address_step(clusters, clusters.primary, standby),
         *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),

@@ -1,4 +1,4 @@
-"""Replace long lists of names that several commands repeat with variables, to shorten the printed runbook."""
+"""Define once the long lists of names and the search for VMs that commands repeat, to shorten the printed runbook."""
 
 import re
 from collections import Counter
@@ -7,11 +7,17 @@ from dataclasses import replace
 
 from designer.runbook.loops import MOST_LINES
 from designer.runbook.steps import Runbook, RunbookCommand, RunbookStep
+from designer.runbook.two_clusters.commands import CLUSTER_HOSTS, LISTED_VMS
 
 _STRING = r"'(?:[^']|'')*'"
 _STRINGS = re.compile(rf"{_STRING}(?:,\s*{_STRING})*")
 _ARRAY = re.compile(r"^(\$\w+ = @\()\n((?:    .*,\n)*    .*)\n\)$", re.MULTILINE)
 _LONGEST_JOINED = 200
+_SEARCH = re.compile(
+    re.escape(CLUSTER_HOSTS).replace(r"\$Of", f"({_STRING})") + rf"\n(\$\w+) = @\({re.escape(LISTED_VMS)}\)"
+)
+_FUNCTION = f"function Find-VM($Of) {{\n    {CLUSTER_HOSTS}\n    {LISTED_VMS}\n}}"
+"""It is dot-sourced, because later commands use ``$Hosts``."""
 
 
 def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
@@ -21,10 +27,10 @@ def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
     def counted(names: str) -> None:
         uses[names] += 1
 
-    for procedure in runbook.procedures:
-        for step in procedure.steps:
-            for command in (*step.commands, *step.looks):
-                _substituted(command, counted)
+    steps = (step for procedure in runbook.procedures for step in procedure.steps)
+    every = [command for step in steps for command in (*step.commands, *step.looks)]
+    for command in every:
+        _substituted(command, counted)
     repeated = (names for names, count in uses.items() if count > 1)
     variables = {names: f"$List{number}" for number, names in enumerate(repeated, start=1)}
 
@@ -35,8 +41,13 @@ def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
         return replace(step, commands=commands, looks=looks)
 
     procedures = tuple(replace(it, steps=tuple(map(shortened, it.steps))) for it in runbook.procedures)
-    definitions = "\n".join(f"{variable} = {names}" for names, variable in variables.items())
-    return replace(runbook, procedures=procedures), definitions
+    blanks = tuple(
+        replace(it, default=_substituted(RunbookCommand(it.default), variables.get).text) for it in runbook.blanks
+    )
+    definitions = [f"{variable} = {names}" for names, variable in variables.items()]
+    if any(_SEARCH.search(command.text) for command in every):
+        definitions.append(_FUNCTION)
+    return replace(runbook, procedures=procedures, blanks=blanks), "\n".join(definitions)
 
 
 def _substituted(command: RunbookCommand, variable_for: Callable[[str], str | None]) -> RunbookCommand:
@@ -50,7 +61,7 @@ def _substituted(command: RunbookCommand, variable_for: Callable[[str], str | No
         is_part = text[: match.start()].rstrip().endswith(",") or text[match.end() :].lstrip().startswith(",")
         return match[0] if is_part or len(names) <= MOST_LINES else variable_for(", ".join(names)) or match[0]
 
-    shorter = _STRINGS.sub(substitute, text)
+    shorter = _SEARCH.sub(r"\2 = @(. Find-VM \1)", _STRINGS.sub(substitute, text))
     return command if shorter == text else replace(command, text=_ARRAY.sub(_on_one_line, shorter))
 
 

@@ -62,8 +62,9 @@ def pages_of_lld(project) -> int:
 
 
 @pytest.mark.slow
-def test_the_lld_of_the_active_active_sample_has_45_pages_at_most() -> None:
-    assert pages_of_lld(sample_project("active-active")) <= 45
+@pytest.mark.parametrize("name", ["active-active", "stretch-or-replicate"])
+def test_the_lld_of_a_sample_has_45_pages_at_most(name) -> None:
+    assert pages_of_lld(sample_project(name)) <= 45
 
 
 @pytest.mark.slow

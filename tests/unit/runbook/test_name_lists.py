@@ -4,9 +4,11 @@ import re
 
 from designer.base.texts import msg
 from designer.planning.blueprint import Blueprint, build
+from designer.runbook.assemble import assemble
 from designer.runbook.dialect import dialect_of
 from designer.runbook.steps import Runbook, RunbookCommand, RunbookProcedure, RunbookStep
 from designer.runbook.writers.name_lists import with_named_lists
+from tests.support.unstretched import replicated
 
 NAMES = ", ".join(f"'Tom''s VM, {number}'" for number in range(13))
 
@@ -33,3 +35,11 @@ def test_single_short_partial_and_remote_lists_stay() -> None:
     texts = [NAMES, "'a', 'b'", "'a', 'b'", f"1, {NAMES}", f"{NAMES}, 1", f"Invoke-Command P1 {{ {NAMES} }}"]
 
     assert shortened(*texts) == (texts, "")
+
+
+def test_the_search_for_replicated_vms_is_defined_once() -> None:
+    runbook, definitions = with_named_lists(assemble(replicated(2, 2, vms=2)))
+    health = next(procedure for procedure in runbook.procedures if procedure.word == "Health")
+
+    assert health.steps[0].looks[0].text.startswith("$VMs = @(. Find-VM 'HVCLUSTER')\n")
+    assert "function Find-VM($Of) {\n    $Hosts = (Get-ClusterNode -Cluster $Of |" in definitions
