@@ -9,7 +9,10 @@ from designer.analysis.rule import Rule
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of, is_single_host
 
-_OF_WHOLE_DESIGN = ("HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "NE03", "NE05", "ST51")
+_OF_WHOLE_DESIGN = (
+    "HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "NE03", "NE05",
+    "ST51", "ST52", "ST53", "ST54",
+)  # fmt: skip
 """Rule ids or their beginnings: what is compared across both sites, or depends on a failover between them."""
 
 _OF_CLUSTERS = ("QU", "MG", "CL01", "CL03", "CL04", "CL05", "CL06", "CL16", "CL19", "CL24", "NE02", "ST09")

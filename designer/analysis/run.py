@@ -33,6 +33,7 @@ from designer.analysis.rules import (
     storage_pool,
     storage_ports,
     storage_replica,
+    write_load,
 )
 from designer.base.memoize import memoize
 from designer.base.record import record
@@ -46,6 +47,7 @@ RULES: tuple[Rule, ...] = tuple(
             *products.RULES,
             *pairs.RULES,
             *links.RULES,
+            *write_load.RULES,
             *storage_replica.RULES,
             *storage_pool.RULES,
             *active_active.RULES,

@@ -6,10 +6,10 @@ from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.base.record import record
 from designer.model.design import Design
+from designer.model.write_load import WriteRate, write_load
 from designer.replica.clusters import each_cluster
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.capacity.writes import WriteRate, write_rates_by_lun
 from designer.storage.selection import protected_volumes
 
 
@@ -41,17 +41,8 @@ class Demand:
 
 def demand_of(design: Design) -> Demand:
     storage = tuple(demand for cluster in each_cluster(design) for demand in _storage(cluster))
-    return Demand(_mirrored_writes(design), (*link_loads(design), *rack_loads(design)), storage)
-
-
-def _mirrored_writes(design: Design) -> WriteRate:
-    by_lun = write_rates_by_lun(design)
-    rates = [by_lun[lun.id] for lun in protected_volumes(design)]
-    return WriteRate(
-        sum(rate.average_mib_s for rate in rates),
-        sum(rate.peak_mib_s for rate in rates),
-        is_assumed=any(rate.is_assumed for rate in rates),
-    )
+    writes = write_load(design).of_luns(protected_volumes(design))
+    return Demand(writes, (*link_loads(design), *rack_loads(design)), storage)
 
 
 def _storage(design: Design) -> tuple[StorageDemand, ...]:

@@ -13,8 +13,9 @@ from designer.model.design import Design
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit
 from designer.model.site import SiteRole
+from designer.model.write_load import WriteRate
 from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_load
+from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.storage.selection import protected_volumes
 
@@ -38,7 +39,11 @@ class LinkNeed:
 
     mbit: int
     max_rtt_us: Limit[int] | None
-    is_assumed: bool
+    writes: WriteRate
+
+    @property
+    def is_assumed(self) -> bool:
+        return self.writes.is_assumed
 
 
 def site_switch(design: Design) -> SiteSwitch | None:
@@ -77,7 +82,7 @@ def link_need(design: Design, demand: Demand) -> LinkNeed | None:
     """Return None where nothing is replicated."""
     if design.replica is not None:
         mbit = replica_load(design).needed_mbit
-        return LinkNeed(mbit, None, design.replica.change_percent is None) if mbit else None
+        return LinkNeed(mbit, None, replica_writes(design)) if mbit else None
     if not demand.links:
         return None
     mirrored = (lun for lun in protected_volumes(design) if lun.mode is ReplicationMode.SYNC)
@@ -85,5 +90,5 @@ def link_need(design: Design, demand: Demand) -> LinkNeed | None:
     return LinkNeed(
         ceil(sum(load.required_mbit for load in demand.links)),
         min(limits, key=lambda limit: limit.value, default=None),
-        demand.writes.is_assumed,
+        demand.writes,
     )

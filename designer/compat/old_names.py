@@ -339,7 +339,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "analysis.figures.memory": {"Ease": "PressureLevel"},
     "analysis.figures.replication_link": {
         "LineLoad": "LinkLoad",
-        "average_mib_s": "resilience.failover.resync:entered_mib_s",
+        "average_mib_s": "compat.retired:entered_mib_s",
         "line_loads": "link_loads",
         "line_ms": "serialization_ms",
         "round_trip_ms": "compat.retired:round_trip_ms",
@@ -738,7 +738,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "one_by_one": "place_in_start_order",
         "taken": "choose_option",
     },
-    "resilience.failover.resync": {"lacked_kib": "backlog_kib", "lines_between": "links_between"},
+    "resilience.failover.resync": {
+        "write_rate_kib_s": "compat.retired:write_rate_kib_s",
+        "lacked_kib": "backlog_kib",
+        "lines_between": "links_between",
+    },
     "resilience.network.link_quality": {"SOUND": "NO_DEGRADATION"},
     "resilience.network.migration_path": {
         "Way": "MigrationPath",

@@ -1,7 +1,7 @@
 """Released names that the program no longer uses. They are reached only through the table of old names."""
 
 import dataclasses
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import wraps
 from statistics import median
 from typing import Any, TypeVar
@@ -21,12 +21,13 @@ from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference import limits
 from designer.model.workload import VirtualMachine
+from designer.model.write_load import WriteLoad
 from designer.report.content import Align, Cell, Column, Table
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.failover.options import confined_to
-from designer.resilience.failover.resync import entered_mib_s
+from designer.resilience.failover.resync import lun_writes_kib_s
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 from designer.resilience.network.migration_path import MigrationPath, stream_limit_bps
 from designer.topology.down import Down
@@ -80,6 +81,16 @@ def kept_for_same(compute: Callable[[Any, Sequence[Any]], Part]) -> Callable[[An
         return hit[1]
 
     return answered
+
+
+def entered_mib_s(lun: LunPair) -> float | None:
+    """Return the LUN's entered average write rate, or else its entered peak."""
+    return lun.peak_write_mib_s if lun.write_mib_s is None else lun.write_mib_s
+
+
+def write_rate_kib_s(lun: LunPair, vms: Collection[VirtualMachine], running: Collection[str]) -> int:
+    """Return the KiB/s that the running VMs among ``vms`` write to the LUN, without the design's change rate."""
+    return lun_writes_kib_s(WriteLoad(tuple(vms), (lun,)), lun, running)
 
 
 def sizing_mib_s(lun: LunPair) -> float | None:

@@ -51,7 +51,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         ),
     ),
     "ClusterSettings.host_peak_mib_s": Meaning(
-        msg("The measured peak disk throughput of today's hosts, added up. It limits the peak of the measured VMs.")
+        msg("The measured peak disk throughput of today's hosts, added up. It limits the estimated write peak.")
     ),
     "ReplicaSettings.changes_addresses": Meaning(
         msg("Whether the VMs get other IP addresses at the standby site. Keeping them needs the same subnets there.")

@@ -56,7 +56,8 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
         luns=workload.luns, vms=workload.vms, groups=workload.groups
     )
     design, widened = _with_enough_processors(design, mapping)
-    design = design.evolve(layout=arrange(design))
+    cluster = design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s)
+    design = design.evolve(layout=arrange(design), cluster=cluster)
     if copies is not None:
         design = _on_pool(design, copies, options)
     assumptions = (

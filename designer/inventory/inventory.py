@@ -68,6 +68,8 @@ class Host:
     era: Era | None = None
     votes: int | None = None
     as_machine: "Machine | None" = None
+    peak_mib_s: float | None = None
+    """Its highest measured disk throughput, reads included."""
 
 
 @record
@@ -141,6 +143,13 @@ class Inventory:
     assumptions: tuple[Message, ...] = ()
     warnings: tuple[Message, ...] = ()
     questions: tuple[Question, ...] = ()
+
+    @property
+    def host_peak_mib_s(self) -> float | None:
+        """The sum of the hosts' peaks; None unless the host of every running VM was measured."""
+        peaks = {host.name: host.peak_mib_s for host in self.hosts if host.peak_mib_s}
+        is_complete = all(machine.host in peaks for machine in self.machines if not machine.is_powered_off)
+        return min(sum(peaks.values()), 1e6) if peaks and is_complete else None
 
     @property
     def open_questions(self) -> tuple[Question, ...]:

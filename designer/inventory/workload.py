@@ -89,7 +89,7 @@ def build_workload(
 ) -> Workload:
     """Place the inventory's VMs on the mapped nodes, in source order.
 
-    Without ``own_luns``, the LUNs only carry the VMs' disk sizes and write rates to the caller.
+    Without ``own_luns``, the LUNs only carry the VMs' disk sizes to the caller.
     """
     fates: list[Message | None] = []
     taken: list[Machine] = []
@@ -183,19 +183,17 @@ def _lun(placed: _PlacedVm) -> LunPair:
     size_gib = _DEFAULT_GIB if placed.machine.disk_mib is None else ceil(placed.machine.disk_mib / 1024)
     size_gib = min(max(size_gib, 1), _MAX_GIB)
     source, copy = _ARRAYS[placed.post.role]
-    average, peak = placed.machine.write_mib_s, placed.machine.peak_write_mib_s
     return LunPair(
         id=f"lun-{placed.number}",
         name=f"LUN-{placed.number}",
         r1=LunCopy(array=source, size_gib=size_gib),
         r2=LunCopy(array=copy, size_gib=size_gib),
-        write_mib_s=average and min(average, _MAX_WRITE_MIB_S),
-        peak_write_mib_s=peak and min(peak, _MAX_WRITE_MIB_S),
     )
 
 
 def _vm(placed: _PlacedVm, era: Era) -> VirtualMachine:
     machine = placed.machine
+    average, peak = machine.write_mib_s, machine.peak_write_mib_s
     return VirtualMachine(
         id=placed.vm_id,
         name=placed.name,
@@ -207,6 +205,8 @@ def _vm(placed: _PlacedVm, era: Era) -> VirtualMachine:
         address=", ".join(address for address in placed.addresses if address not in placed.repeated),
         priority=machine.priority or StartPriority.MEDIUM,
         vcpus=min(machine.processors or _DEFAULT_VCPUS, _MAX_VCPUS),
+        measured_write_mib_s=average and min(average, _MAX_WRITE_MIB_S),
+        measured_peak_mib_s=peak and min(peak, _MAX_WRITE_MIB_S),
     )
 
 
@@ -274,8 +274,10 @@ def _current_state_assumptions(housed: Sequence[_PlacedVm]) -> Iterator[Message]
             addresses=_few(list(dict.fromkeys(address for vm in sharing for address in vm.repeated))),
             vms=_few([vm.name for vm in sharing]),
         )
-    if sum(vm.machine.peak_write_mib_s is not None for vm in housed) > 1:
-        yield msg("The measured write peaks of the VMs are added up, as if they came at the same time.")
+    if any(vm.machine.write_mib_s is not None for vm in housed):
+        yield msg(
+            "The inventory's write rates are taken as averages. The peak of all VMs together is estimated from them."
+        )
 
 
 def _dynamic_memory_assumptions(dynamic: Sequence[_PlacedVm]) -> Iterator[Message]:

@@ -28,7 +28,9 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
+from designer.model.write_load import write_load
 from designer.planning import unstretched
+from designer.planning.carried_writes import with_writes_of
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
@@ -216,7 +218,10 @@ class _Change:
         present |= set() if witness is None else {witness.id}
         parts["notes"] = tuple(note if note.about in present else note.evolve(about=None) for note in design.notes)
         waivers = remaining_waivers(design.waivers, present)
-        return design.evolve(**parts, witness=witness, cluster=self._cluster(witness), waivers=waivers, layout=Layout())
+        changed = design.evolve(
+            **parts, witness=witness, cluster=self._cluster(witness), waivers=waivers, layout=Layout()
+        )
+        return with_writes_of(changed, design)
 
     def _copies(self) -> Copies:
         """Return the chosen number of copies, or the usual one if the product does not offer that."""
@@ -290,7 +295,7 @@ class _Change:
             links = tuple(link.evolve(a=a, b=b) for link in links)
         if any({link.a, link.b} == {a, b} for link in links):
             return links
-        rate = replication_mbit(len(design.vms), port_mbit(self._product, oldest_era(design)))
+        rate = replication_mbit(write_load(design).whole.peak_mib_s, port_mbit(self._product, oldest_era(design)))
         link_id = self._new_id("link-replication")
         added = ReplicationLink(id=link_id, name="Replication", a=a, b=b, rate_mbit=rate, protocol=protocol)
         lan = next((link for link in design.network_links if {link.a, link.b} == stores.by_site.keys()), None)

@@ -20,6 +20,8 @@ from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
+from designer.model.write_load import entered_change_percent
+from designer.planning.carried_writes import with_writes_of
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
@@ -114,7 +116,7 @@ def at_one_site(design: Design) -> Design:
         design = design.evolve(witness=witness.evolve(site=home.id, address=""))
     primary = clusters_of(design).primary
     parts = {name: getattr(primary, name) for name in _OF_A_SITE}
-    return _evolved(design, **parts, network_links=(), groups=primary.groups or design.groups)
+    return with_writes_of(_evolved(design, **parts, network_links=(), groups=primary.groups or design.groups), design)
 
 
 _OF_A_SITE = (
@@ -143,7 +145,7 @@ def with_own_disks(design: Design, keeping: frozenset[str] = frozenset()) -> Des
     elif design.witness is not None and design.witness.array in arrays:
         left = (array.id for array in design.arrays if array.id not in arrays)
         parts["witness"] = design.witness.evolve(array=next(left, None))
-    return _without_idle_sites(_evolved(design, **parts))
+    return with_writes_of(_without_idle_sites(_evolved(design, **parts)), design)
 
 
 def with_second_site(design: Design, words: DefaultNames) -> Design:
@@ -189,7 +191,7 @@ def as_one_cluster(design: Design) -> Design:
     home_id = home and home.id
     quorum = design.cluster.quorum.evolve(preferred_site=home_id if prefers else None, core_group_site=home_id)
     return design.evolve(
-        cluster=design.cluster.evolve(replica=None, quorum=quorum),
+        cluster=design.cluster.evolve(replica=None, quorum=quorum, change_percent=entered_change_percent(design)),
         networks=tuple(
             network if is_addressed(design, network) else network.evolve(stretched=True) for network in design.networks
         ),

@@ -11,6 +11,7 @@ from designer.model.node import Node
 from designer.model.products import product_for
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
+from designer.planning.carried_writes import with_writes_of
 from designer.planning.reshape import Shape, groups_for, reshape
 from designer.planning.sizing.hardware import NodeSize
 from designer.planning.sizing.packing import (
@@ -101,6 +102,8 @@ def with_workload_of(design: Design, source: Design) -> Design:
         notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
         waivers=remaining_waivers(design.waivers, design.by_id.keys() - gone),
     )
+    changed = with_writes_of(changed, source)
+    luns = changed.luns
     full = {key: usage.used_gib for key, usage in volume_usage(changed).items() if usage.is_overfull}
     grown = (resized(lun, volume_size_gib(full[lun.id], shared=lun.csv)) if lun.id in full else lun for lun in luns)
     return with_fitting_wan(design, changed.evolve(luns=tuple(grown)))

@@ -189,7 +189,7 @@ _Packed = tuple[list[LunPair], dict[str, str]]
 
 
 class _Packer:
-    """Puts VMs on volumes, carrying over their share of the size and the write load of the LUNs that they leave."""
+    """Puts VMs on volumes, carrying over their share of the size of the LUNs that they leave."""
 
     def __init__(self, design: Design, stores: Stores, replaced: frozenset[str], taken: set[str]) -> None:
         self._design, self._stores, self._replaced = design, stores, replaced
@@ -216,10 +216,7 @@ class _Packer:
         members = self._members(vms, [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs])
         filled = [(lun, group) for lun, group in zip(csvs, members, strict=True) if group]
         luns = [
-            resized(lun, lun.r1.size_gib + volume_size_gib(self._used_gib(group), shared=True)).evolve(
-                **self._writes(group, lun)
-            )
-            for lun, group in filled
+            resized(lun, lun.r1.size_gib + volume_size_gib(self._used_gib(group), shared=True)) for lun, group in filled
         ]
         return luns, {vm.id: lun.id for lun, group in filled for vm in group}
 
@@ -237,7 +234,7 @@ class _Packer:
         stays_async = self._stores.may_lag and modes == {ReplicationMode.ASYNC}
         mode = ReplicationMode.ASYNC if stays_async else ReplicationMode.SYNC
         size_gib = volume_size_gib(self._used_gib(vms), shared=self._stores.product.uses_csv)
-        return self._stores.volume(next(self._ids), site_id, size_gib, mode=mode, **self._writes(vms, None))
+        return self._stores.volume(next(self._ids), site_id, size_gib, mode=mode)
 
     def _home(self, vm: VirtualMachine) -> str:
         return self._stores.home(self._design.node(vm.node).site)
@@ -253,13 +250,3 @@ class _Packer:
             return size * VOLUME_FILL_PERCENT / 100 or USUAL_DISK_GIB
 
         return sum(share(vm) if vm.disk_gib is None else vm.disk_gib for vm in vms)
-
-    def _writes(self, vms: Sequence[VirtualMachine], joined: LunPair | None) -> dict[str, float | None]:
-        """Return the measured write rates of the VMs together with that of the volume they join."""
-        shares = [(lun, self._users[lun.id]) for vm in vms for lun in self._left_by(vm)]
-        shares += [] if joined is None else [(joined, 1)]
-        rates: dict[str, float | None] = {}
-        for name in ("write_mib_s", "peak_write_mib_s"):
-            known = [rate / users for lun, users in shares if (rate := getattr(lun, name)) is not None]
-            rates[name] = min(round(sum(known), 3), 1_000_000.0) if known else None
-        return rates

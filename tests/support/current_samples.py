@@ -225,7 +225,8 @@ _PRICES = {
     "server/Xeon Gold 6500/2x24/": Price(once=32_000, yearly=3000),
     "array/": Price(once=120_000, yearly=12_000),
     "switch/": Price(once=12_000),
-    "replication-link/": Price(yearly=36_000),
+    "replication-link/2/64000/": Price(yearly=36_000),
+    "replication-link/2/16000/": Price(yearly=20_000),
     "network-link/25000/": Price(yearly=12_000),
     "network-link/500/": Price(yearly=6000),
     "licence/": Price(once=800),
@@ -316,8 +317,8 @@ def stretch_or_replicate() -> Project:
     made.risk(
         "risk-01",
         (
-            "The daily change of 5 % is assumed; a higher one needs a faster WAN.",
-            "Denní změna 5 % je předpoklad; vyšší by vyžadovala rychlejší WAN.",
+            "The daily change of 5 % is assumed for all variants; a higher one needs faster links.",
+            "Denní změna 5 % je předpoklad pro všechny varianty; vyšší by vyžadovala rychlejší linky.",
         ),
         ("Measure the change rate before the WAN is ordered.", "Před objednáním WAN změřit objem změn."),
     )
@@ -330,8 +331,15 @@ def stretch_or_replicate() -> Project:
         ),
     )
     designs = distinguished(sorted(project.designs, key=lambda design: -len(design.nodes)), ENGLISH_NAMES)
-    project = project.evolve(designs=tuple(map(_with_manual_site_failover, designs)))
+    project = project.evolve(
+        designs=tuple(_with_fitting_link(_with_manual_site_failover(design)) for design in designs)
+    )
     return project.evolve(prices=_example_prices(project))
+
+
+def _with_fitting_link(design: Design) -> Design:
+    """Rent the replication link for the load, as the WAN is: two Fibre Channel circuits of 8 Gbit/s, not 32."""
+    return design.evolve(replication_links=tuple(link.evolve(rate_mbit=16_000) for link in design.replication_links))
 
 
 def _with_manual_site_failover(design: Design) -> Design:

@@ -1,14 +1,14 @@
 """Host I/O to the other site's array, which uniform access sends between the sites (docs/model/links.md)."""
 
-from collections import Counter
 from collections.abc import Sequence
 
+from designer.base.grouping import group_by
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.products import product_of
+from designer.model.write_load import Stream, write_load
 from designer.planning.network.fabrics import inter_switch_links
-from designer.storage.capacity.writes import write_rates_by_lun
 from designer.topology.carriers import carriers_of, sites_of
 from designer.topology.iscsi import iscsi_networks
 
@@ -20,23 +20,27 @@ def far_io_mib_s(design: Design, luns: Sequence[LunPair]) -> tuple[float, float]
     """Return the peak reads and writes across the sites: normally, and after the worse loss of one of the two arrays.
 
     None if no node has a path to an active array at another site. A node prefers its own site's array, unless the
-    paths to it only stand by. A LUN's rate is divided among its VMs, which run on their initial nodes.
+    paths to it only stand by. The VMs run on their initial nodes.
     """
-    rates, normal, by_site, is_uniform = write_rates_by_lun(design), 0.0, dict[str, float](), False
+    load, is_uniform = write_load(design), False
+    normal, by_site = list[Stream](), dict[str, list[Stream]]()
     for lun in luns:
         if (arbitration := product_of(design, lun).arbitration) is None:
             continue
-        users = Counter(vm.node for vm in design.vms if lun.id in vm.luns)
+        users = group_by(load.by_lun[lun.id], lambda stream: stream.vm and design.vm(stream.vm).node)
         serving = lun.arrays if arbitration.serves_both else {lun.writable_array}
         for node in design.nodes:
             wired = lun.arrays & {path.array for path in design.san_links_of(node.id)}
             near = {array for array in wired if design.site_of(array) == node.site}
             is_uniform |= wired != near
-            if wired != near and users[node.id]:
-                mib_s = rates[lun.id].peak_mib_s * users[node.id] / users.total() * 100 / (100 - READ_PERCENT)
-                by_site[node.site] = by_site.get(node.site, 0.0) + mib_s
-                normal += 0.0 if near & serving else mib_s
-    return (normal, max(by_site.values(), default=0.0)) if is_uniform else None
+            if wired != near and node.id in users:
+                by_site.setdefault(node.site, []).extend(users[node.id])
+                normal += () if near & serving else users[node.id]
+
+    def io_mib_s(streams: Sequence[Stream]) -> float:
+        return load.total(streams).peak_mib_s * 100 / (100 - READ_PERCENT)
+
+    return (io_mib_s(normal), max(map(io_mib_s, by_site.values()), default=0.0)) if is_uniform else None
 
 
 def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int, bool]:

@@ -17,7 +17,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
 from designer.model.reference import limits
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
+from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteLoad, WriteRate, change_text, write_load
 from designer.storage.racks import spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
 
@@ -224,10 +224,10 @@ class LinkLoad:
         if not self.assumed_mbit:
             return None
         return msg_n(
-            "The write rate of {n} LUN is an assumption: {rate}\u00a0MiB/s per VM.",
-            "The write rate of {n} LUNs is an assumption: {rate}\u00a0MiB/s per VM.",
+            "The write rate of {n} LUN is an assumption: {rate}.",
+            "The write rate of {n} LUNs is an assumption: {rate}.",
             len(self.unmeasured),
-            rate=PEAK_WRITE_MIB_S,
+            rate=change_text(USUAL_CHANGE_PERCENT),
         )
 
 
@@ -271,11 +271,11 @@ def _load(
     *,
     copies: int = 1,
 ) -> LinkLoad:
-    rates = write_rates_by_lun(design)
+    writes = write_load(design)
+    rates, whole = {lun.id: writes.of_luns((lun,)) for lun in luns}, writes.of_luns(luns)
     unmeasured = tuple(lun.id for lun in luns if rates[lun.id].is_assumed)
-    average = copies * sum(_megabits(rates[lun.id].average_mib_s) for lun in luns)
-    assumed = copies * sum(_megabits(rates[lun_id].average_mib_s) for lun_id in unmeasured)
-    peak = copies * sum(_megabits(_sizing_mib_s(lun, rates[lun.id])) for lun in luns)
+    average, assumed = copies * _megabits(whole.average_mib_s), copies * _megabits(whole.assumed_mib_s)
+    peak = copies * _megabits(_sizing_mib_s(writes, luns))
     compression = min(link.compression for link in links)
     capacity = sum(_carried_mbit(design, link) for link in links)
     outage_s = limits.OUTAGE_S.value
@@ -340,9 +340,11 @@ def full_copy_text(design: Design, load: LinkLoad) -> Message:
     return sentences(idle, loaded)
 
 
-def _sizing_mib_s(lun: LunPair, rate: WriteRate) -> float:
+def _sizing_mib_s(writes: WriteLoad, luns: Sequence[LunPair]) -> float:
     """Return the write rate to size a link for: the peak if synchronous, the average if asynchronous."""
-    return rate.average_mib_s if lun.mode is ReplicationMode.ASYNC else rate.peak_mib_s
+    lagging = writes.of_luns(lun for lun in luns if lun.mode is ReplicationMode.ASYNC)
+    mirrored = writes.of_luns(lun for lun in luns if lun.mode is not ReplicationMode.ASYNC)
+    return lagging.average_mib_s + mirrored.peak_mib_s
 
 
 def _required(link: ReplicationLink, peak_mbit: float) -> float:

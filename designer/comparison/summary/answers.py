@@ -181,12 +181,9 @@ def link_need(variant: Assessment) -> OverviewAnswer:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.value))
         if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:
             latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
-    assumed = msg("The VMs' write rate is assumed, not measured.")
-    if variant.design.replica is not None:
-        assumed = msg("The daily change of the VMs' disks is assumed, not measured.")
     reason = sentences(
         msg("Replication needs {rate} at its peak, with a margin for growth.", rate=rate),
-        assumed if need.is_assumed else None,
+        msg("The VMs write {rate} on average.", rate=need.writes.text),
     )
     text = msg("about {rate}", rate=rate) if need.is_assumed else rate
     return OverviewAnswer(text, reason, latency if limit is not None or variant.design.replica else None)

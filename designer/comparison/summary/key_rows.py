@@ -19,6 +19,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
 from designer.model.project_data.prices import PriceList
+from designer.model.write_load import throughput_text, write_load
 from designer.storage.racks import SiteText, worded_for
 
 __all__ = [
@@ -31,6 +32,9 @@ __all__ = [
     "key_rows",
     "rows_before_downtime",
 ]
+
+_SAME_WRITES = 1.02
+"""Write rates within this ratio differ only by rounding."""
 
 
 _BETWEEN_SITES = frozenset(
@@ -103,7 +107,7 @@ def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
 
 
 def unequal_vms_note(designs: Sequence[Design]) -> Message | None:
-    """Say that the variants differ in the number or the startup memory of their VMs; None if they do not."""
+    """Say that the variants differ in the number, the startup memory or the writes of their VMs; else None."""
 
     def by_variant(amounts: Sequence[Message | int]) -> tuple[Message, ...]:
         pairs = zip(designs, amounts, strict=True)
@@ -116,6 +120,14 @@ def unequal_vms_note(designs: Sequence[Design]) -> Message | None:
     if len(set(sizes)) > 1:
         amounts = by_variant([memory_text(mib) for mib in sizes])
         return msg("The VMs differ in their total startup memory: {amounts}.", amounts=amounts)
+    writes = [write_load(design).whole for design in designs]
+    averages, peaks = [rate.average_mib_s for rate in writes], [rate.peak_mib_s for rate in writes]
+    if writes and max(averages) > min(averages) * _SAME_WRITES:
+        amounts = by_variant([*map(throughput_text, averages)])
+        return msg("The VMs differ in their average writes: {amounts}.", amounts=amounts)
+    if writes and max(peaks) > min(peaks) * _SAME_WRITES:
+        amounts = by_variant([*map(throughput_text, peaks)])
+        return msg("The VMs differ in their peak writes: {amounts}.", amounts=amounts)
     return None
 
 

@@ -13,6 +13,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.classes import Grouping
 from designer.model.products import words_of
 from designer.model.workload import VirtualMachine
+from designer.model.write_load import write_load
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import kind_of
 from designer.storage.volumes import planned_owners
@@ -84,15 +85,15 @@ class VolumeSet:
             yield self._owners_text({vm.node for vm in vms})
 
     def arrow_texts(self) -> tuple[Message | str, ...]:
-        """Return the labels of the arrow, longest first: the state unless it replicates, else mode and entered rate."""
+        """Return the labels of the arrow, longest first: the state unless it replicates, else mode and known rate."""
         if self.first.r2 is not None and not self.pair.is_replicating:
             return (words_of(self.frame.design, self.first).state(self.pair.state),)
         is_sync = self.first.mode is ReplicationMode.SYNC
         mode = msg_in("replication mode", "sync") if is_sync else msg_in("replication mode", "async")
-        rates = [lun.write_mib_s for lun in self.luns if lun.write_mib_s is not None]
-        if len(rates) < len(self.luns):
+        writes = write_load(self.frame.design).of_luns(self.luns)
+        if writes.is_assumed or not writes.origins:
             return (mode,)
-        rate = msg("{value}\u00a0MiB/s", value=Decimal(sum(rates), 1, keep_zeros=False))
+        rate = msg("{value}\u00a0MiB/s", value=Decimal(writes.average_mib_s, 1, keep_zeros=False))
         return msg("{name} · {facts}", name=mode, facts=rate), mode
 
     def _owners_text(self, node_ids: set[str]) -> Message:

@@ -37,6 +37,7 @@ from designer.model.era import Era, EraFacts, facts
 from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.write_load import write_load
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import share_out, unfit_vms
 from designer.resilience.cluster.condition import Case, Condition, idle_vms
@@ -44,7 +45,7 @@ from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.storage_affinity import StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum, Votes, count_votes, initial_votes
 from designer.resilience.failover.dependencies import Chain, group_chain
-from designer.resilience.failover.resync import backlog_kib, write_rate_kib_s
+from designer.resilience.failover.resync import backlog_kib, lun_writes_kib_s
 from designer.storage.access import reachable_arrays
 from designer.storage.failover_table import CopyAge
 from designer.storage.kind import StorageKind
@@ -410,7 +411,7 @@ def _initial_pair(plan: Plan, lun: LunPair, start: PairStatus) -> PairCondition:
 
 def rate_kib_s(plan: Plan, lun: LunPair, running: Iterable[str]) -> int:
     """Return the rate at which the running VMs write to the LUN, in KiB/s."""
-    return write_rate_kib_s(lun, [plan.vms[vm] for vm in plan.vms_of_lun[lun.id]], frozenset(running))
+    return lun_writes_kib_s(write_load(plan.design), lun, frozenset(running))
 
 
 def _initial_writes(plan: Plan, pair: PairCondition, running: Iterable[str]) -> PairWrites:

@@ -50,10 +50,12 @@ def read(contents: Contents) -> Inventory:
 
 def _read_vmware(book: Workbook) -> Inventory:
     speeds, writes = _speeds(book), _Writes(book)
+    measured = book.table("ESX Performance", "Host", *_HOST) or ()
+    peaks = {row.text("Host", *_HOST): row.amount("Peak Throughput MB/s") for row in measured}
     hosts: dict[str, Host] = {}
     for row in book.table("ESX Hosts", *_HOST) or ():
         if name := row.text(*_HOST):
-            hosts.setdefault(name, _host(row, name, speeds))
+            hosts.setdefault(name, replace(_host(row, name, speeds), peak_mib_s=peaks.get(name)))
     machines, skipped = [], []
     for row in book.table("VMs", *_VM) or ():
         name = row.text(*_VM)

@@ -8,8 +8,7 @@ from designer.inventory.target.proposal import TargetPlan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
 from designer.model.workload import VOLUME_FILL_PERCENT
-from designer.replica.sizing import USUAL_CHANGE_PERCENT
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
+from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
 from designer.storage.lookup import kind_for
 
 
@@ -34,11 +33,8 @@ def _unstretched(plan: TargetPlan) -> Iterator[Message]:
     )
     yield from (shortfall(sized) for sized in plan.sizes if not sized.fits)
     if plan.product.replicates_vms:
-        yield msg(
-            "With Hyper-V Replica, the standby is sized for all VMs, and the WAN for a daily change of "
-            "{percent}\u00a0% of their disks.",
-            percent=round(USUAL_CHANGE_PERCENT),
-        )
+        yield msg("With Hyper-V Replica, the standby is sized for all VMs.")
+        yield from _unmeasured(plan)
     yield msg("Server models and adapters are typical values, to be confirmed.")
 
 
@@ -67,21 +63,21 @@ def _stretched(plan: TargetPlan) -> Iterator[Message]:
         yield msg("All VMs run at the primary site, because only one site can write to their single CSV.")
     else:
         yield from plan.demand.sites.assumptions(len(plan.demand.vms))
-    rates = list(zip(plan.demand.writes, plan.demand.peaks, strict=True))
     if product.protocol is None:
         yield msg("The link between the racks is sized for two storage ports per node, not for a measured write load.")
-    elif unmeasured := rates.count((None, None)):
-        yield msg_n(
-            "The inventory has no write load for {n} VM; the replication link is sized for a peak of "
-            "{rate}\u00a0MiB/s.",
-            "The inventory has no write load for {n} VMs; the replication link is sized for a peak of "
-            "{rate}\u00a0MiB/s each.",
-            unmeasured,
-            rate=PEAK_WRITE_MIB_S,
-        )
-    if any(average is not None and peak is None for average, peak in rates):
-        yield msg("The write load in the inventory is taken as the peak.")
+    else:
+        yield from _unmeasured(plan)
     yield msg("Server models, adapters and the latency between the sites are typical values, to be confirmed.")
+
+
+def _unmeasured(plan: TargetPlan) -> Iterator[Message]:
+    if count := sum(vm.measured_write_mib_s is None for vm in plan.demand.vms):
+        yield msg_n(
+            "The inventory has no write load for {n} VM; {rate} is assumed.",
+            "The inventory has no write load for {n} VMs; {rate} is assumed.",
+            count,
+            rate=change_text(USUAL_CHANGE_PERCENT),
+        )
 
 
 def shortfall(sized: Sized) -> Message:

@@ -17,17 +17,13 @@ from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 
 @record
 class WorkloadDemand:
-    """VMs with their disk sizes, and in the same order their groups and measured write rates in MiB/s.
-
-    ``writes`` are the averages and ``peaks`` the peaks.
-    """
+    """VMs with their disk sizes, and in the same order their groups."""
 
     vms: tuple[VirtualMachine, ...]
     groups: tuple[ResourceGroup, ...]
-    writes: tuple[float | None, ...]
     lines: tuple[Line, ...]
     assumptions: tuple[Message, ...]
-    peaks: tuple[float | None, ...] = ()
+    host_peak_mib_s: float | None = None
     sites: NamedSites = NO_SITES
 
 
@@ -67,8 +63,8 @@ def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> WorkloadDe
             )
         )
     hosts = (Line(Subject.HOST, host.name, reason=msg("replaced by new nodes")) for host in hosts_of(estate))
-    writes = tuple(lun.write_mib_s for lun in workload.luns)
-    peaks = tuple(lun.peak_write_mib_s for lun in workload.luns)
     outcomes = zip(workload.lines, estate.machines, strict=False)
     sites = named_sites({line.element_id: machine for line, machine in outcomes if line.element_id}, estate.hosts)
-    return WorkloadDemand(vms, workload.groups, writes, (*hosts, *workload.lines), tuple(assumptions), peaks, sites)
+    return WorkloadDemand(
+        vms, workload.groups, (*hosts, *workload.lines), tuple(assumptions), estate.host_peak_mib_s, sites
+    )

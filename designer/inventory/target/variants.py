@@ -14,6 +14,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
+from designer.model.write_load import WriteLoad
 from designer.planning import storage_plans
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import PRIMARY, SECONDARY, build
@@ -34,10 +35,9 @@ from designer.planning.storage_change import port_mbit, with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
 from designer.planning.unstretched import with_fitting_wan
 from designer.planning.volumes import Stores
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _MOST_USUAL_VOLUMES = 64
-_MAX_GIB, _MAX_MBIT, _MAX_WRITE_MIB_S = 1 << 30, 10_000_000, 1e6
+_MAX_GIB = 1 << 30
 
 
 def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
@@ -58,8 +58,6 @@ class _Variant:
         sites = [site for site in (PRIMARY, SECONDARY) if sized.is_stretched or self._empty.arrays_in(site)]
         self._stores = Stores.of(self._plan.product, sites, self._empty.arrays, self._empty.pools)
         self._needs = {vm.id: memory_need_mib(vm) for vm in self._vms}
-        self._writes = dict(zip(self._needs, plan.demand.writes, strict=True))
-        self._peaks = dict(zip(self._needs, plan.demand.peaks, strict=True))
         self._hosts = self._balanced()
         self._sites = {vm_id: self._empty.node(node_id).site for vm_id, node_id in self._hosts.items()}
 
@@ -82,7 +80,7 @@ class _Variant:
             replication_links=tuple(
                 link.evolve(rate_mbit=self._link_mbit(link.growth_percent)) for link in empty.replication_links
             ),
-            cluster=empty.cluster.evolve(targets=targets),
+            cluster=empty.cluster.evolve(targets=targets, host_peak_mib_s=plan.demand.host_peak_mib_s),
         )
         return with_fitting_wan(None, with_enough_drives(design)).evolve(layout=arrange(design))
 
@@ -169,15 +167,7 @@ class _Variant:
     def _volume(self, lun_id: str, vms: Sequence[VirtualMachine], site: str) -> LunPair:
         product = self._plan.product
         size_gib = min(volume_size_gib(self._grown_gib(vms), shared=product.uses_csv), _MAX_GIB)
-        has_peak = any(self._peaks[vm.id] is not None for vm in vms)
-        has_average = any(self._writes[vm.id] is not None for vm in vms)
-        return self._stores.volume(
-            lun_id,
-            site,
-            size_gib,
-            write_mib_s=_total_mib_s(vms, self._writes, self._peaks) if has_average else None,
-            peak_write_mib_s=_total_mib_s(vms, self._peaks, self._writes) if has_peak else None,
-        )
+        return self._stores.volume(lun_id, site, size_gib)
 
     def _grown_gib(self, vms: Sequence[VirtualMachine]) -> float:
         return sum(vm.disk_gib or 0 for vm in vms) * (100 + self._target.growth_percent) / 100
@@ -185,13 +175,7 @@ class _Variant:
     def _link_mbit(self, included_percent: int) -> int:
         """Return the bandwidth for the VMs' writes; a link's own margins include some growth already."""
         growth = max(1, (100 + self._target.growth_percent) / (100 + included_percent))
-        usual_vms = ceil(_total_mib_s(self._vms, self._peaks, self._writes) * growth / PEAK_WRITE_MIB_S)
+        writes = WriteLoad(self._vms, host_peak_mib_s=self._plan.demand.host_peak_mib_s).whole
         empty, plan = self._empty, self._plan
         port = port_rate_mbit(empty.nodes[0]) if empty.uses_iscsi else port_mbit(plan.product, plan.era)
-        return min(replication_mbit(usual_vms, port), _MAX_MBIT)
-
-
-def _total_mib_s(vms: Sequence[VirtualMachine], *rates: Mapping[str, float | None]) -> float:
-    """Add up the VMs' write rates, each from the first of ``rates`` that has one, else the usual peak."""
-    known = ([rate for by_vm in rates if (rate := by_vm[vm.id]) is not None] for vm in vms)
-    return min(round(sum(next(iter(peaks), PEAK_WRITE_MIB_S) for peaks in known), 3), _MAX_WRITE_MIB_S)
+        return replication_mbit(writes.peak_mib_s * growth, port)

@@ -80,6 +80,10 @@ OUTAGE_S = Limit(4 * 3600, (), _ASSUMED)
 RESYNC_S = Limit(24 * 3600, (), _ASSUMED)
 """The assumed replication outage, and the longest acceptable resync after it."""
 
+AVERAGES_RATIO = Limit(2, (), _ASSUMED)
+PEAK_RATIO = Limit(20, (), _ASSUMED)
+"""How far two averages of the same writes may differ, and how far the peak of several VMs may exceed their average."""
+
 ASYNC_CYCLES = Limit(2, ("S32",), _VERIFY)
 """Maximum lag of an asynchronous copy: the capture cycle and the transmit cycle."""
 

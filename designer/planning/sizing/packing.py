@@ -20,8 +20,8 @@ _MEMORY_GIB = (96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6
 _DRIVE_GIB = (1788, 3576, 7153, 14_305, 28_610)
 """Flash drives of 1.92 to 30.72 TB."""
 _FEWEST_DRIVES, _USUAL_DRIVES, _MOST_DRIVES = 4, 12, 256
-_PATH_MBIT_PER_VM = 40
-"""That write peak, with a replication link's default margins for growth, safety and utilisation."""
+_PATH_MBIT_PER_MIB_S = 20
+"""For a write peak of 1 MiB/s, with a replication link's default margins for growth, safety and utilisation."""
 REPLICATION_PATHS = 2
 _WAN_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 100_000)
 _MOST_NEIGHBOURS = 7
@@ -150,9 +150,9 @@ def drives_for(volumes_gib: int, copies: int, rack_nodes: int) -> tuple[int, int
     return min(count, _MOST_DRIVES), size
 
 
-def replication_mbit(vms: int, port_mbit: int) -> int:
+def replication_mbit(peak_mib_s: float, port_mbit: int) -> int:
     """Return the bandwidth of a replication link, in whole ports, at which each path alone carries the write peak."""
-    return REPLICATION_PATHS * port_mbit * max(1, ceil(vms * _PATH_MBIT_PER_VM / port_mbit))
+    return min(REPLICATION_PATHS * port_mbit * max(1, ceil(peak_mib_s * _PATH_MBIT_PER_MIB_S / port_mbit)), 10_000_000)
 
 
 def wan_mbit(needed_mbit: int) -> int:

@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
+from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text, write_load
 from designer.replica.clusters import clusters_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
@@ -19,9 +20,7 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.sections.replica.replication import change_rate_text
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
-from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 from designer.storage.racks import crosses_subnets
 from designer.storage.selection import mirrored_volumes
 
@@ -243,8 +242,9 @@ def _pool_rows(design: Design) -> list[Row]:
 
 
 def assumed_writes(design: Design) -> tuple[str, ...]:
-    """Return the names of replicated LUNs whose write throughput was not entered and must be assumed."""
-    return tuple(lun.name for lun in design.luns if lun.r2 is not None and entered_mib_s(lun) is None)
+    """Return the names of replicated LUNs whose write throughput is assumed, wholly or in part."""
+    load = write_load(design)
+    return tuple(lun.name for lun in design.luns if lun.r2 is not None and load.of_luns((lun,)).is_assumed)
 
 
 def _writes_rows(design: Design) -> list[Row]:
@@ -254,7 +254,7 @@ def _writes_rows(design: Design) -> list[Row]:
     what = msg_n(
         "Write throughput of {n} LUN (to be confirmed)", "Write throughput of {n} LUNs (to be confirmed)", len(names)
     )
-    return [(what, msg("{rate}\u00a0MiB/s per VM", rate=PEAK_WRITE_MIB_S), _ESTIMATED)]
+    return [(what, change_text(USUAL_CHANGE_PERCENT), _ESTIMATED)]
 
 
 def _heartbeat_text(threshold: int, delay_ms: int) -> Message:

@@ -8,6 +8,7 @@ from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
+from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
 from designer.report.chapter import Chapter
 from designer.report.citations import citations
 from designer.report.content import (
@@ -47,7 +48,6 @@ from designer.runbook.steps import (
     where_text,
 )
 from designer.runbook.writers.name_lists import with_named_lists
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _MOST_VMS = 250
 """Above this, simulating every migration takes minutes and the chapter becomes too long to read."""
@@ -213,8 +213,8 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
 
 def _writes_note() -> Message:
     return msg(
-        "{sign} The write throughput of the LUNs is to be confirmed. The resync time assumes {rate}\u00a0MiB/s per VM.",
-        rate=PEAK_WRITE_MIB_S,
+        "{sign} The write throughput of the LUNs is to be confirmed. The resync time assumes {rate}.",
+        rate=change_text(USUAL_CHANGE_PERCENT),
         sign=ASSUMED,
     )
 

@@ -5,6 +5,7 @@ See docs/model/links.md.
 
 from collections import Counter
 from collections.abc import Collection, Iterable
+from math import fsum
 
 from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, mib_per_second
@@ -12,7 +13,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.workload import VirtualMachine
-from designer.storage.capacity.writes import write_rate
+from designer.model.write_load import WriteLoad, write_load
 from designer.storage.pair import COPYING
 from designer.topology.carriers import as_carried, carriers_of
 from designer.topology.down import Down
@@ -23,20 +24,9 @@ _LEAST_SHARE = 10
 """Assumption: arrays throttle writes so that a resync ends. It gets at least 1/this of the bandwidth."""
 
 
-def entered_mib_s(lun: LunPair) -> float | None:
-    """Return the LUN's average write rate in MiB/s: the entered average, or else the peak as an upper bound."""
-    return lun.peak_write_mib_s if lun.write_mib_s is None else lun.write_mib_s
-
-
-def write_rate_kib_s(lun: LunPair, vms: Collection[VirtualMachine], running: Collection[str]) -> int:
-    """Return the KiB/s that the running VMs among ``vms`` write to the LUN.
-
-    An entered rate is split evenly among the LUN's VMs.
-    """
-    writers = [vm for vm in vms if vm.id in running]
-    rate = write_rate(lun, writers)
-    rate_kib_s = round(rate.average_mib_s * KIB_PER_MIB)
-    return rate_kib_s if rate.is_assumed else rate_kib_s * len(writers) // max(len(vms), 1)
+def lun_writes_kib_s(load: WriteLoad, lun: LunPair, running: Collection[str]) -> int:
+    """Return the KiB/s that the running VMs write to the LUN."""
+    return round(fsum(stream.average_mib_s for stream in load.by_lun[lun.id] if stream.vm in running) * KIB_PER_MIB)
 
 
 def backlog_kib(lun: LunPair, rate_kib_s: int) -> int:
@@ -90,7 +80,7 @@ def copy_us(volume_kib: int, speed_kib_s: int) -> int:
 class FullCopy:
     """A copy of whole LUNs between two arrays: the upper bound of their resync.
 
-    ``writes_kib_s`` is what all VMs write over the same links meanwhile; ``is_assumed`` if any of it was not entered.
+    ``writes_kib_s`` is what all VMs write over the same links meanwhile; ``is_assumed`` if any of it is assumed.
     """
 
     volume_kib: int
@@ -130,7 +120,7 @@ def full_copies(design: Design, lun_ids: Collection[str]) -> tuple[FullCopy, ...
                 volume_kib=sum(lun.r1.size_gib for lun in luns if lun.id in wanted) * MIB_PER_GIB * KIB_PER_MIB,
                 bandwidth_kib_s=min((left_kib_s(links, 0), *limits)),
                 writes_kib_s=sum(rates[lun.id] for lun in luns),
-                is_assumed=any(rates[lun.id] and entered_mib_s(lun) is None for lun in luns),
+                is_assumed=write_load(design).of_luns(luns).is_assumed,
             )
         )
     return tuple(copies)
@@ -152,18 +142,18 @@ def drained_us(design: Design) -> dict[str, int]:
         return {}
     timings, users, all_vms = design.cluster.timings, vms_by_lun(design), {vm.id for vm in design.vms}
     age_us = (timings.final_state_ms + timings.disk_off_ms) * US_PER_MS
-    rates, live = write_rates(design, all_vms), Counter[frozenset[str]]()
+    load, rates, live = write_load(design), write_rates(design, all_vms), Counter[frozenset[str]]()
     for lun in design.luns:
         live[lun.arrays] += rates[lun.id]
 
     def spared(lun: LunPair, vm: VirtualMachine) -> int:
         """Return the KiB/s by which writes drop while the VM is paused."""
-        return rates[lun.id] - write_rate_kib_s(lun, users[lun.id], {user.id for user in users[lun.id]} - {vm.id})
+        return rates[lun.id] - lun_writes_kib_s(load, lun, {user.id for user in users[lun.id]} - {vm.id})
 
     def sent_us(lun: LunPair, vm: VirtualMachine) -> int:
         ends = lun.arrays
         beside = live[ends] - sum(spared(other, vm) for other in map(design.lun, vm.luns) if other.arrays == ends)
-        unsent = unsent_kib(lun, write_rate_kib_s(lun, users[lun.id], {vm.id}), age_us)
+        unsent = unsent_kib(lun, lun_writes_kib_s(load, lun, {vm.id}), age_us)
         return copy_us(unsent, left_kib_s(links_between(design, Down(), ends), beside))
 
     own = ((vm, lagging.intersection(vm.luns)) for vm in design.vms)
@@ -188,8 +178,8 @@ def saving_us(design: Design, vm: VirtualMachine, memory_mib: int) -> int:
 
 def write_rates(design: Design, running: Collection[str]) -> dict[str, int]:
     """KiB/s that the running VMs write to each LUN."""
-    on_lun = vms_by_lun(design)
-    return {lun.id: write_rate_kib_s(lun, on_lun[lun.id], running) for lun in design.luns}
+    load = write_load(design)
+    return {lun.id: lun_writes_kib_s(load, lun, running) for lun in design.luns}
 
 
 def vms_by_lun(design: Design) -> dict[str, list[VirtualMachine]]:

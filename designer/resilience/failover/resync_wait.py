@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
+from designer.model.write_load import write_load
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.votes import Quorum
@@ -18,9 +19,9 @@ from designer.resilience.failover.resync import (
     copy_us,
     left_kib_s,
     links_between,
+    lun_writes_kib_s,
     total_bps,
     vms_by_lun,
-    write_rate_kib_s,
     write_rates,
 )
 from designer.resilience.network.fair_share import BITS_PER_KIB, Flow, left_bps, shares
@@ -78,7 +79,7 @@ def copied_back_us(
         lacks += live[lun.id] * max((begins_us or {}).get(lun.id, 0) - whole_us, 0)
         for vm in on_lun[lun.id]:
             if vm.id in stopped:
-                lacks += write_rate_kib_s(lun, on_lun[lun.id], {vm.id}) * max(stopped[vm.id] - whole_us, 0)
+                lacks += lun_writes_kib_s(write_load(design), lun, {vm.id}) * max(stopped[vm.id] - whole_us, 0)
         volumes[lun.id] = min(-(-lacks // US_PER_S), lun.r1.size_gib * MIB_PER_GIB * KIB_PER_MIB)
     mirrored = [lun for lun in design.luns if before.pair(lun.id).state in REPLICATING_STATES]
     return _sent_us(case, volumes, [(0, {lun.id: live[lun.id] for lun in (*mirrored, *moving)})])

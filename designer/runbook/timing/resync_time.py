@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import KIB_PER_MIB, duration_text
 from designer.model.design import Design
 from designer.resilience.failover.resync import FullCopy, full_copies
@@ -25,7 +25,8 @@ def resync_time(design: Design, lun_ids: Collection[str], simulated_us: int) -> 
 
 
 def _note(copy: FullCopy) -> Message:
-    writes, bandwidth = (round(rate / KIB_PER_MIB) for rate in (copy.writes_kib_s, copy.bandwidth_kib_s))
+    mib_s, bandwidth = copy.writes_kib_s / KIB_PER_MIB, round(copy.bandwidth_kib_s / KIB_PER_MIB)
+    writes = Decimal(mib_s, 2 if mib_s < 10 else 1, keep_zeros=False)
     if copy.is_saturated:
         text = msg(
             "Writes of {writes}\u00a0MiB/s saturate the replication bandwidth of {bandwidth}\u00a0MiB/s, so the resync "

@@ -1,1 +1,1 @@
-"""The capacity of volumes and pools, and the write rates of volumes."""
+"""The capacity of volumes and pools."""

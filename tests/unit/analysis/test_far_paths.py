@@ -14,7 +14,7 @@ MARGINS = 1.3 * 1.2 / 0.8
 
 
 def load_of(design, node="p1"):
-    design = changed_all(changed_all(design, "luns", write_mib_s=30.0), "vms", node=node)
+    design = changed_all(changed_all(design, "luns", peak_write_mib_s=30.0), "vms", node=node)
     (load,) = link_loads(design)
     return load, len({lun for vm in design.vms for lun in vm.luns})
 

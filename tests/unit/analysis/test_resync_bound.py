@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.resilience.failover.resync import full_copies
 from designer.runbook.timing.resync_time import resync_time
 from tests.support.scripts import fails, ran, repairs, with_share
+from tests.support.write_loads import with_vms
 
 US = 1_000_000
 HOUR = 3600 * US
@@ -21,7 +22,7 @@ ST16 = next(rule for rule in RULES if rule.id == "ST16")
 
 def cluster(vms: int, **lun: object) -> Design:
     """A 100 GiB LUN for each VM, 2 MiB/s assumed for each, and a link of 4,000 Mbit/s: 476.84 MiB/s."""
-    design = with_share(3, 3, vms=vms)
+    design = with_vms(with_share(3, 3, vms=vms), disk_gib=3375)  # 5 % a day are 2 MiB/s
     return design.evolve(luns=tuple(pair.evolve(**lun) for pair in design.luns))
 
 
@@ -91,13 +92,13 @@ def test_the_runbook_predicts_no_time_where_writes_saturate_the_link():
 
 
 def test_assumed_writes_above_the_bandwidth_are_a_warning_that_says_so():
-    """123 × 2 MiB/s are 2,063.6 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 4,024.02. 122 VMs fit."""
-    (finding,) = ST16.findings(cluster(123))
+    """25 × 2 MiB/s × 5 are 2,097.2 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 4,089.4. 24 VMs fit."""
+    (finding,) = ST16.findings(cluster(25))
 
     assert finding.severity is Severity.WARNING
-    assert "require 4,025\u00a0Mbit/s" in str(finding.message)
-    assert "is an assumption: 2\u00a0MiB/s per VM" in str(finding.message)
-    assert not list(ST16.findings(cluster(122)))
+    assert "require 4,090\u00a0Mbit/s" in str(finding.message)
+    assert "is an assumption: 5\u00a0% of the disks a day" in str(finding.message)
+    assert not list(ST16.findings(cluster(24)))
     assert [finding.severity for finding in ST16.findings(cluster(240))] == [Severity.WARNING]
 
 

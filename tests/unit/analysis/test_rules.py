@@ -35,6 +35,7 @@ from tests.support.replica_findings import REPLICA_CASES
 from tests.support.roles import with_role
 from tests.support.storage_findings import PRODUCT_CASES
 from tests.support.unstretched import single_site
+from tests.support.write_loads import with_vms
 from tests.unit.analysis.rules.test_single_failures import CASES as FAILURE_CASES
 
 THIRD = WitnessPlace.THIRD
@@ -315,6 +316,12 @@ CASES: dict[str, Case] = {
     # 5 MiB/s × 4 h × 2 = 144,000 MiB = 1,207,960 Mbit; 83.9 Mbit/s stay taken: 92,112 s at 97, 85,586 s at 98.
     "ST51": (lambda: link(distance_km=300, rtt_us=2_999), lambda: link(distance_km=300, rtt_us=3_000)),
     "ST27": (lambda: written(5.0, rate_mbit=97), lambda: written(5.0, rate_mbit=98)),
+    "ST52": (lambda: link(rate_mbit=1_000_000), lambda: link(rate_mbit=8000)),
+    "ST53": (lambda: lun(write_mib_s=2.1, peak_write_mib_s=2.0), lambda: lun(write_mib_s=2.0, peak_write_mib_s=2.0)),
+    "ST54": (
+        lambda: with_vms(sound(), write_mib_s=1.0, peak_write_mib_s=20.1),
+        lambda: with_vms(sound(), write_mib_s=1.0, peak_write_mib_s=20.0),
+    ),
     "ST28": (lambda: lun(state=PairState.SUSPENDED), lambda: lun(state=PairState.SYNCHRONIZED)),
     "ST29": (lambda: metro(witness=False), lambda: metro(witness=True)),
     "ST30": (
@@ -544,7 +551,7 @@ def test_every_rule_of_the_rule_book_is_kept():
 
     further = {"CL21", "CL22", "CL23", "CL24", "ST31", "ST32", "ST33", "ST34", "ST35", "NE03", "NE04"}
     further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES) | set(NETWORK_CASES)
-    further |= {"QU16", "QU17", "QU18", "QU19", "ST51"}
+    further |= {"QU16", "QU17", "QU18", "QU19", "ST51", "ST52", "ST53", "ST54"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
 
     assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 18)}

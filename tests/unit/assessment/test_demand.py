@@ -6,38 +6,39 @@ from designer.analysis.rules.links import RULES
 from designer.assessment.demand import demand_of
 from designer.planning.sizing.packing import replication_mbit
 from designer.resilience.failover.resync import write_rates
-from designer.storage.capacity.writes import WriteRate
 from tests.support.designs import changed, changed_all, sound
 from tests.support.replica import replicated
+from tests.support.write_loads import with_vms, writing
 
 
-def test_six_vms_without_a_rate_need_about_200_mbit():
-    """6 × 2 MiB/s × 8.388608 × 1.3 × 1.2 ÷ 0.8 = 196.3 Mbit/s."""
+def test_six_vms_without_a_rate_need_about_23_mbit():
+    """6 × 4 GiB a day = 0.2844 MiB/s; × 5 × 8.388608 × 1.3 × 1.2 ÷ 0.8 = 23.3 Mbit/s."""
     demand = demand_of(replicated(2, 2, vms=6, volumes=2))
 
-    assert demand.writes == WriteRate(12, 12, is_assumed=True)
-    assert demand.links[0].required_mbit == pytest.approx(196.3, abs=0.1)
+    assert demand.writes.average_mib_s == demand.writes.assumed_mib_s == pytest.approx(0.2844, abs=1e-4)
+    assert demand.links[0].required_mbit == pytest.approx(23.3, abs=0.1)
 
 
 @pytest.mark.parametrize(
     ("average", "peak", "total"), [(None, None, 4), (5.0, None, 10), (None, 7.0, 14), (5.0, 7.0, 10)]
 )
 def test_the_simulation_writes_at_the_rate_that_the_link_is_sized_from(average, peak, total):
-    design = changed_all(sound(), "luns", write_mib_s=average, peak_write_mib_s=peak)
+    """5 % of 3,375 GiB a day are 2 MiB/s."""
+    design = changed_all(with_vms(sound(), disk_gib=3375), "luns", write_mib_s=average, peak_write_mib_s=peak)
 
     assert demand_of(design).writes.average_mib_s == total
     assert sum(write_rates(design, {vm.id for vm in design.vms}).values()) == total * 1024
 
 
 def test_a_vm_on_two_luns_writes_no_more_than_on_one():
-    design = changed(sound(), "vms", "vm-01", luns=("lun-01", "lun-02"))
+    design = changed(writing(sound()), "vms", "vm-01", luns=("lun-01", "lun-02"))
 
     assert demand_of(design).writes.peak_mib_s == 4
 
 
 def test_a_link_sized_for_many_vms_gets_no_bandwidth_finding():
-    design = replicated(8, 8, vms=770, volumes=4, product="activecluster")
-    design = changed_all(design, "replication_links", rate_mbit=replication_mbit(770, port_mbit=32_000))
+    design = writing(replicated(8, 8, vms=770, volumes=4, product="activecluster"))
+    design = changed_all(design, "replication_links", rate_mbit=replication_mbit(770 * 2, port_mbit=32_000))
 
     assert not [found for rule in RULES if rule.id in {"ST16", "ST18", "ST27"} for found in rule.findings(design)]
 

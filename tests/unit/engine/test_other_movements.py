@@ -8,6 +8,7 @@ from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, with_share
+from tests.support.write_loads import writing
 
 QUICK, MOVE = MovementKind.QUICK, MovementKind.MOVE
 
@@ -146,7 +147,7 @@ def test_a_slow_mirror_makes_the_saving_of_memory_slow():
 
     They are read back from the array at hand at 100 MiB/s.
     """
-    of = changed_all(design(2, 1), "replication_links", rate_mbit=400)
+    of = changed_all(writing(design(2, 1)), "replication_links", rate_mbit=400)
     steps = ran(of, moves(QUICK)).steps
     lasted = {
         word: step.duration_us / 1e6

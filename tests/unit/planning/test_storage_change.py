@@ -14,6 +14,7 @@ from designer.model.products import products_of
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.model.storage.product import HostPaths
 from designer.model.workload import WorkloadKind
+from designer.model.write_load import write_load
 from designer.persistence.codec import decode
 from designer.planning.advice import advised, check_fit, todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -106,7 +107,7 @@ def test_users_design_keeps_what_still_applies():
 
     own = after.lun(after.vm(role.id).luns[0])
     assert (own.name, own.csv, own.r1.size_gib) == ("LUN file-01", False, 900)
-    assert [lun.write_mib_s for lun in after.luns if lun.csv] == [30.0, 20.0]
+    assert [write_load(after).of_luns([lun]).average_mib_s for lun in after.luns if lun.csv] == [30.0, 20.0]
     assert after.layout.place_of("p1") == moved
     assert {node.cost for node in after.nodes} == {9000.0}
     assert [array.name for array in after.arrays] == ["Array P", "Array S"]

@@ -23,6 +23,7 @@ from designer.report.sections.hld.storage import storage_section
 from tests.support.designs import changed_all, sound, with_settings
 from tests.support.replica import replicated
 from tests.support.storage_findings import on
+from tests.support.write_loads import writing
 
 ENGLISH = translator("en")
 
@@ -101,7 +102,7 @@ def test_the_bandwidth_follows_from_the_printed_factors(design: Design):
 
 
 def test_compression_is_a_printed_factor_and_ample_bandwidth_is_remarked_on():
-    design = changed_all(build(Blueprint(2, 1, vms=6)), "replication_links", compression=2.0, rate_mbit=1000)
+    design = changed_all(writing(build(Blueprint(2, 1, vms=6))), "replication_links", compression=2.0, rate_mbit=1000)
     section = storage_section(Assessment(design))
     how, needed = rows(section, "Link")["Needed for the writes"]
 

@@ -108,9 +108,11 @@ def test_the_link_follows_from_the_disks_and_the_change_rate():
     text = chapter("3+2", Profile.HLD, Chapter.STORAGE)
 
     assert "4 of 4, with 344 GB of disks." in text
-    assert "5 % of the disks a day (assumed)" in text
+    assert "0.19 MiB/s (assumed: 5 % of the disks a day)" in text
     assert "Link needed\n8 Mbit/s" in text
-    assert "2 % of the disks a day (entered by the architect)" in chapter("1+1", Profile.HLD, Chapter.STORAGE)
+    assert "(from the entered daily change rate), 2 % of the disks a day" in chapter(
+        "1+1", Profile.HLD, Chapter.STORAGE
+    )
 
 
 @pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])

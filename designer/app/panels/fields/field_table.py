@@ -187,6 +187,7 @@ def _role_sections(role: VirtualMachine) -> tuple[SectionSpec, ...]:
         SectionSpec(_NETWORK, (_text("network_name"), _text("address"))),
         SectionSpec(_CAPACITY, (memory,)),
         SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE)),
+        _WRITES,
         SectionSpec(
             _CLUSTER_TITLE,
             (_choice("priority", StartPriority), _amount("start_ms", q.DURATION, optional=True), _text("service")),
@@ -466,6 +467,14 @@ def _lun_sections(design: Design, lun: LunPair) -> tuple[SectionSpec, ...]:
 
 
 _DISK_SIZE = _amount("disk_gib", q.SPACE, optional=True)
+_WRITES = SectionSpec(
+    msg("Write load"),
+    tuple(
+        _amount(path, q.COPY_RATE, optional=True)
+        for path in ("write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s")
+    ),
+    is_open=False,
+)
 
 
 def _resource_section(of: str, title: Message) -> SectionSpec:
@@ -545,6 +554,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
             ),
         ),
         SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE, *replica_fields.VM_FIELDS)),
+        _WRITES,
         SectionSpec(
             msg("Migration"),
             (
@@ -702,6 +712,11 @@ _CLUSTER: tuple[SectionSpec, ...] = (
             _amount("targets.blackout_ms", q.DURATION, optional=True),
             _amount("targets.write_ms", q.WRITE_TIME, optional=True),
         ),
+        is_open=False,
+    ),
+    SectionSpec(
+        _WRITES.title,
+        (replica_fields.CHANGE_RATES[0], _amount("host_peak_mib_s", q.COPY_RATE, optional=True)),
         is_open=False,
     ),
     SectionSpec(

@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QFormLayout
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.fields.field_table import value_at
-from designer.app.panels.fields.replica_fields import MAIN_SETTINGS
+from designer.app.panels.fields.replica_fields import MAIN_SETTINGS, unused_settings
 from designer.app.panels.properties.field_rows import ROWS
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, plain_label
@@ -33,7 +33,7 @@ class ReplicaRows(QObject):
             title = plain_label(context, row.spec.short, role=Role.DIM)
             title.setAlignment(Qt.AlignmentFlag.AlignTop)
             title.setContentsMargins(0, UNIT, 0, 0)
-            meaning = context.text(CLUSTER_MEANINGS[path.replace("replica.", "ReplicaSettings.")].text)
+            meaning = context.text(CLUSTER_MEANINGS[f"ReplicaSettings.{path.removeprefix('replica.')}"].text)
             title.setToolTip(meaning)
             row.describe(meaning)
             row.label.hide()
@@ -51,7 +51,7 @@ class ReplicaRows(QObject):
         self.exceptions.setText(self._context.text(note) if others else "")
         self._form.setRowVisible(self.exceptions, others > 0)
         for path, row in self.rows.items():
-            self._form.setRowVisible(row, design.replica is not None)
+            self._form.setRowVisible(row, design.replica is not None and path not in unused_settings(design))
             if design.replica is None:
                 row.discard_input()
             else:

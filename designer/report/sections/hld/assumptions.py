@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
+from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
 from designer.replica.clusters import has_only_single_hosts
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
@@ -21,7 +22,6 @@ from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Section, Table
 from designer.report.sections.assumptions import replica_assumptions, timing_titles
 from designer.report.sections.topics import Topic
-from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 from designer.storage.racks import SiteText
 
 _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_decision_ms", "manual_storage_ms")
@@ -86,5 +86,5 @@ def _short(value: float) -> Decimal:
 
 
 def _writes(assessment: Assessment) -> Iterator[Topic]:
-    if assessment.demand.writes.is_assumed and assessment.demand.writes.peak_mib_s:
-        yield msg("Writes, peak and average (to be confirmed)"), msg("{rate}\u00a0MiB/s per VM", rate=PEAK_WRITE_MIB_S)
+    if assessment.demand.writes.is_assumed:
+        yield msg("Average writes (to be confirmed)"), change_text(USUAL_CHANGE_PERCENT)

@@ -1,6 +1,7 @@
 """The sizing of a replication link, with every factor of the calculation (docs/model/links.md)."""
 
 from collections.abc import Iterator, Sequence
+from math import isclose
 
 from designer.analysis.figures.far_paths import READ_PERCENT
 from designer.analysis.figures.replication_link import (
@@ -18,8 +19,8 @@ from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microsec
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
+from designer.model.write_load import BURST_FACTOR, WriteLoad, write_load
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
-from designer.storage.capacity.writes import write_rates_by_lun
 from designer.topology.carriers import carried_links, carriers_of
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
@@ -59,9 +60,7 @@ def _number(value: float, digits: int = 2) -> Decimal:
 def _need(design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns: Sequence[LunPair]) -> Iterator[_Step]:
     copies = design.pools[0].copies // 2 if load.is_between_racks else 1
     mbit = load.peak_mbit * min(link.compression for link in links)
-    rate: Text = msg("{value}\u00a0MiB/s", value=_number(mbit / _MBIT_PER_MIB / copies))
-    if load.assumed_mbit:
-        rate = msg("{value} ({origin})", value=rate, origin=msg("assumed"))
+    rate = _peak_text(write_load(design), luns, mbit / _MBIT_PER_MIB / copies)
     if copies > 1:
         rate = msg("{rate} × {copies} (copies)", rate=rate, copies=copies)
     modes = {lun.mode for lun in luns}
@@ -82,6 +81,29 @@ def _need(design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns
     yield msg("Needed for the writes"), factors, needed_rate_text(load.replication_required_mbit)
     if load.far is not None and load.far.required_mbit > load.replication_required_mbit * load.far.is_shared:
         yield _host_io(load, load.far, max(map(_margins, links)))
+
+
+def _peak_text(load: WriteLoad, luns: Sequence[LunPair], peak_mib_s: float) -> Message:
+    """Show the rate that sizes the link: as a multiple of the average where it is one, else with its origin."""
+    mirrored = [lun for lun in luns if lun.mode is not ReplicationMode.ASYNC]
+    rate, value = load.of_luns(mirrored), msg("{value}\u00a0MiB/s", value=_number(peak_mib_s))
+    if not rate.peak_mib_s:
+        return value
+    streams = [stream for lun in mirrored for stream in load.by_lun[lun.id]]
+    estimated = [stream for stream in streams if stream.entered_peak_mib_s is None]
+    if len(estimated) < len(streams):
+        origin = msg("entered by the architect")
+        if load.total(estimated).peak_mib_s:
+            origin = msg("partly {first}, otherwise {others}", first=origin, others=msg("assumed"))
+    elif not isclose(rate.peak_mib_s, rate.average_mib_s * BURST_FACTOR):
+        origin = msg("limited by measured peaks")
+    elif len(mirrored) < len(luns):
+        origin = msg("assumed")
+    else:
+        return msg(
+            "{rate}\u00a0MiB/s × {factor} (assumed burst)", rate=_number(rate.average_mib_s), factor=BURST_FACTOR
+        )
+    return msg("{value} ({origin})", value=value, origin=origin)
 
 
 def _host_io(load: LinkLoad, far: FarLoad, margins: float) -> _Step:
@@ -119,11 +141,10 @@ def _times(
     design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns: Sequence[LunPair]
 ) -> Iterator[_Step]:
     if not load.is_between_racks:
-        rates = write_rates_by_lun(design)
         how = msg(
             "{size}\u00a0GiB at line rate, less average writes of {rate}\u00a0MiB/s",
             size=sum(lun.r1.size_gib for lun in luns),
-            rate=_number(sum(rates[lun.id].average_mib_s for lun in luns)),
+            rate=_number(write_load(design).of_luns(luns).average_mib_s),
         )
         time = Cell("∞", Tone.BAD) if load.full_copy_s is None else duration_text(microseconds(load.full_copy_s))
         yield msg("Full copy, at best"), how, time
@@ -143,6 +164,10 @@ def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) ->
         return msg("Replication shares bandwidth and failures with the cluster traffic.")
     if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit:
         return ""
+    if load.assumed_mbit:
+        return msg(
+            "The link exceeds this need, which rests on assumed writes. Measure them before choosing a slower one."
+        )
     return sentences(
         msg(
             "The link has {times} times the bandwidth needed.",

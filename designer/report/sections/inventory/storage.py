@@ -5,7 +5,7 @@ from designer.analysis.figures.replication_link import full_copy_text, paths_tex
 from designer.analysis.rules.products import figures_note
 from designer.assessment.demand import Demand, StorageDemand
 from designer.base.grouping import group_by
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
@@ -154,21 +154,9 @@ def storage_intro(design: Design) -> Message:
 
 def _writes(demand: Demand) -> tuple[Paragraph, ...]:
     """State the write rate from which the bandwidth follows."""
-    average, peak = (
-        Decimal(rate, 0 if rate >= 1 else 2) for rate in (demand.writes.average_mib_s, demand.writes.peak_mib_s)
-    )
     if not demand.writes.peak_mib_s:
         return ()
-    if demand.writes.average_mib_s == demand.writes.peak_mib_s:
-        return (
-            Paragraph(msg("The design is based on writes of {peak}\u00a0MiB/s to the mirrored volumes.", peak=peak)),
-        )
-    text = msg(
-        "The design is based on writes of {average}\u00a0MiB/s to the mirrored volumes, and "
-        "{peak}\u00a0MiB/s at peak times.",
-        average=average,
-        peak=peak,
-    )
+    text = msg("The mirrored volumes receive average writes of {rate}.", rate=demand.writes.text)
     return (Paragraph(text),)
 
 

@@ -10,13 +10,7 @@ from designer.model.replica import ReplicaAuthentication
 from designer.model.write_load import change_text
 from designer.planning.network.addresses import address_plan
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import (
-    production_vms,
-    replica_load,
-    replica_writes,
-    vms_by_history,
-    vms_by_interval,
-)
+from designer.replica.sizing import production_vms, replica_load, replica_writes, vms_by_history, vms_by_interval
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text

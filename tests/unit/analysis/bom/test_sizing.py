@@ -19,11 +19,11 @@ def test_a_write_is_told_against_what_it_may_take():
 
 
 def test_without_measured_writes_the_needed_bandwidth_is_stated_as_an_assumption():
-    """Two VMs of 2 MiB/s need 65.43 Mbit/s with the default margins."""
+    """5 % of 160 GiB a day are 0.795 Mbit/s; five times that needs 7.75 with the default margins."""
     load = next(size for size in line_sizes(sound()) if str(size.title) == "Bandwidth needed on Replication")
 
-    assert str(load.value) == "66\u00a0Mbit/s"
-    assert "is an assumption: 2\u00a0MiB/s per VM" in str(load.reason)
+    assert str(load.value) == "8\u00a0Mbit/s"
+    assert "is an assumption: 5\u00a0% of the disks a day" in str(load.reason)
 
 
 def test_a_line_that_writes_fill_never_lets_the_copies_catch_up():

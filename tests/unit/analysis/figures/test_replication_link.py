@@ -129,11 +129,11 @@ def test_link_over_an_ip_line_carries_no_more_than_the_line():
 
 
 def test_writes_that_nobody_measured_are_assumed():
-    """Two VMs of 2 MiB/s: 33.55 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 65.43."""
+    """5 % of 160 GiB a day are 0.795 Mbit/s; × 5 = 3.98; × 1.3 × 1.2 ÷ 0.8 = 7.75."""
     found = load(sound())
 
     assert found.unmeasured == ("lun-01", "lun-02")
-    assert (found.peak_mbit, found.required_mbit) == pytest.approx((33.55, 65.43), abs=0.01)
+    assert (found.peak_mbit, found.required_mbit) == pytest.approx((3.98, 7.75), abs=0.01)
     assert not found.is_saturated_when_a_path_is_lost
 
 
@@ -141,8 +141,8 @@ def test_entered_and_assumed_rates_are_summed():
     found = load(changed(sound(), "luns", "lun-01", write_mib_s=10.0))
 
     assert found.unmeasured == ("lun-02",)
-    assert (found.average_mbit, found.assumed_mbit) == pytest.approx((83.886 + 16.777, 16.777), abs=0.001)
-    assert found.peak_mbit == found.average_mbit
+    assert (found.average_mbit, found.assumed_mbit) == pytest.approx((83.886 + 0.398, 0.398), abs=0.001)
+    assert found.peak_mbit == pytest.approx(5 * found.average_mbit)
 
 
 def link(number: int, route: str, paths: int, rate_mbit: int) -> ReplicationLink:

@@ -115,8 +115,8 @@ def test_an_age_decides_until_it_is_forgotten():
 
 
 def test_everything_has_grown_old_when_thresholds_are_forgotten_and_the_largest_copy_is_stale():
-    """100 GiB at 2 MiB/s take 51,200 s, which is more than the six hours for which failovers are counted."""
-    assert expiry_us(PLAN) == pytest.approx(51_200 * 1_000_000, abs=1)
+    """100 GiB at 49 KiB/s (4 GiB a day) take 25 days, more than the six hours for which failovers are counted."""
+    assert expiry_us(PLAN) == pytest.approx(100 * 2**20 / 49 * 1_000_000, abs=1)
 
 
 def test_what_is_due_counts_in_its_order_and_from_now():

@@ -14,6 +14,7 @@ from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
 from tests.support.scripts import design, fails, ran, repairs, with_share, writing
+from tests.support.write_loads import with_vms
 
 US = 1_000_000
 
@@ -116,9 +117,9 @@ def test_the_copy_takes_the_changed_data_over_the_rest_of_the_line():
     assert copied.duration_us / US == pytest.approx(1900 / (4_000_000_000 / 8 / 1024**2 - 10), rel=1e-4)
 
 
-def test_without_an_entered_rate_a_vm_is_assumed_to_write_2_mib_s_whatever_it_does_to_memory():
-    """9 s after the cut are 18 MiB."""
-    of = design(1, 1, vms=1, witness=WitnessPlace.SECONDARY)
+def test_without_an_entered_rate_a_vm_is_assumed_to_write_5_percent_a_day_whatever_it_does_to_memory():
+    """Of 3,375 GiB, that is 2 MiB/s; 9 s after the cut are 18 MiB."""
+    of = with_vms(design(1, 1, vms=1, witness=WitnessPlace.SECONDARY), disk_gib=3375)
 
     assert loss(ran(of, None, fails("link:link-replication+link:link-lan", 10))) == (18.0, 9.0)
 

@@ -40,9 +40,9 @@ def test_servers_become_machines_with_their_load(data):
     assert found.kind is InventoryKind.AZURE_MIGRATE
     web, db = design.vms
     assert (web.name, web.vcpus, web.memory.startup_mib, web.memory.demand_mib) == ("web", 4, 8192, 4096)
-    assert (design.luns[0].r1.size_gib, design.luns[0].write_mib_s) == (328, 0.75)
+    assert (design.luns[0].r1.size_gib, web.measured_write_mib_s) == (328, 0.75)
     assert (db.memory.startup_mib, db.memory.demand_mib) == (65_536, None)
-    assert (design.luns[1].r1.size_gib, design.luns[1].write_mib_s) == (301, None)
+    assert (design.luns[1].r1.size_gib, db.measured_write_mib_s) == (301, None)
 
 
 def test_what_is_special_about_a_server_is_told():

@@ -3,12 +3,15 @@
 import io
 import zipfile
 
+import pytest
+
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
 from designer.model.era import Era
 from designer.model.node import CpuVendor
+from designer.model.write_load import write_load
 from tests.support.workbooks import liveoptics, workbook
 
 SERVERS = (
@@ -80,9 +83,21 @@ def test_the_archive_of_the_collector_is_opened():
     assert drafted(file.getvalue()).design.vms[0].name == "sql"
 
 
+@pytest.mark.parametrize(("second", "peak"), [(70, 60 + 70), (None, 5 * 40)])
+def test_the_hosts_limit_the_peak_if_all_were_measured(second, peak):
+    sheets = {
+        "ESX Hosts": [("Host Name", "CPU Sockets"), ("a", 2), ("b", 2)],
+        "ESX Performance": [("Host", "Peak Throughput MB/s"), ("a", 60), ("b", second)],
+        "VMs": [("MOB ID", "VM Name", "Host"), ("vm-1", "db", "a"), ("vm-2", "web", "b")],
+        "VM Performance": [("VM Name", "Peak Write MB/s", "Avg Write MB/s"), ("db", 900, 30), ("web", 900, 10)],
+    }
+
+    assert write_load(drafted(workbook(sheets)).design).whole.peak_mib_s == peak
+
+
 def test_measured_writes_go_to_the_vm_with_that_id():
     vms = [("MOB ID", "VM Name", "Virtual CPU"), ("vm-1", "db", 2), ("vm-2", "db", 2), ("vm-3", "web", 2)]
     rates = [("VM Name", "MOB ID", "Peak Write MB/s", "Avg Write MB/s"), ("db", "vm-2", 80, 0), ("db", "vm-1", 120, 30)]
-    luns = drafted(workbook({"Details": [], "VMs": vms, "VM Performance": rates})).design.luns
+    vms = drafted(workbook({"Details": [], "VMs": vms, "VM Performance": rates})).design.vms
 
-    assert [(lun.write_mib_s, lun.peak_write_mib_s) for lun in luns] == [(30, 120), (0, 80), (None, None)]
+    assert [(vm.measured_write_mib_s, vm.measured_peak_mib_s) for vm in vms] == [(30, 120), (0, 80), (None, None)]

@@ -21,6 +21,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import StartPriority
+from designer.model.write_load import write_load
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.sizing.hardware import NodeSize
 from designer.planning.storage_plans import plan_for
@@ -174,11 +175,11 @@ def test_vms_that_must_be_apart_are():
 
 
 def test_each_replication_path_carries_the_measured_writes():
-    """2,000 MiB/s is 16.8 Gbit/s, or 32.7 with the link's margins: two ports of 32 Gbit/s for each path."""
-    design = drafted(equal(10, write_mib_s=200), nodes=((2, 2),)).design
+    """5 × 400 MiB/s is 16.8 Gbit/s, or 32.7 with the link's margins: two ports of 32 Gbit/s for each path."""
+    design = drafted(equal(10, write_mib_s=40), nodes=((2, 2),)).design
 
     assert design.replication_links[0].rate_mbit == 128_000
-    assert sum(lun.write_mib_s for lun in design.luns) == 2000
+    assert write_load(design).whole.average_mib_s == 400
 
 
 def test_the_assumptions_name_what_the_inventory_lacks():
@@ -186,7 +187,7 @@ def test_the_assumptions_name_what_the_inventory_lacks():
 
     said = " ".join(map(str, drafted(estate, growth_percent=35).assumptions)).replace("\u00a0", " ")
 
-    for part in ("35 % growth", "10 % of its memory", "100 GiB: web", "2 MiB/s", "1 powered-off VM"):
+    for part in ("35 % growth", "10 % of its memory", "100 GiB: web", "5 % of the disks a day", "1 powered-off VM"):
         assert part in said
 
 
@@ -203,13 +204,13 @@ def test_a_second_import_adds_variants_with_the_same_vm_ids():
     assert (project.estate.file, project.estate.running) == ("b.csv", 4)
 
 
-def test_measured_averages_and_peaks_add_up_on_a_csv_and_the_peak_sizes_the_link():
-    """Two paths each carry 2,002 MiB/s × 20 Mbit/s with margins = 40,040 Mbit/s: two ports of 32 Gbit/s."""
+def test_measured_peaks_are_not_added_up():
+    """Two paths each carry 5 × 40 MiB/s × 20 Mbit/s with margins = 4,000 Mbit/s: one port of 32 Gbit/s."""
     measured = (vm("a", write_mib_s=30, peak_write_mib_s=1200), vm("b", write_mib_s=10, peak_write_mib_s=800))
     design = drafted(inventory((*measured, vm("c"))), nodes=((2, 2),), volumes=1, growth_percent=0).design
 
-    assert [(lun.write_mib_s, lun.peak_write_mib_s) for lun in design.luns] == [(42, 2002)]
-    assert [link.rate_mbit for link in design.replication_links] == [128_000]
+    assert write_load(design).whole.peak_mib_s == pytest.approx(200, abs=1)
+    assert [link.rate_mbit for link in design.replication_links] == [64_000]
 
 
 def at_sites(*names):
