@@ -128,7 +128,7 @@ class Assessment:
     @cached_property
     def stated_targets(self) -> tuple[TargetCheck, ...]:
         """The targets that are set and can be judged. Results without a target are not computed for this."""
-        checks = check_targets(self.design, self.reliability, stated_only=True)
+        checks = check_targets(self.design, self.reliability, stated_only=True) if self.design.vms else ()
         return tuple(check for check in checks if check.is_met is not None)
 
     @property
@@ -137,7 +137,7 @@ class Assessment:
 
     @property
     def meets_targets(self) -> bool:
-        return not (self.idle_count or self.missed_targets)
+        return bool(self.design.vms) and not (self.idle_count or self.missed_targets)
 
     def target(self, target_id: str, case: FailureCase | None = None) -> TargetCheck | None:
         """Return the check with this id, of this case if it has one; None if it does not apply to the design."""

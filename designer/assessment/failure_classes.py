@@ -31,7 +31,8 @@ _ALWAYS_ASKED: frozenset[Parts] = frozenset(
 class FailureClass:
     """``name`` is in lower case. ``cause`` is that of the gravest effect, and None if the class does no harm.
 
-    ``risky`` holds the harmful events of which no part is harmful alone, with their effects.
+    ``risky`` holds the harmful events of which no part is harmful alone, with their effects, and ``risk_cause`` is the
+    cause of the gravest of those.
     """
 
     parts: Parts
@@ -39,6 +40,7 @@ class FailureClass:
     worst: WorstCase
     cause: Cause | None
     risky: tuple[tuple[Event, Effect], ...]
+    risk_cause: Cause | None
 
     @property
     def is_single(self) -> bool:
@@ -62,8 +64,9 @@ def failure_classes(design: Design) -> tuple[FailureClass, ...]:
         events = tuple((evaluation.instants, evaluation.effect) for event, evaluation in listed if event in risky)
         if events or parts in _ALWAYS_ASKED or worst.gravest.case is not None:
             gravest = max((evaluation for _, evaluation in listed), key=lambda evaluation: evaluation.effect.gravity)
+            _, riskiest = max(listed, key=lambda member: (member[0] in risky, member[1].effect.gravity))
             name = class_name(design, parts, [evaluation.instants for _, evaluation in listed])
-            classes.append(FailureClass(parts, name, worst, _cause(design, gravest), events))
+            classes.append(FailureClass(parts, name, worst, _cause(design, gravest), events, _cause(design, riskiest)))
     return tuple(sorted(classes, key=_order))
 
 

@@ -1,29 +1,18 @@
-"""What a class of failure does and what helps against it, worded for the client."""
+"""What a class of failure does, worded for the client."""
 
 from collections.abc import Iterator
 from math import inf
 
-from designer.analysis.figures.replication_link import independent_paths
-from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
-from designer.analysis.outage_causes import Cause, remedy_for
-from designer.analysis.rule import eras_before
+from designer.analysis.outage_causes import Cause
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_names import PartClass
 from designer.assessment.outcome_words import left_out_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.era import Era
-from designer.model.site import SiteRole
-from designer.planning.blueprint import WitnessPlace
-from designer.planning.reshape import witness_place
-from designer.planning.storage_choice import MediatorPlace, mediator_place
-from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.host_fit import Misfit
-from designer.resilience.cluster.misfit_texts import LACKS, REMEDIES
-from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.cluster.misfit_texts import LACKS
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
@@ -55,17 +44,6 @@ _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
 }
-_REMEDIES = {
-    Cause.QUORUM: msg("Rehearse forced quorum."),
-    Cause.NO_NODE: msg("Keep a spare server."),
-    Cause.NO_STORAGE: msg("Keep backups on separate storage."),
-    Cause.STALE_COPY: msg("Raise an alarm when replication stops."),
-    Cause.SUSPENDED: msg("Rehearse forcing a volume online."),
-    Cause.MANUAL_FAILOVER: msg("Rehearse the manual failover."),
-    Cause.SPLIT_BRAIN: msg("Have the carrier confirm that the routes share no duct."),
-    Cause.DISCONNECTED: msg("Raise an alarm when a switch or a route fails."),
-}
-"""What is left to do where the design has the redundancy already."""
 
 
 def what_happens(design: Design, failure: FailureClass) -> Message:
@@ -115,66 +93,6 @@ def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:
         msg("Only if the wrong rack wins the race for the witness: {harm}", harm=harm),
     )
     return worded_for(texts, design)
-
-
-def remedy(design: Design, failure: FailureClass) -> Message:
-    """Advise what the design does not have yet."""
-    if failure.worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
-        return msg("Run the links between the sites over separate routes.")
-    cause = failure.cause or Cause.NO_STORAGE
-    if not design.is_stretched:
-        return _unstretched_remedy(design, failure, cause)
-    addition = _addition(design, cause, is_single=failure.is_single)
-    if addition is not None:
-        return worded_for(addition, design)
-    has_redundancy = not failure.is_single or cause in {Cause.QUORUM, Cause.SUSPENDED}
-    return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
-
-
-def _unstretched_remedy(design: Design, failure: FailureClass, cause: Cause) -> Message:
-    """Votes and routes between sites are no remedy for one site or for two clusters."""
-    effect = failure.worst.gravest
-    if failure.parts == ((PartClass.SWITCHES,),):
-        return msg("Keep a spare switch, and update one switch at a time.")
-    if effect.outcome is Outcome.O and failure.worst.rpo_s:
-        return msg("Keep backups at another location, and test the restore.")
-    if effect.not_started:
-        return sentences(*(REMEDIES[misfit] for misfit in sorted(set(effect.misfits))))
-    if cause is Cause.QUORUM and design.witness is None:
-        return msg("Add a witness.")
-    if effect.data_loss is DataLoss.SINCE_SUSPEND:
-        return msg("Raise an alarm on the replication health, and resynchronize at once.")
-    if effect.data_loss is DataLoss.INTERVAL:
-        return _REMEDIES[Cause.MANUAL_FAILOVER]
-    return _REMEDIES.get(cause) or remedy_for(cause)
-
-
-def _addition(design: Design, cause: Cause, *, is_single: bool) -> Message | SiteText | None:
-    """Return the part that is missing against this cause, if one is."""
-    nodes = [design.nodes_in(site.id) for site in design.sites if site.role is not SiteRole.THIRD]
-    is_even = len({sum(node.votes for node in own) for own in nodes}) == 1
-    lacks_witness = witness_place(design) not in {WitnessPlace.THIRD, WitnessPlace.CLOUD}
-    lacks_mediator = mediator_place(design) not in {MediatorPlace.THIRD, MediatorPlace.CLOUD}
-    has_one_route = len({link.route or link.id for link in design.network_links}) <= 1
-    has_one_path = any(independent_paths(links_between(design, arrays)) <= 1 for arrays in pairs_by_arrays(design))
-    can_prioritise = oldest_era(design) not in eras_before(Era.W2012) and len({vm.priority for vm in design.vms}) == 1
-    additions: tuple[tuple[Cause, bool, Message | SiteText], ...] = (
-        (Cause.QUORUM, lacks_witness and is_even, msg("Add a witness at a third site.")),
-        (Cause.QUORUM, lacks_witness, msg("Add a witness at a third site, and give both sites equal votes.")),
-        (Cause.QUORUM, is_single and not is_even, msg("Give both sites equal votes.")),
-        (Cause.SUSPENDED, lacks_mediator, msg("Place a mediator at a third site.")),
-        (Cause.SPLIT_BRAIN, has_one_route, msg("Add a second, separate route between the sites.")),
-        (Cause.SPLIT_BRAIN, is_single, msg("End the routes on two switches at each site.")),
-        (Cause.STALE_COPY, has_one_path and not is_single, msg("Give replication a second, separate path.")),
-        (Cause.MEMORY, can_prioritise and not is_single, msg("Give the important VMs a high priority.")),
-        (Cause.MEMORY, True, msg("Add memory or a server.")),
-        (
-            Cause.NO_NODE,
-            any(len(own) == 1 for own in nodes),
-            SiteText(msg("Give each site at least two servers."), msg("Give each rack at least two servers.")),
-        ),
-    )
-    return next((text for against, applies, text in additions if against is cause and applies), None)
 
 
 def _recoveries(design: Design, effect: Effect) -> Iterator[Message]:

@@ -9,6 +9,7 @@ from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
+from designer.assessment.remedies import remedy
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences
 from designer.base.units import duration_text, microseconds
@@ -79,7 +80,7 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         failure.name,
         happening(design, events),
         risk_texts.consequence(design, worst),
-        risk_texts.remedy(design, failure),
+        remedy(design, failure),
         worst.gravest,
         harm,
         rank if worst.rpo_s else 0,

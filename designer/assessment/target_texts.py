@@ -59,6 +59,8 @@ def target_claim(design: Design, check: TargetCheck) -> Message:
         return msg("meets the target for {target}", target=target_name(check))
     after = worded_for(_AFTER[check.case], design)
     if check.id == "recovery":
+        if check.effect is not None and check.effect.left_out:
+            return msg("can restart the replicated VMs {after}", after=after)
         return msg("can restart all VMs {after}", after=after)
     return msg("meets the {name} of {target} {after}", name=target_name(check), target=check.target or "", after=after)
 

@@ -50,7 +50,7 @@ class TargetCheck:
     @property
     def key(self) -> tuple[object, ...]:
         """What is equal for the same target of two variants."""
-        return self.id, self.case, self.title if self.id == "latency-limit" else None
+        return self.id, self.case
 
 
 def check_targets(
@@ -79,8 +79,8 @@ def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCh
         if worst := worst_case(singles.in_case(case)):
             must_be_automatic = design.cluster.recovery_targets(case).is_automatic
             yield _recovery(design, case, worst, must_be_automatic=must_be_automatic)
-            if must_be_automatic and case is FailureCase.SITE and not design.is_stretched:
-                # Neither one site nor a standby recovers automatically, but only the standby recovers at all.
+            if must_be_automatic and case is FailureCase.SITE and (not design.is_stretched or worst.rto_s == inf):
+                # Not to recover at all is a second miss, and worse than needing an administrator.
                 yield _recovery(design, case, worst, must_be_automatic=False)
             if case is FailureCase.COMPONENT:
                 yield from _restart_on_site(design, singles.of(FailureKind.NODE))

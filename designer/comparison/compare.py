@@ -9,6 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.comparison.criteria import OF_TWO_SITES, criteria_of, criterion_title
 from designer.comparison.criterion import Criterion
+from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import Recommendation, dismissed_questions, recommendation_of
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.model.design import Design
@@ -130,7 +131,7 @@ def comparison_of(
 
 def rank(project: Project, variants: Sequence[Assessment], progress: Callable[[float], None] | None = None) -> Ranking:
     """Rank the project's variants. ``progress`` receives the fraction of them that are assessed, from 0 to 1."""
-    built = [variant for variant in variants if events_of(variant.design)]
+    built = [variant for variant in variants if can_be_ranked(variant)]
     built.sort(key=lambda variant: project.designs.index(variant.design))
     if progress is not None:
         progress(0.0)

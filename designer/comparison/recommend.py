@@ -11,6 +11,7 @@ from designer.base.record import record
 from designer.base.texts import Message, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
 from designer.comparison.ranking import wording
+from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import (
     has_better_outcomes,
@@ -124,19 +125,20 @@ class _Ranked(Protocol):
 
 
 def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str] = ()) -> Recommendation | None:
-    """Recommend one of the variants, the earlier of equals; None without any."""
-    if not variants:
+    """Recommend one of the variants, the earlier of equals; None without any that has VMs."""
+    as_stated = ranked([variant for variant in variants if variant.design.vms])
+    if not as_stated:
         return None
-    first, *rivals = order = ranked(variants)
+    first, *rivals = order = on_common_targets(as_stated)
     topic, deciding = wording.deciding_sentence(order)
     return Recommendation(
         design=first.design.id,
         grounds=(_reason(order, topic, deciding),),
-        price=wording.trade_offs(first, rivals),
+        price=wording.trade_offs(as_stated[0], as_stated[1:]),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         close_call=tuple(rival.design.id for rival in rivals if _is_close(first, rival)),
-        risks=first.risks,
+        risks=as_stated[0].risks,
         price_request=wording.price_request(first, rivals),
     )
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, SingleEffects, evaluated
+from designer.assessment.remedies import with_outside_mediator
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -14,23 +15,18 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import memory_text
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.ranking.order import ranked
-from designer.editing.quick_fixes.builder import FixBuilder
-from designer.editing.quick_fixes.storage import place_mediator_at_third_site
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.project import Project
 from designer.model.project_data.prices import PriceList
 from designer.model.site import SiteRole
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
 from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
-from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import kinds_of
 
 _LONGEST_LABEL = 120
 
@@ -66,7 +62,7 @@ def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
     if any(variant.meets_targets for variant in variants):
         return None
     taken = {variant.design.id for variant in variants}
-    running = (variant for variant in variants if not variant.idle_count)
+    running = (variant for variant in variants if variant.design.vms and not variant.idle_count)
     cures = [cure for variant in running if (cure := variant.derived(_Cure).offer(taken, variant.prices))]
     order = ranked([cure.assessment for cure in cures])
     return next((cure for cure in cures if cure.assessment is order[0]), None)
@@ -125,13 +121,8 @@ def _described(variant: Assessment, draft: _Draft) -> Suggestion:
 
 def _with_mediator(draft: _Draft) -> Iterator[_Draft]:
     yield draft
-    design = draft.design
-    is_outside = mediator_place(design) in {MediatorPlace.THIRD, MediatorPlace.CLOUD}
-    if not is_outside and any(kind.has_mediator for kind in kinds_of(design)):
-        steps = FixBuilder(Project(designs=(design,)), design.id)
-        with suppress(DesignerError):  # such as no room for a third site
-            place_mediator_at_third_site(steps, () if design.mediator is None else (design.mediator.id,))
-            yield draft.then(steps.design, (msg_in("variant with", "a mediator"), msg("a mediator at a third site")))
+    if (mediated := with_outside_mediator(draft.design)) is not None:
+        yield draft.then(mediated, (msg_in("variant with", "a mediator"), msg("a mediator at a third site")))
 
 
 def _with_quorum(draft: _Draft) -> Iterator[_Draft]:

@@ -7,10 +7,9 @@ from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.compare import Ranking, rank
-from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.resilience.evaluation.matrix import events_of
 
 
 @record
@@ -50,8 +49,8 @@ def find_subject(
 
 
 def first_ranked(variants: Sequence[Assessment]) -> Design | None:
-    """Rank the variants that have two sites, without the rest of a comparison; None if there is no such variant."""
-    built = [variant for variant in variants if events_of(variant.design)]
+    """Rank the variants that have VMs, without the rest of a comparison; None if there is no such variant."""
+    built = [variant for variant in variants if can_be_ranked(variant)]
     return ranked(built)[0].design if built else None
 
 

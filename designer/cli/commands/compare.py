@@ -191,6 +191,7 @@ def _answer_text(answer: OverviewAnswer, width: int, console: Console) -> str:
 def _print_recommendation(project: Project, comparison: Comparison | Ranking, console: Console) -> None:
     recommendation = comparison.recommendation
     if recommendation is None:
+        console.section(msg("No variant has a primary site and VMs yet."))
         return
     title = msg("{label} ranks first:", label=project.design(recommendation.design).label)
     _print_section(title, sentences(recommendation.deciding, recommendation.price_request), (), console)

@@ -9,15 +9,21 @@ from designer.analysis.bom.parts import OWN_DISKS, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
+from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, OverviewTopic, licence_measure
 from designer.model.policy import FailureCase
+from designer.resilience.evaluation.matrix import events_of
 
 
 def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
-    """Sort the variants, best first; equal ones keep their order.
+    """Sort the variants against their common targets, best first; equal ones keep their order."""
+    held = on_common_targets(variants)
+    originals = dict(zip(map(id, held), variants, strict=True))
+    return tuple(originals[id(variant)] for variant in _in_order(held))
 
-    They are sorted as if nothing had a price. A variant then gives way to any equal that prices show to be cheaper.
-    """
+
+def _in_order(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
+    """Sort as if nothing had a price. A variant then gives way to any equal that prices show to be cheaper."""
     measures = (licence_measure(variants), MEMORY, *OUTCOMES, SERVERS)
     waiting = sorted(sorted(variants, key=cmp_to_key(partial(_compare, measures))), key=standing)
     order = []
@@ -27,14 +33,19 @@ def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
     return tuple(order)
 
 
+def can_be_ranked(variant: Assessment) -> bool:
+    """Without VMs or a primary site, nothing shows how a variant fares."""
+    return bool(variant.design.vms and events_of(variant.design))
+
+
 def standing(variant: Assessment) -> tuple[int, ...]:
     """Sort key for the first step of the rule. A variant with VMs that cannot run comes last, since nothing fails."""
-    return variant.idle_count, *missed_counts(variant), len(variant.errors)
+    return not variant.design.vms, variant.idle_count, *missed_counts(variant), len(variant.errors)
 
 
 def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, int, int]:
     """Count the missed targets of a component, those of a site, and the others."""
-    missed = Counter(check.case for check in variant.missed_targets if check is not but)
+    missed = Counter({check.key: check.case for check in variant.missed_targets if check is not but}.values())
     return missed[FailureCase.COMPONENT], missed[FailureCase.SITE], missed[None]
 
 

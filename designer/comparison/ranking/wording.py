@@ -1,6 +1,7 @@
 """The ranking in sentences: why a variant is first, what it gives up, and which prices could change that."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import islice
 
 from designer.analysis.bom.costs import marked_as_example, money_text
@@ -8,11 +9,14 @@ from designer.analysis.bom.parts import FABRIC, MEDIATOR, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.outcome_words import joined
-from designer.assessment.target_texts import target_claim
+from designer.assessment.target_texts import target_claim, target_name
+from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
+from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import (
     MEMORY,
     OFF_AFTER_SITE_AND_NODE,
+    OUTCOMES,
     SERVERS,
     OverviewTopic,
     has_third_site,
@@ -29,6 +33,7 @@ from designer.comparison.ranking.order import (
 from designer.storage.racks import SiteText, worded_for
 
 _MOST_SENTENCES = 2
+_FAILURES = {OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK, OverviewTopic.SITE_THEN_NODE}
 _PRICED = {
     PartGroup.SERVERS: msg_in("prices of", "servers"),
     PartGroup.ARRAYS: msg_in("prices of", "arrays"),
@@ -44,16 +49,22 @@ _OTHER_PARTS = {
 
 
 def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
-    """Say why the first variant is ahead of the second, and in which row."""
+    """Say why the first variant is ahead of the second, and in which row. They must be on common targets."""
     first, *rivals = order
     label = first.design.label
     if not rivals:
         return OverviewTopic.TARGETS, status_sentence(first)
     rival = rivals[0]
+    if 0 < first.idle_count < rival.idle_count:
+        return OverviewTopic.WARNINGS, msg(
+            "Every variant has VMs that cannot run; {label} has the fewest.", label=label
+        )
     if first.idle_count < rival.idle_count:
         return OverviewTopic.WARNINGS, msg(
             "{label} ranks first because VMs of the other variants cannot run.", label=label
         )
+    if have_different_targets(variant.design for variant in order):
+        return _by_strictest_targets(order)
     if missed_counts(first) < missed_counts(rival):
         return OverviewTopic.TARGETS, _by_targets(first, rivals)
     topic, claim = _claim_among_equals(first, rival, order)
@@ -70,6 +81,7 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
         topic in {OverviewTopic.COST, OverviewTopic.HARDWARE}
         and better_outcomes(first, rival)
         and not better_outcomes(rival, first)
+        and not any(measure.is_ahead(rival, first) for measure in OUTCOMES if measure.topic in _FAILURES)
     ):
         claim = msg("{claim} and does no worse in any failure", claim=claim)
     if not is_pair:
@@ -87,6 +99,8 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
 
 def status_sentence(variant: Assessment) -> Message:
     label, missed = variant.design.label, len(variant.missed_targets)
+    if not variant.design.vms:
+        return msg("{label} has no VMs yet, so it is not assessed.", label=label)
     if variant.idle_count:
         return msg_n(
             "In {label}, {n} VM cannot run.", "In {label}, {n} VMs cannot run.", variant.idle_count, label=label
@@ -98,6 +112,8 @@ def status_sentence(variant: Assessment) -> Message:
 
 def trade_offs(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:
     """Say where the variant falls short, and as far as there is room, where it is behind its rivals."""
+    if not variant.design.vms:
+        return ()
     own = drawbacks(variant)
     clauses = list(_losses(variant, [rival for rival in rivals if rival.idle_count <= variant.idle_count]))
     groups = [clauses[:1]] if own else [clauses[:1], clauses[1:3]]
@@ -164,8 +180,11 @@ def price_request(first: Assessment, rivals: Sequence[Assessment]) -> Message | 
 
 def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
     """Name every row that a variant wins against another, in one sentence; nothing if it wins none."""
+    if not (variant.design.vms and rival.design.vms):
+        return ()
+    variant, rival = on_common_targets((variant, rival))
     claims = (
-        *(target_claim(rival.design, check) for check in missed_only_by(rival, variant)[:1]),
+        *(_target_claim(variant, check) for check in missed_only_by(rival, variant)[:1]),
         *(_lacks_errors(variant, rival),) * (len(variant.errors) < len(rival.errors)),
         *_savings(variant, rival),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
@@ -182,7 +201,7 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment]) -> Message:
         for check in ahead
         if all(check.key in (missed.key for missed in rival.missed_targets) for rival in rivals)
     ]
-    claim = target_claim(rivals[0].design, (unique or ahead)[0])
+    claim = _target_claim(first, (unique or ahead)[0])
     label, rival = first.design.label, rivals[0].design.label
     if unique and first.meets_targets:
         return msg("Only {label} meets every target: it alone {claim}.", label=label, claim=claim)
@@ -192,6 +211,30 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment]) -> Message:
     if first.meets_targets:
         return msg("Only {label} meets every target: unlike {rival}, it {claim}.", **names)
     return msg("No variant meets every target; {label} comes closest because, unlike {rival}, it {claim}.", **names)
+
+
+def _by_strictest_targets(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
+    """Say nothing of "every target", which the overview checks for each variant's own."""
+    first, rival, *_ = order
+    topic, claim = (
+        (OverviewTopic.TARGETS, _target_claim(first, missed_only_by(rival, first)[0]))
+        if missed_counts(first) < missed_counts(rival)
+        else _claim_among_equals(first, rival, order)
+    )
+    return topic, msg(
+        "By the strictest of the variants' targets, {label} is ahead of {rival}: it {claim}.",
+        label=first.design.label,
+        rival=rival.design.label,
+        claim=claim,
+    )
+
+
+def _target_claim(variant: Assessment, missed: TargetCheck) -> Message:
+    """Say from the variant's own check how it avoids a target that a rival has ``missed``."""
+    own = next((check for check in variant.stated_targets if check.key == missed.key), None)
+    if own is None and missed.case is None:  # it does not apply, or its limit is only assumed
+        return msg("does not miss the target for {target}", target=target_name(missed))
+    return target_claim(variant.design, own or replace(missed, effect=None))
 
 
 def _claim_among_equals(

@@ -20,6 +20,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text, two_digits
 from designer.comparison import metrics
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
+from designer.comparison.ranking.wording import status_sentence
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing
@@ -110,6 +111,10 @@ def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
         if effect.impact.tone is Judgement.GOOD and (worst.rpo_s or leaves_site)
         else effect.impact.tone
     )
+
+
+def unassessed(variant: Assessment) -> OverviewAnswer:
+    return _blank(status_sentence(variant))
 
 
 def targets(variant: Assessment) -> OverviewAnswer:

@@ -13,6 +13,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text, rounded_s, two_digits
 from designer.comparison.compare import Comparison, Ranking
+from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
 from designer.comparison.ranking.order import row_figures, standing
 from designer.comparison.summary import answers
@@ -98,10 +99,8 @@ def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
 
 def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
     """Return those of :func:`key_caveats` that are known before anything is evaluated."""
-    is_unequal = (
-        len({(design.cluster.targets, design.cluster.quorum.automatic_failover_wanted) for design in designs}) > 1
-    )
-    targets = msg("The variants have different targets; each is judged by its own.") if is_unequal else None
+    unequal = msg("The variants have different targets. The table checks their own; the ranking uses the strictest.")
+    targets = unequal if have_different_targets(designs) else None
     notes = (unequal_vms_note(designs), targets, *map(figures_note, designs))
     return tuple(dict.fromkeys(note for note in notes if note is not None))
 
@@ -147,14 +146,23 @@ def _rows(variants: Sequence[Assessment], pending: Collection[OverviewTopic] = (
             topic,
             worded_for(title, *designs),
             worded_for(scope, *designs),
-            () if topic in pending else _with_best(topic, variants, list(map(answer, variants))),
+            ()
+            if topic in pending
+            else _with_best(topic, variants, [_cell(topic, answer, variant) for variant in variants]),
         )
         for topic, (title, scope, answer) in rows.items()
         if not omitted.get(topic)
     )
 
 
+def _cell(topic: OverviewTopic, answer: Callable[[Assessment], OverviewAnswer], variant: Assessment) -> OverviewAnswer:
+    """No failure harms a variant without VMs, which says nothing in its favour."""
+    is_known = variant.design.vms or topic in {OverviewTopic.HARDWARE, OverviewTopic.COST, OverviewTopic.WARNINGS}
+    return answer(variant) if is_known else answers.unassessed(variant)
+
+
 def _errors_decide(variants: Sequence[Assessment]) -> bool:
+    variants = on_common_targets(variants)
     return len(set(map(standing, variants))) > len({standing(variant)[:-1] for variant in variants})
 
 
@@ -175,7 +183,7 @@ def _can_be_best(topic: OverviewTopic, variant: Assessment) -> bool:
     """Failures flatter a variant whose VMs do not run."""
     if variant.design.is_single_site and topic in _BETWEEN_SITES:
         return False
-    return bool(variant.design.nodes) and (
+    return bool(variant.design.vms) and (
         topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} or not variant.idle_count
     )
 

@@ -15,7 +15,7 @@ from designer.assessment.risks import main_risks
 from designer.assessment.targets import rto_text
 from designer.base.record import record
 from designer.base.texts import Message, Translator, capitalised, msg, msg_in, msg_n, sentences
-from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.ranking.wording import status_sentence
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
@@ -147,6 +147,8 @@ class _Page:
     def _approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
         label, missed, suggestion = self._chosen.design.label, len(self._chosen.missed_targets), self._suggestion
+        if not self._chosen.design.vms:
+            return msg("None yet. Add the VMs first.")
         return sentences(
             msg("Approve variant {label} as the basis for the low-level design.", label=label),
             msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed)
@@ -160,7 +162,8 @@ class _Page:
         is_first = self._evidence.is_comparison and _first(self._evidence) is self._chosen
         if is_first and self._suggestion is not None and project.recommended != design.id:
             return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=_layout(design))
-        if self._evidence.is_comparison or len(project.designs) == 1 or project.recommended == design.id:
+        is_recommended = self._evidence.is_comparison or len(project.designs) == 1 or project.recommended == design.id
+        if is_recommended and design.vms:
             return msg("We recommend {label}: {layout}.", label=design.label, layout=_layout(design))
         return msg("This document describes {label}: {layout}.", label=design.label, layout=_layout(design))
 
@@ -236,7 +239,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     chosen = evidence.chosen.assessment
     if not chosen.failure_classes:
         return
-    others = ranked([variant.assessment for variant in evidence.designs if variant.failures])
+    others = ranked([variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)])
     variants = (chosen, *(variant for variant in others if variant is not chosen))[:_VARIANTS]
     cost = next((variant.cost for variant in variants if variant.cost), None)
     columns = (

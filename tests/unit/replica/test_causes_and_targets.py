@@ -2,7 +2,8 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.failure_names import PartClass
-from designer.assessment.risk_texts import remedy, what_happens
+from designer.assessment.remedies import remedy
+from designer.assessment.risk_texts import what_happens
 from designer.editing.commands.drawing import SetPlatform
 from designer.model.design import Design
 from designer.model.design_platform import Platform

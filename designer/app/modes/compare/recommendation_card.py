@@ -73,7 +73,7 @@ class RecommendationCard(QWidget):
         clear(self._texts)
         if recommendation is None:
             self._show_name(self._context.text(msg("No recommendation")))
-            self._add(msg("No variant has nodes at both sites yet."), Role.DIM)
+            self._add(msg("No variant has a primary site and VMs yet."), Role.DIM)
         else:
             choice = architects_choice(self._controller.project, comparison)
             self._label = self._label_of(recommendation.design)

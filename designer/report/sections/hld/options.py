@@ -53,7 +53,8 @@ def _diagrams(evidence: Evidence) -> Storyboard:
 
 
 def _title(evidence: Evidence, design: Design) -> Text:
-    return msg("{label} (recommended)", label=design.label) if design.id == evidence.chosen.design.id else design.label
+    is_recommended = design.id == evidence.chosen.design.id and design.vms
+    return msg("{label} (recommended)", label=design.label) if is_recommended else design.label
 
 
 def _description(evidence: Evidence, design: Design) -> Text:

@@ -1,0 +1,169 @@
+"""What helps against a risk. A change of witness, votes, mediator, policy or nodes is tried on the evaluator first."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from designer.analysis.figures.replication_link import independent_paths
+from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
+from designer.analysis.outage_causes import Cause, remedy_for
+from designer.analysis.rule import eras_before
+from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effects import evaluated
+from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_names import PartClass
+from designer.base.errors import DesignerError
+from designer.base.texts import Message, msg, sentences
+from designer.editing.quick_fixes.builder import FixBuilder
+from designer.editing.quick_fixes.storage import place_mediator_at_third_site
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.policy import FailoverPolicy
+from designer.model.project import Project
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import reshape, shape_of, with_quorum
+from designer.planning.storage_choice import MediatorPlace, mediator_place
+from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.misfit_texts import REMEDIES
+from designer.resilience.cluster.outcome import Outcome
+from designer.storage.failover_table import DataLoss
+from designer.storage.lookup import kinds_of
+from designer.storage.racks import SiteText, worded_for
+
+_REMEDIES = {
+    Cause.QUORUM: msg("Rehearse forced quorum."),
+    Cause.NO_NODE: msg("Keep a spare server."),
+    Cause.NO_STORAGE: msg("Keep backups on separate storage."),
+    Cause.STALE_COPY: msg("Raise an alarm when replication stops."),
+    Cause.SUSPENDED: msg("Rehearse forcing a volume online."),
+    Cause.MANUAL_FAILOVER: msg("Rehearse the manual failover."),
+    Cause.SPLIT_BRAIN: msg("Have the carrier confirm that the routes share no duct."),
+    Cause.DISCONNECTED: msg("Raise an alarm when a switch or a route fails."),
+}
+"""What is left to do where no change of the design helps."""
+_REHEARSED = frozenset({Cause.QUORUM, Cause.SUSPENDED, Cause.MANUAL_FAILOVER})
+_NOTICEABLE_S = 300
+"""A manual recovery must be this much shorter for a change to count as help. It is an assumption."""
+
+
+def remedy(design: Design, failure: FailureClass) -> Message:
+    """Advise what helps against the risky events of the class."""
+    worst = WorstCase(tuple(effect for _, effect in failure.risky) or failure.worst.effects)
+    cause = failure.risk_cause or Cause.NO_STORAGE
+    if worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
+        return msg("Run the links between the sites over separate routes.")
+    if not design.is_stretched and (advice := _unstretched_remedy(failure, worst)) is not None:
+        return advice
+    with suppress(DesignerError):  # a drawn design may not allow the change
+        for change, changed in _changes(design, cause, is_single=failure.is_single):
+            if _helps(changed, failure, worst):
+                return change
+    if design.is_stretched and (addition := _addition(design, cause, is_single=failure.is_single)) is not None:
+        return addition
+    return _precaution(design, failure, worst, cause)
+
+
+def with_outside_mediator(design: Design) -> Design | None:
+    """Return the design with a mediator at a third site; None if it has one outside its sites, or cannot have one."""
+    is_outside = mediator_place(design) in {MediatorPlace.THIRD, MediatorPlace.CLOUD}
+    if not is_outside and any(kind.has_mediator for kind in kinds_of(design)):
+        steps = FixBuilder(Project(designs=(design,)), design.id)
+        with suppress(DesignerError):  # such as no room for a third site
+            place_mediator_at_third_site(steps, () if design.mediator is None else (design.mediator.id,))
+            return steps.design
+    return None
+
+
+def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: Cause) -> Message:
+    """Rehearsing is no help to VMs that wait for a repair, and backups are none where the data is intact."""
+    effect = worst.gravest
+    if cause in _REHEARSED and effect.not_started:
+        return _more_room(effect)
+    if effect.outcome is Outcome.O and worst.rpo_s and cause in {Cause.NO_NODE, Cause.NO_STORAGE}:
+        return _REMEDIES[Cause.NO_STORAGE]
+    if effect.outcome is Outcome.O and (cause in _REHEARSED or cause is Cause.NO_STORAGE):
+        if not failure.is_single:
+            return msg("Raise an alarm on the first failure, and repair it at once.")
+        return remedy_for(Cause.NO_STORAGE, design)
+    has_redundancy = not (failure.is_single and design.is_stretched) or cause in _REHEARSED
+    return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
+
+
+def _unstretched_remedy(failure: FailureClass, worst: WorstCase) -> Message | None:
+    effect = worst.gravest
+    if failure.parts == ((PartClass.SWITCHES,),):
+        return msg("Keep a spare switch, and update one switch at a time.")
+    if effect.outcome is Outcome.O and worst.rpo_s:
+        return msg("Keep backups at another location, and test the restore.")
+    if effect.not_started:
+        return _more_room(effect)
+    if effect.data_loss is DataLoss.SINCE_SUSPEND:
+        return msg("Raise an alarm on the replication health, and resynchronize at once.")
+    fails_over = effect.data_loss is DataLoss.INTERVAL and failure.risk_cause is not Cause.QUORUM
+    return _REMEDIES[Cause.MANUAL_FAILOVER] if fails_over else None
+
+
+def _more_room(effect: Effect) -> Message:
+    return sentences(*(REMEDIES[misfit] for misfit in sorted(set(effect.misfits))))
+
+
+def _changes(design: Design, cause: Cause, *, is_single: bool) -> Iterator[tuple[Message, Design]]:
+    """Yield the changes worth trying against this cause, smallest first."""
+    if cause is Cause.QUORUM:
+        yield from _quorum_changes(design, is_single=is_single)
+    if cause is Cause.SUSPENDED and (mediated := with_outside_mediator(design)) is not None:
+        yield msg("Place a mediator at a third site."), mediated
+    if design.is_stretched and (cause is Cause.NO_NODE or (cause is Cause.NO_STORAGE and is_single)):
+        present = shape_of(design)
+        if (grown := replace(present, primary=max(present.primary, 2), secondary=max(present.secondary, 2))) != present:
+            texts = SiteText(msg("Give each site at least two servers."), msg("Give each rack at least two servers."))
+            yield worded_for(texts, design), reshape(design, grown)
+    if cause is Cause.MANUAL_FAILOVER and design.is_stretched:
+        cluster = design.cluster.evolve(enabler=design.cluster.enabler.evolve(policy=FailoverPolicy.AUTO))
+        groups = tuple(group.evolve(policy=None) if group.policy else group for group in design.groups)
+        if (cluster, groups) != (design.cluster, design.groups):
+            yield msg("Make failover between sites automatic."), design.evolve(cluster=cluster, groups=groups)
+
+
+def _quorum_changes(design: Design, *, is_single: bool) -> Iterator[tuple[Message, Design]]:
+    present = shape_of(design)
+    if not design.is_stretched:
+        if design.witness is None:
+            yield msg("Add a witness."), with_quorum(design, replace(present, witness=WitnessPlace.THIRD))
+        return
+    is_even = present.primary - present.silent_primary == present.secondary - present.silent_secondary
+    voters = min(present.primary, present.secondary)
+    even = replace(present, silent_primary=present.primary - voters, silent_secondary=present.secondary - voters)
+    if present.witness not in {WitnessPlace.THIRD, WitnessPlace.CLOUD}:
+        yield (
+            msg("Add a witness at a third site.")
+            if is_even
+            else msg("Add a witness at a third site, and give both sites equal votes."),
+            with_quorum(design, replace(present if is_even else even, witness=WitnessPlace.THIRD)),
+        )
+    elif is_single and not is_even:
+        yield msg("Give both sites equal votes."), with_quorum(design, even)
+
+
+def _helps(changed: Design, failure: FailureClass, before: WorstCase) -> bool:
+    """Whether each of the risky events now ends better than the worst of them did."""
+    bar = before.off_count, before.rpo_s, not before.gravest.is_automatic, before.rto_s - _NOTICEABLE_S
+    after = (evaluated(changed, event) for event, _ in failure.risky)
+    return bool(failure.risky) and all(
+        (len(effect.left_off), effect.rpo_s, not effect.is_automatic, effect.rto_s) < bar for effect in after
+    )
+
+
+def _addition(design: Design, cause: Cause, *, is_single: bool) -> Message | None:
+    """Return the part that is missing against this cause, if one is."""
+    has_one_route = len({link.route or link.id for link in design.network_links}) <= 1
+    has_one_path = any(independent_paths(links_between(design, arrays)) <= 1 for arrays in pairs_by_arrays(design))
+    can_prioritise = oldest_era(design) not in eras_before(Era.W2012) and len({vm.priority for vm in design.vms}) == 1
+    additions: tuple[tuple[Cause, bool, Message], ...] = (
+        (Cause.SPLIT_BRAIN, has_one_route, msg("Add a second, separate route between the sites.")),
+        (Cause.SPLIT_BRAIN, is_single, msg("End the routes on two switches at each site.")),
+        (Cause.STALE_COPY, has_one_path and not is_single, msg("Give replication a second, separate path.")),
+        (Cause.MEMORY, can_prioritise and not is_single, msg("Give the important VMs a high priority.")),
+        (Cause.MEMORY, True, msg("Add memory or a server.")),
+    )
+    return next((text for against, applies, text in additions if against is cause and applies), None)
