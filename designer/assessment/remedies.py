@@ -55,7 +55,7 @@ def remedy(design: Design, failure: FailureClass) -> Message:
     if not design.is_stretched and (advice := _unstretched_remedy(failure, worst)) is not None:
         return advice
     with suppress(DesignerError):  # a drawn design may not allow the change
-        for change, changed in _changes(design, cause, is_single=failure.is_single):
+        for change, changed in _changes(design, failure, cause):
             if _helps(changed, failure, worst):
                 return change
     if design.is_stretched and (addition := _addition(design, cause, is_single=failure.is_single)) is not None:
@@ -107,22 +107,28 @@ def _more_room(effect: Effect) -> Message:
     return sentences(*(REMEDIES[misfit] for misfit in sorted(set(effect.misfits))))
 
 
-def _changes(design: Design, cause: Cause, *, is_single: bool) -> Iterator[tuple[Message, Design]]:
+def _changes(design: Design, failure: FailureClass, cause: Cause) -> Iterator[tuple[Message, Design]]:
     """Yield the changes worth trying against this cause, smallest first."""
     if cause is Cause.QUORUM:
-        yield from _quorum_changes(design, is_single=is_single)
+        yield from _quorum_changes(design, is_single=failure.is_single)
     if cause is Cause.SUSPENDED and (mediated := with_outside_mediator(design)) is not None:
         yield msg("Place a mediator at a third site."), mediated
-    if design.is_stretched and (cause is Cause.NO_NODE or (cause is Cause.NO_STORAGE and is_single)):
-        present = shape_of(design)
-        if (grown := replace(present, primary=max(present.primary, 2), secondary=max(present.secondary, 2))) != present:
-            texts = SiteText(msg("Give each site at least two servers."), msg("Give each rack at least two servers."))
-            yield worded_for(texts, design), reshape(design, grown)
+    if design.is_stretched and (cause is Cause.NO_NODE or (design.pools and failure.worst.off_count)):
+        yield from _second_servers(design)
     if cause is Cause.MANUAL_FAILOVER and design.is_stretched:
         cluster = design.cluster.evolve(enabler=design.cluster.enabler.evolve(policy=FailoverPolicy.AUTO))
         groups = tuple(group.evolve(policy=None) if group.policy else group for group in design.groups)
         if (cluster, groups) != (design.cluster, design.groups):
             yield msg("Make failover between sites automatic."), design.evolve(cluster=cluster, groups=groups)
+
+
+def _second_servers(design: Design) -> Iterator[tuple[Message, Design]]:
+    present = shape_of(design)
+    if min(present.primary, present.secondary) == 1:
+        grown = reshape(design, replace(present, primary=max(present.primary, 2), secondary=max(present.secondary, 2)))
+        texts = SiteText(msg("Give each site at least two servers."), msg("Give each rack at least two servers."))
+        has_more_copies = any(new.copies > old.copies for old, new in zip(design.pools, grown.pools, strict=False))
+        yield sentences(worded_for(texts, design), msg("Keep four copies.") if has_more_copies else None), grown
 
 
 def _quorum_changes(design: Design, *, is_single: bool) -> Iterator[tuple[Message, Design]]:

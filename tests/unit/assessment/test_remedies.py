@@ -49,7 +49,9 @@ CHANGES = {
     "Make failover between sites automatic.": rebuilt(policy=FailoverPolicy.AUTO),
     "Add memory or a server.": rebuilt(node_memory_mib=256 * 1024),
     "Give each site at least two servers.": rebuilt(primary=2, secondary=2),
-    "Give each rack at least two servers.": rebuilt(primary=2, secondary=2),
+    "Give each rack at least two servers. Keep four copies.": rebuilt(
+        primary=2, secondary=2, storage=StorageChoice(product_named("s2d-campus"), copies=4)
+    ),
     "Add a second, separate route between the sites.": doubled("network_links"),
     "Give replication a second, separate path.": doubled("replication_links"),
 }
