@@ -479,6 +479,8 @@ def _nodes_awaited(design: Design, passage: Passage) -> Caption:
 
 def _nodes_given_up(design: Design, passage: Passage) -> Caption:
     title = msg("The cluster stops waiting for {nodes}", nodes=_names(design, _subjects(passage)))
+    if not passage.after.quorum.living:
+        return title, msg("Without quorum, the cluster starts nothing.")
     return title, msg("The VMs may now start on other nodes.")
 
 

@@ -48,6 +48,7 @@ from designer.engine.narration.quorum import (
     explain_quorum_retained,
     explain_regroup,
     explain_service_stop,
+    explain_wait_for_switch,
     explain_wait_to_join,
 )
 from designer.model.workload import StartPriority
@@ -55,6 +56,7 @@ from designer.resilience.cluster.votes import Quorum, core_group_site, has_prefe
 from designer.resilience.failover.durations import detection_us
 from designer.storage.access import reaches_witness
 from designer.topology.down import Down
+from designer.topology.reach import reach_in
 
 
 @record
@@ -214,6 +216,8 @@ def _backdate_outages(context: EventContext, regrouping: Procedure, members: tup
 
 
 def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
+    if count.standings and not any(reach_in(context.plan.design, context.down).worth_forcing.values()):
+        return explain_wait_for_switch()
     if context.plan.design.is_single_site:
         return explain_intervention_on_site(has_nodes=bool(count.standings))
     return explain_manual_intervention()

@@ -145,6 +145,16 @@ def explain_intervention_on_site(*, has_nodes: bool) -> Narration:
     )
 
 
+def explain_wait_for_switch() -> Narration:
+    return Narration(
+        msg("No node has a network: the VMs stay down until a switch returns"),
+        msg("Without quorum, the cluster starts nothing."),
+        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
+        "docs/model/failures.md#switches-and-routes",
+        StepKind.ADMINISTRATOR_NEEDED,
+    )
+
+
 def explain_race(site: str, *, begins: bool) -> Narration:
     text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
     if not begins:

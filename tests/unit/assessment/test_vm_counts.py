@@ -41,7 +41,9 @@ def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
     assert "8 VMs are down until a switch returns" in str(verdict.reason)
     assert str(consequence(design, worst(design, BOTH))) == "8 VMs stay off until the repair."
     assert differences(design, BOTH) == []
-    assert not run(design, script(BOTH, "+switch:switch-p-b@600")).still_down
+    repaired = run(design, script(BOTH, "+switch:switch-p-b@600"))
+    assert any("until a switch returns" in str(step.text) for step in repaired.steps)
+    assert not repaired.still_down
 
 
 def test_vms_on_a_node_that_keeps_the_witness_disk_wait_for_no_administrator():

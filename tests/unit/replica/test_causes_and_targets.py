@@ -25,7 +25,7 @@ def test_forced_quorum_is_no_remedy_where_the_switches_carry_the_storage():
     design = single_site(2, san=SanProtocol.ISCSI)
     failure = class_of(design, (PartClass.SWITCHES,))
 
-    assert str(what_happens(design, failure)) == "No server can use the storage."
+    assert str(what_happens(design, failure)) == "The VMs have no network."
     assert "spare switch" in str(remedy(design, failure))
 
 
