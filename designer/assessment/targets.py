@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
+from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import synchronous_links, write_budget
@@ -211,12 +212,16 @@ def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
 def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCheck]:
     target = design.cluster.targets.availability_percent
     if downtime is not None:
+        spare = inf if target is None else (1 - target / 100) * MINUTES_PER_YEAR - downtime.total
+        result = nines_text(downtime.unavailability)
+        if 0 <= spare < downtime.error:
+            result = msg("{percent}, too close to the target to confirm", percent=result)
         yield TargetCheck(
             "availability",
             msg("Availability"),
             None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False)),
-            nines_text(downtime.unavailability),
-            None if target is None else 100 * (1 - downtime.unavailability) >= target,
+            result,
+            None if target is None else spare >= downtime.error,
             worded_for(
                 SiteText(msg("the average VM"), msg("the average VM, without a loss of the whole campus")), design
             ),

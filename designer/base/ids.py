@@ -1,7 +1,9 @@
 """Element ids: short, readable and never random."""
 
+import re
 from collections import Counter
 from collections.abc import Container, Iterable
+from functools import lru_cache
 from typing import Annotated, Protocol, TypeVar
 
 from pydantic import StringConstraints
@@ -19,6 +21,12 @@ class _Identified(Protocol):
 
 
 _Member = TypeVar("_Member", bound=_Identified)
+
+
+@lru_cache(maxsize=8192)
+def natural_key(element_id: str) -> tuple[str, str]:
+    """A sort key that puts vm-99 before vm-100."""
+    return re.sub(r"\d+", lambda digits: digits[0].zfill(12), element_id), element_id
 
 
 def next_id(prefix: str, taken: Container[str], *, digits: int = 0) -> str:

@@ -8,6 +8,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import duration_text, microseconds
+from designer.comparison.ties import tied
 from designer.resilience.cluster.outcome import RANK, Outcome
 
 Better = Literal["lower", "higher", "none"]
@@ -23,7 +24,7 @@ class CriterionValue:
     ``target`` is the design's limit, None if unset. ``told`` is displayed where the bare value would mislead, and
     ``brief`` is its short form. ``counted`` replaces the value in rankings where not every difference matters. ``met``
     overrides the target check where the target is not a simple upper limit. A value that ``is_partial``, such as a
-    total with missing prices, is shown but not ranked.
+    total with missing prices, is shown but not ranked. A difference within an estimate's ``error`` is a tie.
     """
 
     value: Value
@@ -35,6 +36,7 @@ class CriterionValue:
     judged: Judgement | None = None
     met: bool | None = None
     is_partial: bool = False
+    error: float = 0.0
 
     @property
     def is_met(self) -> bool | None:
@@ -73,9 +75,18 @@ class Criterion:
     cells: tuple[CriterionValue, ...]
 
     @property
+    def sort_keys(self) -> list[float | None]:
+        """The cells' weights, made equal where they differ only within their errors."""
+        known = ((cell.weight, cell.error) for cell in self.cells if cell.weight is not None)
+        keys = iter(tied([(weight - error, weight + error) for weight, error in known]))
+        return [None if cell.weight is None else next(keys) for cell in self.cells]
+
+    @property
     def best(self) -> tuple[int, ...]:
         """Indices of the designs with the best value; empty if all are equal, and for outcomes."""
-        weights = [None if isinstance(cell.value, str) else cell.weight for cell in self.cells]
+        weights = [
+            None if isinstance(cell.value, str) else key for cell, key in zip(self.cells, self.sort_keys, strict=True)
+        ]
         known = [weight for weight in weights if weight is not None]
         if self.better == "none" or len(set(known)) < 2:
             return ()
@@ -84,7 +95,7 @@ class Criterion:
 
     def shortfall(self, place: int) -> float:
         """Return a sort key for the design at ``place``: lower is better, and a missing value is worst."""
-        weight = self.cells[place].weight
+        weight = self.sort_keys[place]
         return inf if weight is None else {"lower": weight, "higher": -weight, "none": 0.0}[self.better]
 
 

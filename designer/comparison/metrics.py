@@ -257,6 +257,7 @@ def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Crite
     return CriterionValue(
         availability.solution.minutes.total,
         sentences(minutes_reason(availability), patching_warning(availability.solution.minutes)),
+        error=availability.solution.minutes.error,
     )
 
 

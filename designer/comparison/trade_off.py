@@ -78,12 +78,13 @@ def trade_of(comparison: Comparison) -> TradeOff:
         for column, cost, length in zip(comparison.columns, prices, minutes, strict=True)
         if cost is not None and length is not None
     ]
+    key_of = dict(zip(minutes, comparison.criterion(DOWNTIME).sort_keys, strict=True))
     points = []
     for design, cost, length in known:
         better = [
             (other_length, other.id)
             for other, other_cost, other_length in known
-            if dominates((other_cost, other_length), (cost, length))
+            if dominates((other_cost, key_of[other_length] or 0.0), (cost, key_of[length] or 0.0))
         ]
         points.append(TradeOffPoint(design.id, design.label, cost, length, min(better)[1] if better else None))
     return TradeOff(tuple(points), price)

@@ -319,6 +319,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "analysis.availability.logic.symmetry": {"Alias": "Canonicalizer"},
     "analysis.availability.logic.vm_outcomes": {
         "Ground": "SharedBdds",
+        "MOST_JUDGED": "analysis.availability.logic.limits:MOST_JUDGED",
         "Situation": "ReplicationCase",
         "is_plain": "is_unconstrained",
     },
@@ -809,6 +810,8 @@ RETIRED_MEMBERS: dict[str, tuple[str, ...]] = {
         "Connectivity.witness_for",
     ),
     "analysis.availability.logic.losses": ("ElementStates.reaches", "ElementStates.replicates"),
+    "analysis.availability.logic.structure": ("Structure.takes_limits_lightly",),
+    "analysis.availability.logic.vm_outcomes": ("ReplicationCase.levels", "ReplicationCase.limits_decide"),
     "analysis.availability.outages": ("Outages.stand_ins",),
     "drawing.diagram.links": ("LinkPainter.wire",),
     "drawing.symbols.display_state": ("DisplayState.written_at",),

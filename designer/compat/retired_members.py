@@ -5,6 +5,8 @@ from collections.abc import Iterable
 from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
+from designer.analysis.availability.logic.structure import Structure
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase
 from designer.analysis.availability.outages import Outages
 from designer.compat.retired import Ground
 from designer.drawing.diagram import link_cache
@@ -47,6 +49,19 @@ def replicates(self: ElementStates, pair: ArrayPair) -> int:
     """Return the BDD for "both arrays and a link between them are up"."""
     links = (self.up("links", link.id) for link in self.design.replication_links if {link.a, link.b} == pair)
     return self.diagram.every((*(self.up("arrays", array) for array in sorted(pair)), self.diagram.some(links)))
+
+
+def levels(self: ReplicationCase) -> dict[str, int]:
+    """Return every VM's level function, valid where ``here`` holds."""
+    shared = self.shared
+    functions = {
+        vm: root for root, vms in Structure(shared.judge, shared.wiring, shared.diagram, shared).levels for vm in vms
+    }
+    return {vm.id: functions[vm.id] for vm in shared.judge.vms}
+
+
+limits_decide = property(lambda case: not case.shared.is_unconstrained)
+takes_limits_lightly = property(lambda _: False, doc="Placement limits count in designs of every size.")
 
 
 def stand_ins(self: Outages, vms: Iterable[str]) -> dict[int, int]:

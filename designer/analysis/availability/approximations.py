@@ -7,11 +7,13 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 
 _LEAST_BOUND_MINUTES = 0.001
+_VISIBLE_SHARE = 0.01
+"""A smaller error hardly shows in the two digits of a downtime."""
 
 
 @record
 class Approximation:
-    """``remark`` is the lower-case form for a table cell; None if the error cannot show in any figure.
+    """``remark`` is the lower-case form for a table cell; None if the error is too small to show.
 
     ``bound_minutes`` limits the error per VM and year. Where it is None, the downtime is too low by an unknown amount.
     """
@@ -34,23 +36,24 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
             "counted, so it errs low."
         )
         made.append(Approximation("replica-failover", text, msg("approximation"), None))
-    if lived.takes_limits_lightly:
+    minutes = availability.solution.minutes
+    shows = minutes.error > _VISIBLE_SHARE * minutes.total
+    remark = msg("±{bound}", bound=bound_text(minutes.error)) if shows else None
+    if not lived.derivation.is_unconstrained:
         text = msg(
-            "The downtime leaves out VMs that stay off for lack of memory, so it errs low, by an unknown amount."
+            "VMs that cannot restart are counted for every single failure and the likeliest multiple failures. The "
+            "others change the downtime by at most {bound} a year.",
+            bound=bound_text(minutes.unjudged),
         )
-        made.append(Approximation("memory-limits", text, msg("simplified estimate"), None))
-    elif lived.forces_after_few_failures:
-        text = msg("VMs that find no memory after forced quorum are counted for up to two simultaneous failures.")
-        made.append(Approximation("forced-quorum-memory", text, None, None))
-    if borrowed := availability.solution.minutes.approximated:
+        made.append(Approximation("memory-limits", text, remark, minutes.unjudged))
+    if borrowed := minutes.approximated:
         # Downtime is concave in the recovery time, so doubling that time at most doubles it.
-        bound = bound_text(borrowed)
         text = msg(
             "Rare failures take the recovery time of similar, frequent ones. This changes the downtime by at most "
             "{bound} a year, unless their recovery takes more than twice as long.",
-            bound=bound,
+            bound=bound_text(borrowed),
         )
-        made.append(Approximation("recovery-times", text, msg("rare failures ±{bound}", bound=bound), borrowed))
+        made.append(Approximation("recovery-times", text, remark, borrowed))
     if lived.blocks or lived.fewest_ignored is not None:
         text = msg(
             "States with very many failed nodes are simplified; together they last less than {bound} a year.",
@@ -62,9 +65,9 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
 
 def with_remarks(text: Message, applied: tuple[Approximation, ...]) -> Message:
     """Append the approximations' remarks to a figure's label."""
-    for approximation in applied:
-        if approximation.remark is not None:
-            text = msg("{label}; {remark}", label=text, remark=approximation.remark)
+    for remark in dict.fromkeys(approximation.remark for approximation in applied):
+        if remark is not None:
+            text = msg("{label}; {remark}", label=text, remark=remark)
     return text
 
 

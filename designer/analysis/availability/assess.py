@@ -157,6 +157,11 @@ class Study:
         """Whether the design has VMs and none of them can start, so that they are down all year."""
         return bool(self._design.vms) and not self.structure.judge.vms
 
+    @property
+    def idle_share(self) -> float:
+        """The share of the VMs that cannot run as designed."""
+        return 1.0 - len(self.structure.judge.vms) / len(self._design.vms) if self._design.vms else 0.0
+
     def figures(self, changed: Figures | None = None) -> dict[str, tuple[float, float]]:
         """Return the base MTTF and MTTR of every component, with overrides. Raises ``KeyError`` for an unknown id."""
         by_part = dict(self._base)
@@ -263,7 +268,12 @@ class Study:
             return self.unabridged._yearly(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
         whole, shares = self._outages(rates).minutes(rates, assumed, quick=quick)
         rescue = self.standby.rescue((vm.id for vm in self.lived.judge.vms), rates) if self.standby else NO_RESCUE
-        return replace(whole, planned=self._patching.minutes(rates, assumed, rescue)), shares
+        whole = replace(
+            whole,
+            planned=self._patching.minutes(rates, assumed, rescue),
+            unjudged=whole.unjudged + self._patching.borrowed_minutes(rates, assumed, rescue),
+        )
+        return whole.with_idle(self.idle_share), [(1.0 - self.idle_share) * share for share in shares]
 
     @property
     def size(self) -> int:

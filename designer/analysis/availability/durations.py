@@ -7,6 +7,7 @@ from math import prod
 from designer.analysis.availability.logic.bdd import Bdd
 from designer.analysis.availability.logic.frequencies import Crossing, DowntimeKind, ShortestPaths, likeliest_states
 from designer.analysis.availability.logic.states import Level, level_of
+from designer.base.grouping import multimap
 from designer.resilience.cluster.outcome import VmVerdict
 
 US_PER_HOUR = 3_600_000_000
@@ -21,8 +22,12 @@ _RARE = 1e-3
 _REMOTE = 1e-6
 """Frequency, relative to the most frequent transition of its kind, below which a transition takes that one's time."""
 
-Hours = dict[tuple[int, DowntimeKind], float]
-"""Duration of a transition in hours, by the variable that triggers it."""
+_RECOVERY_AT = {level: kind for kind, level in LEVEL_AFTER.items() if kind is not DowntimeKind.OUT}
+
+Recoveries = tuple[tuple[DowntimeKind, float, float], ...]
+"""How VMs come back, each way with their share and mean hours. Placement limits can send some another way, or none."""
+Hours = dict[tuple[int, DowntimeKind], Recoveries]
+"""The recoveries after a transition, by the variable that triggers it."""
 _States = dict[tuple[int, DowntimeKind], frozenset[int]]
 """The variables that are down after a transition, by the variable that triggers it."""
 
@@ -77,8 +82,10 @@ class Durations:
         often = self._frequencies
         main = max(often, key=often.__getitem__)
         computed = self._hours_of(vms, exchanged, (key for key in often if key not in self.rare))
-        shift = computed[main] - self.hours[main]
-        return {key: computed.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
+        for key in self.rare:
+            shift = _mean_hours(self.hours[key]) - _mean_hours(self.hours[main])
+            computed[key] = tuple((kind, share, max(0.0, hours + shift)) for kind, share, hours in computed[main])
+        return computed
 
     @cached_property
     def rare(self) -> frozenset[tuple[int, DowntimeKind]]:
@@ -90,9 +97,9 @@ class Durations:
     def _hours_of(
         self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, DowntimeKind]]
     ) -> Hours:
-        """Return the mean duration of these transitions over the VMs, each in its likeliest state."""
+        """Return the VMs' recoveries after these transitions, each in its likeliest state."""
         verdicts = {key: self._verdicts_of({exchanged.get(at, at) for at in self._states[key]}, vms) for key in keys}
-        return {key: _mean_hours(own, LEVEL_AFTER[key[1]]) for key, own in verdicts.items()}
+        return {key: _recoveries(tuple(own)) for key, own in verdicts.items()}
 
     def _without_remote_states(self) -> _States:
         """Replace the state of each remote transition with that of the most frequent one of its kind."""
@@ -113,6 +120,14 @@ class Durations:
         }
 
 
-def _mean_hours(vms: Iterable[VmVerdict], level: Level) -> float:
-    times = [vm.rto_us for vm in vms if vm.rto_us is not None and level_of(vm) is level]
-    return sum(times) / len(times) / US_PER_HOUR if times else 0.0
+def _recoveries(vms: Sequence[VmVerdict]) -> Recoveries:
+    times = multimap((level_of(vm), vm.rto_us or 0) for vm in vms)
+    return tuple(
+        (kind, len(own) / len(vms), sum(own) / len(own) / US_PER_HOUR)
+        for level, kind in _RECOVERY_AT.items()
+        if (own := times.get(level))
+    )
+
+
+def _mean_hours(recoveries: Recoveries) -> float:
+    return sum(share * hours for _, share, hours in recoveries)

@@ -93,7 +93,7 @@ def _minutes(course: "_Transitions") -> Minutes:
         for share, (_, _, (kind, _)) in zip(shares, chain.states, strict=True):
             if kind:
                 minutes[kind] += float(share) * MINUTES_PER_YEAR * len(vms) / count
-    return Minutes(**minutes)
+    return Minutes(**minutes).with_idle(course.study.idle_share)
 
 
 def _more_down(down: list[float], most: int) -> float:

@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
-from designer.analysis.availability.logic.components import Variable
 from designer.analysis.availability.logic.states import STOPPED
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.single_verdicts import verdicts_of
@@ -88,7 +87,7 @@ def single_points(
     cut_sets: list[_RankedCutSet] = [
         (-down[variable.id], (at,))
         for at, variable in enumerate(variables)
-        if at in endings or (_stops_alone(structure, at) and _has_single_cause(variable))
+        if at in endings or (_stops_alone(structure, at) and variable.has_single_cause)
     ]
     return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, cut_sets))
 
@@ -97,7 +96,7 @@ def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]
     """Return, by variable, the worse ending of each single failure that only the evaluator finds to leave VMs down."""
     endings = {}
     for at, variable in enumerate(structure.wiring.variables):
-        if _has_single_cause(variable) and not _stops_alone(structure, at):
+        if variable.has_single_cause and not _stops_alone(structure, at):
             verdict = verdicts_of(design)(structure.losses({at}.__contains__))
             if left_down(ending := worse_ending(verdict)):
                 race = _RACE if verdict.branches else None
@@ -117,7 +116,7 @@ def pairs(
     cut_sets: list[_RankedCutSet] = [
         (-down[variable.id], (at,))
         for at, variable in enumerate(variables)
-        if _stops_alone(structure, at) and not _has_single_cause(variable)
+        if _stops_alone(structure, at) and not variable.has_single_cause
     ]
     harmless = dict.fromkeys(at for at in range(len(variables)) if not _stops_alone(structure, at))
     for first in harmless:
@@ -192,11 +191,6 @@ def _stopping_order(
 
 def _stops_alone(structure: Structure, at: int) -> bool:
     return structure.diagram.value(structure.stopped, {at}.__contains__) == TRUE
-
-
-def _has_single_cause(variable: Variable) -> bool:
-    """Whether the failure of one component takes the variable down."""
-    return any(variable.gate.holds({name}.__contains__) for name in variable.gate.names())
 
 
 def _cause(

@@ -183,7 +183,9 @@ class _Simulation:
                 down.add(self._names[part])
             seen.add(part)
             at -= 1
-        losses = self._study.structure.wiring.losses(self._alias.of(down))
+        structure = self._study.structure
+        is_distinct = count == 1 and structure.limits_stop  # equal nodes differ in the VMs that they run
+        losses = structure.wiring.losses(frozenset(down) if is_distinct else self._alias.of(down))
         if losses not in self._by_losses:
             self._by_losses[losses] = self._judge.is_stopped(losses)
         return self._by_losses[losses]

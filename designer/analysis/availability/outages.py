@@ -6,10 +6,17 @@ the result is mapped to the others.
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache, cached_property
+from functools import cached_property
 from typing import TYPE_CHECKING
 
-from designer.analysis.availability.durations import LEVEL_AFTER, US_PER_HOUR, Durations, Hours, transition_states
+from designer.analysis.availability.durations import (
+    LEVEL_AFTER,
+    US_PER_HOUR,
+    Durations,
+    Hours,
+    Recoveries,
+    transition_states,
+)
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR, MINUTES_PER_YEAR, Assumptions
 from designer.analysis.availability.logic.frequencies import (
     Crossing,
@@ -19,11 +26,13 @@ from designer.analysis.availability.logic.frequencies import (
     ShortestPaths,
     VectorPasses,
     crossings,
+    quotient,
 )
 from designer.analysis.availability.logic.states import Level
 from designer.analysis.availability.logic.structure import BEYOND, EquivalentVms, Structure
 from designer.analysis.availability.logic.symmetry import Block
 from designer.analysis.availability.standby import NO_RESCUE, Rescue, Standby
+from designer.analysis.availability.stranded import stranded_groups
 from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Loss
 from designer.resilience.cluster.outcome import VmVerdict
@@ -47,6 +56,7 @@ class Minutes:
     """Mean annual downtime per VM in minutes, by cause.
 
     ``approximated`` is no further cause, but the part of the total that rests on borrowed recovery times.
+    ``unjudged`` bounds the effect of placement limits in the states that were not evaluated.
     """
 
     repair: float = 0.0
@@ -55,6 +65,7 @@ class Minutes:
     manual: float = 0.0
     planned: float = 0.0
     approximated: float = 0.0
+    unjudged: float = 0.0
 
     @property
     def total(self) -> float:
@@ -64,6 +75,15 @@ class Minutes:
     def unavailability(self) -> float:
         """Downtime as a fraction of the year."""
         return self.total / MINUTES_PER_YEAR
+
+    @property
+    def error(self) -> float:
+        """The bound on the method's error, for the given component data."""
+        return self.approximated + self.unjudged
+
+    def with_idle(self, share: float) -> "Minutes":
+        """Return the mean over all VMs, if this ``share`` of them is down all year."""
+        return _sum(Minutes(repair=share * MINUTES_PER_YEAR), self, 1.0 - share) if share else self
 
 
 ALL_YEAR = Minutes(repair=float(MINUTES_PER_YEAR))
@@ -116,6 +136,7 @@ class Outages:
         self._odd = odd
         self._most = most
         self._groups = tuple(self._build_groups())
+        self._stranded = stranded_groups(lived, verdicts.standby)
 
     def _build_groups(self) -> "Iterable[_Group | _SymmetricGroup]":
         """Group the VMs twice: by local behaviour for restarts, and by the remaining behaviour for other outages."""
@@ -168,7 +189,8 @@ class Outages:
     @property
     def size(self) -> int:
         """How many values :meth:`minutes` holds at once."""
-        return len(self.below.rows) + max((len(group.passes.rows) for group in self._groups), default=0)
+        stranded = (2 * len(group.passes.rows) for group in self._stranded)
+        return len(self.below.rows) + max(*stranded, *(len(group.passes.rows) for group in self._groups))
 
     @cached_property
     def _wide_below(self) -> VectorPasses:
@@ -179,7 +201,11 @@ class Outages:
         down = [rate.down for rate in rates]
         count = len(self.lived.judge.vms)
         below = self._wide_below.values(down) if quick else self.below.values(down, (0.0, 1.0))
-        whole, shares = Minutes(), [0.0] * len(rates)
+        whole, shares = Minutes(unjudged=MINUTES_PER_YEAR * self.lived.limits.error), [0.0] * len(rates)
+        for stranded in self._stranded:
+            for at, repair, manual in stranded.minutes(rates):
+                whole = _sum(whole, Minutes(repair=repair, manual=manual), 1.0)
+                shares[at] = shares[at] + repair + manual
         for group in self._groups:
             weight = len(group.vms) / count
             minutes, own = group.minutes(rates, down, below, assumed)
@@ -194,7 +220,9 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
         first.failover + weight * second.failover,
         first.restart + weight * second.restart,
         first.manual + weight * second.manual,
-        approximated=first.approximated + weight * second.approximated,
+        first.planned + weight * second.planned,
+        first.approximated + weight * second.approximated,
+        first.unjudged + weight * second.unjudged,
     )
 
 
@@ -204,7 +232,7 @@ class Verdicts:
     def __init__(self, structure: Structure, standby: Standby | None = None) -> None:
         self.standby = standby
         self._structure = structure
-        self._outcomes = cache(structure.judge.outcomes)
+        self._outcomes = structure.derivation.outcomes
         self._place = {vm.id: at for at, vm in enumerate(structure.judge.design.vms)}
 
     def of(self, struck: Iterable[int]) -> Verdict:
@@ -306,18 +334,18 @@ class _Group:
         for change, doers in self._all_triggers.items():
             (share, chances), movers = probabilities[change], self._triggers[change]
             often = [HOURS_PER_YEAR * rates[at].per_hour * chances[place] for at, place in doers]
-            lengths = [_quotient(rates[at].down, rates[at].per_hour) for at, _ in doers]
+            lengths = [quotient(rates[at].down, rates[at].per_hour) for at, _ in doers]
             lasting = HOURS_PER_YEAR * share
             entries = sum(often)
             if change in {DowntimeKind.MANUAL, DowntimeKind.OUT}:
                 # A state that holds but is never entered is a flaw of the design and never ends.
                 sums[DowntimeKind.OUT] = sums[DowntimeKind.OUT] + 60.0 * lasting * (entries == 0.0)
             # Scale each outage by its cause's repair time, so that the sum equals the total time in the state.
-            stretch = _quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
+            stretch = quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
             for (at, place), times, length in zip(doers, often, lengths, strict=True):
                 key = (movers[place], change)
                 stay = stretch * length
-                for into, hours in self._downtime_of(change, known.get(key), stay, assumed.coverage, rescue=rescue):
+                for into, hours in self._downtime_of(change, known.get(key, ()), stay, assumed.coverage, rescue=rescue):
                     cost = 60.0 * times * hours
                     sums[into] = sums[into] + cost
                     shares[at] = shares[at] + cost
@@ -351,22 +379,19 @@ class _Group:
         }
 
     def _downtime_of(
-        self, change: DowntimeKind, hours: float | None, stay: float, covered: float, *, rescue: Rescue
-    ) -> list[tuple[DowntimeKind, float]]:
-        """Return the downtime of one transition in hours, by cause. A failed failover is repeated manually."""
+        self, change: DowntimeKind, recoveries: Recoveries, stay: float, covered: float, *, rescue: Rescue
+    ) -> Iterator[tuple[DowntimeKind, float]]:
+        """Yield the downtime of one transition in hours, by cause. A failed failover is repeated manually."""
         if change is DowntimeKind.OUT:
             both = (DowntimeKind.OUT, DowntimeKind.MANUAL)
-            return [(change, stay)] if rescue is NO_RESCUE else list(zip(both, rescue.split(stay), strict=True))
-        if hours is None:
-            return []
-        if change is DowntimeKind.MANUAL:
-            return [(change, _mean_minimum(hours, stay))]
-        # A restart continues even if the node returns meanwhile.
-        quick = hours if change is DowntimeKind.RESTART else _mean_minimum(hours, stay)
-        return [
-            (change, covered * quick),
-            (DowntimeKind.MANUAL, (1.0 - covered) * _mean_minimum(self._decision_h + hours, stay)),
-        ]
+            yield from [(change, stay)] if rescue is NO_RESCUE else zip(both, rescue.split(stay), strict=True)
+        for kind, share, hours in recoveries:
+            if kind is DowntimeKind.MANUAL:
+                yield kind, share * _mean_minimum(hours, stay)
+                continue
+            # A restart continues even if the node returns meanwhile.
+            yield kind, share * covered * (hours if kind is DowntimeKind.RESTART else _mean_minimum(hours, stay))
+            yield DowntimeKind.MANUAL, share * (1.0 - covered) * _mean_minimum(self._decision_h + hours, stay)
 
     @cached_property
     def _decision_h(self) -> float:
@@ -447,11 +472,6 @@ def _as_type_of(below: "Below", reach: list[float]) -> "Below":
     return np.array(reach)
 
 
-def _quotient(above: float, below: float) -> float:
-    """Divide, with 0/0 = 0. Branch-free, so that it works on arrays."""
-    return above / (below + (below == 0.0))
-
-
 def _mean_minimum(hours: float, stay: float) -> float:
     """Return the mean of the minimum of two exponential times: whichever ends first ends the outage."""
-    return _quotient(hours * stay, hours + stay)
+    return quotient(hours * stay, hours + stay)

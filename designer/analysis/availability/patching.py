@@ -6,20 +6,23 @@ and starts them at once, with no decision time.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.analysis.availability.logic.frequencies import Rates
+from designer.analysis.availability.logic.limits import most_evaluations
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import Moves
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import StartPriority
+from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
@@ -31,6 +34,7 @@ from designer.topology.down import Down
 _MS_PER_HOUR = 3_600_000
 _S_PER_HOUR = 3_600.0
 _STOPS = UNTIL_REPAIR | {Level.MANUAL}
+_MOST_CLASSES = 4
 
 
 @record
@@ -39,6 +43,13 @@ class _Stops:
 
     lasting: float
     waits: tuple[float, ...]
+
+    def __bool__(self) -> bool:
+        return bool(self.lasting or self.waits)
+
+
+_Exposure = dict[int, tuple[float, Counter[float]]]
+"""The outages from each variable's failure, summed over windows."""
 
 
 @record
@@ -62,8 +73,14 @@ class Patching:
         self._start = at_start(design)
         self._block_of = {node_id: block for block in structure.blocks for node_id in block.nodes}
         self._further_of: dict[str, tuple[tuple[int, _Stops], ...]] = {}
-        nodes = [node.id for node in design.nodes if node.id in self._names] if self._vms else []
+        nodes = [name for name in self._names if name in design.node_ids] if self._vms else []
+        self._drained_to: dict[str, Condition] = {}
+        self._stops_by: dict[tuple[str, tuple[Loss, ...]], _Stops] = {}
         self._windows = tuple(self._window(node_id) for node_id in nodes)
+        limited = () if structure.derivation.is_unconstrained else tuple(self._further_by_limits())
+        further = (stops for window in self._windows for stops in window.further)
+        self._exposure = _summed((*further, *((at, stops) for at, stops, _ in limited)))
+        self._borrowed = _summed((at, stops) for at, stops, is_borrowed in limited if is_borrowed)
 
     def minutes(self, rates: Sequence[Rates], assumed: Assumptions, rescue: Rescue = NO_RESCUE) -> float:
         """Return the mean annual planned downtime per VM; ``rates`` are those of the variables.
@@ -74,41 +91,40 @@ class Patching:
         for window in self._windows:
             hours = hours + window.blackout_h + window.alone.lasting * assumed.window_h
         hours = hours + sum(vms * _shorter(wait, assumed.window_h) for wait, vms in self._waits.items()) / count
-        for at, (lasting, waits) in self._exposure.items():
+        return 60.0 * assumed.windows_per_year * (hours + assumed.window_h * self._share(self._exposure, rates, rescue))
+
+    def borrowed_minutes(self, rates: Sequence[Rates], assumed: Assumptions, rescue: Rescue) -> float:
+        """Return the part of :meth:`minutes` for which the fullest nodes stand for others."""
+        return 60.0 * assumed.windows_per_year * assumed.window_h * self._share(self._borrowed, rates, rescue)
+
+    def _share(self, exposure: _Exposure, rates: Sequence[Rates], rescue: Rescue) -> float:
+        """Return the share of a window that further failures cost a VM, summed over the nodes."""
+        share, count = 0.0, max(1, len(self._vms))
+        for at, (lasting, waits) in exposure.items():
             down, often = rates[at].down, rates[at].per_hour
             stay = down / (often + (often == 0.0))
             # Manual recovery or the repair ends it: the mean of the minimum of two exponential times.
             manual = sum(vms * wait / (wait + stay) for wait, vms in waits.items() if wait) / count
             left = 1.0 if rescue is NO_RESCUE else sum(rescue.split(stay)) / (stay + (stay == 0.0))
-            hours = hours + assumed.window_h * down * (lasting * left + manual)
-        return 60.0 * assumed.windows_per_year * hours
+            share = share + down * (lasting * left + manual)
+        return share
 
     @cached_property
     def _waits(self) -> Counter[float]:
         """How many VMs wait how long for a manual start because of a node's absence, over all windows."""
         return Counter(wait for window in self._windows for wait in window.alone.waits)
 
-    @cached_property
-    def _exposure(self) -> dict[int, tuple[float, Counter[float]]]:
-        """The outages from each variable's failure, summed over all windows."""
-        exposure: dict[int, tuple[float, Counter[float]]] = {}
-        for window in self._windows:
-            for at, stops in window.further:
-                lasting, waits = exposure.get(at, (0.0, Counter()))
-                waits.update(stops.waits)
-                exposure[at] = (lasting + stops.lasting, waits)
-        return exposure
-
     def _window(self, node_id: str) -> _Window:
         design, loss = self._design, Loss(LossKind.NODE, node_id)
         away = self._drained(loss)
-        stops, decision_h = self._stops(away.vms), design.cluster.timings.manual_decision_ms / _MS_PER_HOUR
+        stops, decision_h = self._stops(away.vms, {}), design.cluster.timings.manual_decision_ms / _MS_PER_HOUR
         alone = _Stops(stops.lasting, tuple(max(0.0, wait - decision_h) for wait in stops.waits))
-        is_whole = not (alone.lasting or alone.waits)
+        if not alone:
+            self._drained_to[node_id] = away.after
         return _Window(
             blackout_h=self._blackout_h(node_id, away.vms),
             alone=alone,
-            further=self._further_cached(loss, away.after) if is_whole else (),
+            further=() if alone else self._further_cached(node_id),
         )
 
     def _drained(self, loss: Loss) -> Verdict:
@@ -135,30 +151,67 @@ class Patching:
             )
         )
 
-    def _further_cached(self, away: Loss, condition: Condition) -> tuple[tuple[int, _Stops], ...]:
+    def _further_cached(self, away: str) -> tuple[tuple[int, _Stops], ...]:
         """:meth:`_further`, computed once per block of symmetric nodes."""
-        block = self._block_of.get(away.id)
+        block = self._block_of.get(away)
         if block is None:
-            return self._further(away, condition)
-        first = next((node_id for node_id in block.nodes if node_id in self._further_of), away.id)
-        if first == away.id:
-            self._further_of[first] = self._further(away, condition)
-        exchanged = block.exchanged(first, away.id)
+            return self._further(away)
+        first = next((node_id for node_id in block.nodes if node_id in self._further_of), away)
+        if first == away:
+            self._further_of[first] = self._further(away)
+        exchanged = block.exchanged(first, away)
         return tuple((exchanged.get(at, at), stops) for at, stops in self._further_of[first])
 
-    def _further(self, away: Loss, condition: Condition) -> tuple[tuple[int, _Stops], ...]:
+    def _further(self, away: str) -> tuple[tuple[int, _Stops], ...]:
         """Return the outage that each variable's failure causes while the node is offline, omitting harmless ones."""
-        known: dict[tuple[Loss, ...], _Stops] = {}
-        further = []
-        for at in self._candidate_variables(away.id):
-            losses = tuple(loss for loss in self._structure.losses({at}.__contains__) if loss != away)
-            if not losses:
-                continue
-            if losses not in known:
-                known[losses] = self._stops(self._outcomes(losses, condition))
-            if known[losses].lasting or known[losses].waits:
-                further.append((at, known[losses]))
-        return tuple(further)
+        return tuple((at, stops) for at in self._candidate_variables(away) if (stops := self._stops_during(away, at)))
+
+    def _further_by_limits(self) -> Iterator[tuple[int, _Stops, bool]]:
+        """Yield the outages that only placement limits cause, and whether each is borrowed from the fullest nodes.
+
+        The other nodes of a class are evaluated only if something stops with its fullest, and within the budget.
+        """
+        left = most_evaluations(self._design)
+        for pairs in self._similar_pairs():
+            fullest = self._stops_during(*pairs[0])
+            for away, at in pairs if fullest else ():
+                known = len(self._stops_by)
+                yield (at, self._stops_during(away, at), False) if left else (at, fullest, True)
+                left -= len(self._stops_by) - known
+
+    def _similar_pairs(self) -> list[list[tuple[str, int]]]:
+        """Group the pairs of a drained node and a further failure by node class: likeliest and fullest first."""
+        design, wiring, down = self._design, self._structure.wiring, self._structure.limits.down
+        classes = design.classes.nodes
+        class_of = (
+            classes.of if len(classes.members) <= _MOST_CLASSES else {node.id: node.site for node in design.nodes}
+        )
+        load = {node.id: (node.available_mib, sum(map(needed_mib, design.vms_on(node.id)))) for node in design.nodes}
+        parts = {part.id: part for part in wiring.parts}
+        failures = {
+            at: parts[next(variable.gate.names())]
+            for at, variable in enumerate(wiring.variables)
+            if variable.has_single_cause and wiring.losses_when({variable.id})
+        }
+        order = sorted(failures, key=lambda at: (down[at], load.get(failures[at].element, ())), reverse=True)
+        kinds = {at: (class_of[part.element], part.kind) for at, part in failures.items() if part.element in class_of}
+        counted = {
+            away: dict(self._further_cached(away))
+            for away in sorted(self._drained_to, key=load.__getitem__, reverse=True)
+        }
+        pairs = (
+            (away, at) for at in order for away in counted if at not in counted[away] and failures[at].element != away
+        )
+        return list(multimap(((class_of[away], kinds.get(at, at)), (away, at)) for away, at in pairs).values())
+
+    def _stops_during(self, away: str, at: int) -> _Stops:
+        """Evaluate a variable's failure while the node is offline."""
+        structure = self._structure
+        losses = tuple(loss for loss in structure.losses({at}.__contains__) if loss != Loss(LossKind.NODE, away))
+        if losses and (away, losses) not in self._stops_by:
+            verdicts = self._outcomes(losses, self._drained_to[away])
+            self._stops_by[away, losses] = self._stops(verdicts, structure.limits.changed_in(frozenset({at})))
+        return self._stops_by.get((away, losses), _Stops(0.0, ()))
 
     def _outcomes(self, losses: tuple[Loss, ...], condition: Condition) -> tuple[VmVerdict, ...]:
         *earlier, last = instants = instants_of(self._design, losses)
@@ -167,7 +220,7 @@ class Patching:
         )
 
     def _candidate_variables(self, node_id: str) -> Iterator[int]:
-        """Yield the variables that stop some VM when they fail together with the node; no other can after a drain."""
+        """Yield the variables that stop some VM when they fail together with the node, whatever the limits."""
         node = self._names.index(node_id)
         alone, together = self._structure.diagram.with_one_more(self._stopped, frozenset({node}))
         for at in range(len(self._names)):
@@ -176,14 +229,18 @@ class Patching:
 
     @cached_property
     def _stopped(self) -> int:
-        """The BDD for "some VM is not running", for any reason."""
+        """The BDD for "some VM is not running", without placement limits."""
         diagram, stops = self._structure.diagram, [int(level in _STOPS) for level in Level]
         return diagram.some({diagram.with_terminals(row.level, stops): None for row in self._structure.rows})
 
-    def _stops(self, verdicts: Sequence[VmVerdict]) -> _Stops:
+    def _stops(self, verdicts: Sequence[VmVerdict], anyway: Mapping[str, Level]) -> _Stops:
+        """Sum up the outages, less those that limits cause ``anyway``, which count all year."""
         levels = [(vm, level_of(vm)) for vm in verdicts if vm.vm in self._vms]
-        waits = [(vm.rto_us or 0) / US_PER_HOUR for vm, level in levels if level is Level.MANUAL]
-        return _Stops(sum(level in UNTIL_REPAIR for _, level in levels) / len(levels), tuple(waits))
+        manual = (vm for vm, level in levels if level is Level.MANUAL and anyway.get(vm.vm) is not level)
+        lasting = sum(level in UNTIL_REPAIR for _, level in levels) - sum(
+            map(UNTIL_REPAIR.__contains__, anyway.values())
+        )
+        return _Stops(max(lasting, 0) / len(levels), tuple((vm.rto_us or 0) / US_PER_HOUR for vm in manual))
 
     def _blackout_h(self, node_id: str, verdicts: Sequence[VmVerdict]) -> float:
         """Return the mean blackout per VM of migrating off the node and back."""
@@ -192,6 +249,15 @@ class Patching:
             if vm.id in self._vms:
                 total += self._ways.round_trip_downtime_s(vm, leaves_site=levels[vm.id] is Level.AWAY) / _S_PER_HOUR
         return total / len(self._vms)
+
+
+def _summed(further: Iterable[tuple[int, _Stops]]) -> _Exposure:
+    exposure: _Exposure = {}
+    for at, stops in further:
+        lasting, waits = exposure.get(at, (0.0, Counter()))
+        waits.update(stops.waits)
+        exposure[at] = (lasting + stops.lasting, waits)
+    return exposure
 
 
 def _shorter(first: float, second: float) -> float:

@@ -187,7 +187,7 @@ def approximation_texts(availability: Availability) -> tuple[Message, ...]:
 
 
 def left_out_text(availability: Availability) -> Message | None:
-    """Name the VMs that are excluded because they cannot run as designed."""
+    """Name the VMs that cannot run as designed."""
     judge = availability.study.structure.judge
     counted = {vm.id for vm in judge.vms}
     names = tuple(vm.name for vm in judge.design.vms if vm.id not in counted)
@@ -196,8 +196,8 @@ def left_out_text(availability: Availability) -> Message | None:
     if not counted:
         return msg("No VM can run in this variant as designed: all of them are down all year.")
     return msg_n(
-        "{vms} cannot run as designed and is excluded.",
-        "{vms} cannot run as designed and are excluded.",
+        "{vms} cannot run as designed and counts as down all year.",
+        "{vms} cannot run as designed and count as down all year.",
         len(names),
         vms=names,
     )

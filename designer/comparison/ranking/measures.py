@@ -5,6 +5,7 @@ from enum import StrEnum
 from math import floor, inf
 from operator import attrgetter
 
+from designer.analysis.availability.outages import Minutes
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
@@ -12,6 +13,7 @@ from designer.assessment.memory_left import Fit
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import duration_text, memory_text, microseconds, percent_text, rounded_s
+from designer.comparison.ties import tied
 from designer.model.site import SiteRole
 from designer.storage.racks import SiteText, worded_for
 
@@ -35,15 +37,23 @@ class OverviewTopic(StrEnum):
 
 @record
 class Measure:
-    """``claim`` says, without a subject, how a variant with this ``figure`` is ahead; ``shown`` formats the figure."""
+    """``claim`` says, without a subject, how a variant with this ``figure`` is ahead; ``shown`` formats the figure.
+
+    An estimate has ``bounds``, and is ahead only by more than its error.
+    """
 
     topic: OverviewTopic
     figure: Callable[[Assessment], float]
     claim: Callable[[Assessment], Message | SiteText]
     shown: Callable[[float], Message] | None = None
+    bounds: Callable[[Assessment], tuple[float, float]] | None = None
+
+    def sort_keys(self, variants: Sequence[Assessment]) -> list[float]:
+        return tied([*map(self.bounds, variants)]) if self.bounds else [*map(self.figure, variants)]
 
     def is_ahead(self, variant: Assessment, rival: Assessment) -> bool:
-        return self.figure(variant) < self.figure(rival)
+        mine, theirs = self.sort_keys((variant, rival))
+        return mine < theirs
 
     def advantage(self, variant: Assessment, rival: Assessment) -> Message:
         claim = worded_for(self.claim(variant), variant.design, rival.design)
@@ -64,6 +74,12 @@ def free_percent(variant: Assessment) -> int:
 
 def downtime_s(variant: Assessment) -> float:
     return 0.0 if variant.downtime is None else rounded_s(60 * variant.downtime.total)
+
+
+def _downtime_bounds_s(variant: Assessment) -> tuple[float, float]:
+    """The bounds include the rounded figure, so that downtimes that read the same are tied."""
+    minutes, shown = variant.downtime or Minutes(), downtime_s(variant)
+    return min(shown, 60 * (minutes.total - minutes.error)), max(shown, 60 * (minutes.total + minutes.error))
 
 
 def memory_fit(variant: Assessment) -> Fit:
@@ -204,7 +220,9 @@ OUTCOMES: tuple[Measure, ...] = (
     ),
     *_LINK.in_kind(),
     OFF_AFTER_SITE_AND_NODE,
-    Measure(OverviewTopic.DOWNTIME, downtime_s, lambda _: msg("has less annual downtime"), time_text),
+    Measure(
+        OverviewTopic.DOWNTIME, downtime_s, lambda _: msg("has less annual downtime"), time_text, _downtime_bounds_s
+    ),
     *_NODE.in_degree(),
     *_SITE.in_degree(),
     *_LINK.in_degree(),

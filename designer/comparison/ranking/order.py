@@ -25,10 +25,12 @@ def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
 def _in_order(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
     """Sort as if nothing had a price. A variant then gives way to any equal that prices show to be cheaper."""
     measures = (licence_measure(variants), MEMORY, *OUTCOMES, SERVERS)
-    waiting = sorted(sorted(variants, key=cmp_to_key(partial(_compare, measures))), key=standing)
+    waiting = sorted(sorted(variants, key=cmp_to_key(partial(_compare, measures, variants))), key=standing)
     order = []
     while waiting:
-        first = next(at for at, variant in enumerate(waiting) if not any(_undercuts(v, variant) for v in waiting))
+        first = next(
+            at for at, variant in enumerate(waiting) if not any(_undercuts(v, variant, variants) for v in waiting)
+        )
         order.append(waiting.pop(first))
     return tuple(order)
 
@@ -55,7 +57,7 @@ def missed_only_by(rival: Assessment, variant: Assessment) -> list[TargetCheck]:
 
 
 def has_better_outcomes(variant: Assessment, rival: Assessment) -> bool:
-    return _compare(OUTCOMES, variant, rival) < 0
+    return _compare(OUTCOMES, (), variant, rival) < 0
 
 
 def deciding_measure(first: Assessment, rival: Assessment, variants: Sequence[Assessment]) -> Measure | None:
@@ -82,9 +84,10 @@ def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
     return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.total > theirs.total else set()
 
 
-def row_figures(topic: OverviewTopic, variant: Assessment) -> tuple[float, ...]:
-    """Sort key for one row of outcomes."""
-    return tuple(measure.figure(variant) for measure in OUTCOMES if measure.topic is topic)
+def row_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[tuple[float, ...]]:
+    """Return each variant's sort key for one row of outcomes."""
+    keys = [measure.sort_keys(variants) for measure in OUTCOMES if measure.topic is topic]
+    return [tuple(by_variant[at] for by_variant in keys) for at in range(len(variants))]
 
 
 def better_outcomes(variant: Assessment, rival: Assessment) -> tuple[Measure, ...]:
@@ -100,18 +103,19 @@ def _goes_with_servers(part: UnpricedPart) -> bool:
     return part.group is PartGroup.SERVERS or part.product.startswith("Windows")
 
 
-def _undercuts(variant: Assessment, rival: Assessment) -> bool:
+def _undercuts(variant: Assessment, rival: Assessment, among: Sequence[Assessment]) -> bool:
     mine, theirs = variant.purchase, rival.purchase
     if variant is rival or standing(variant) != standing(rival):
         return False
     if mine.is_comparable(theirs) and mine.total == theirs.total:
-        return _compare((*OUTCOMES, SERVERS), variant, rival) < 0
+        return _compare((*OUTCOMES, SERVERS), among, variant, rival) < 0
     return mine.is_cheaper(theirs)
 
 
-def _compare(measures: Sequence[Measure], variant: Assessment, rival: Assessment) -> int:
+def _compare(measures: Sequence[Measure], among: Sequence[Assessment], variant: Assessment, rival: Assessment) -> int:
     """Compare lexicographically. Later figures, such as the annual downtime, are computed only if they are needed."""
     for measure in measures:
-        if (mine := measure.figure(variant)) != (theirs := measure.figure(rival)):
+        mine, theirs, *_ = measure.sort_keys((variant, rival, *(among if measure.bounds else ())))
+        if mine != theirs:
             return -1 if mine < theirs else 1
     return 0

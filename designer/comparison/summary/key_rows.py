@@ -15,7 +15,7 @@ from designer.base.units import memory_text, rounded_s, two_digits
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
-from designer.comparison.ranking.order import row_figures, standing
+from designer.comparison.ranking.order import row_keys, standing
 from designer.comparison.summary import answers
 from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
@@ -201,7 +201,7 @@ def _sort_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> Sequence
         return [
             (inf if variant.link_need is None else two_digits(variant.link_need.mbit).value,) for variant in variants
         ]
-    return [row_figures(topic, variant) for variant in variants]
+    return row_keys(topic, variants)
 
 
 def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:

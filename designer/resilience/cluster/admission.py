@@ -3,11 +3,10 @@
 All sizes are in MiB. See docs/model/memory.md.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
 
+from designer.base.ids import natural_key
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -38,13 +37,7 @@ def in_start_order(design: Design, vms: Iterable[VirtualMachine]) -> list[Virtua
     """
     has_ranks = all(facts(era).start_priorities for era in design.eras)
     ranks = _START_ORDER if has_ranks else _AUTO_START_ORDER
-    return sorted(vms, key=lambda vm: (ranks[vm.priority], _natural_key(vm.id)))
-
-
-@lru_cache(maxsize=8192)
-def _natural_key(vm_id: str) -> tuple[str, str]:
-    """A sort key that puts vm-99 before vm-100."""
-    return re.sub(r"\d+", lambda digits: digits[0].zfill(12), vm_id), vm_id
+    return sorted(vms, key=lambda vm: (ranks[vm.priority], natural_key(vm.id)))
 
 
 def floor_mib(memory: VmMemory, era: Era) -> int:

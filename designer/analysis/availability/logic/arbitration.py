@@ -1,6 +1,6 @@
 """Quorum arbitration as BDDs: which nodes keep quorum under given votes."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import combinations
 
@@ -72,6 +72,14 @@ class QuorumArbitration:
                 )
             living = diagram.either(diagram.both(when, won), living)
         return living
+
+    def memberships(self) -> Iterator[int]:
+        """Yield conditions that tell which nodes have quorum, once it is known which are up and connected."""
+        for node_class in self.reach.classes:
+            yield self.some_living({node.id: self.reach.connected[node.id] for node in node_class.nodes})
+        for node_id, is_isolated in self._isolated.items():
+            if any(winners.isolated[node_id] != FALSE for _, winners in self._ways):
+                yield self.some_living({node_id: is_isolated})
 
     def _by_witness(self) -> tuple[_Winners, _Winners]:
         """Return the partitions that win the witness: the one at the favoured site, otherwise the first."""

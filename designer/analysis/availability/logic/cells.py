@@ -1,36 +1,54 @@
-"""Sets of states as BDDs, split into cells so that the failure evaluator runs once for each."""
+"""Cells: sets of states that leave the same nodes, partitions and storage, so that one evaluation serves them all."""
 
 from collections.abc import Iterator
+from functools import cache
+from itertools import combinations
 
-from designer.analysis.availability.logic.bdd import FALSE, Bdd
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds, can_lose_uplink_alone
+from designer.model.node import Node
 
-FEW_FAILURES = 2
-
-
-def with_few_failures(diagram: Bdd, within: int, variables: int) -> int:
-    """Keep the states in which at most :data:`FEW_FAILURES` of the variables are down."""
-    many = diagram.at_least(FEW_FAILURES + 1, [(diagram.down(at), 1) for at in range(variables)])
-    return diagram.both(within, diagram.negation(many))
+State = frozenset[int]
+"""The variables that are down."""
 
 
-def split_cells(diagram: Bdd, within: int, features: list[int], most: int) -> list[int] | None:
-    """Partition the states ``within`` by the features; None if that gives more than ``most`` cells."""
-    cells = [within]
-    for feature in features:
-        other, inside = diagram.negation(feature), [diagram.both(cell, feature) for cell in cells]
-        split = [
-            (cell,) if part in {cell, FALSE} else (part, diagram.both(cell, other))
-            for cell, part in zip(cells, inside, strict=True)
-        ]
-        cells = [part for parts in split for part in parts if part != FALSE]
-        if len(cells) > most:
-            return None
-    return cells
+class Cells:
+    """The partition of a design's states by the conditions on which the placement of VMs depends."""
 
+    def __init__(self, shared: SharedBdds, cases: tuple[ReplicationCase, ...]) -> None:
+        self._shared = shared
+        self._diagram = shared.diagram
+        self._cases = cases
+        self._of_cluster = cache(lambda case: tuple(self._cluster_conditions(case)))
+        self._of_nodes = [tuple(self._node_conditions(node)) for node in shared.design.nodes]
 
-def scattered_indices(count: int) -> Iterator[int]:
-    """Yield a fixed, evenly scattered sequence of indices below ``count`` (the Park-Miller generator)."""
-    modulus, state = 2**31 - 1, 1
-    while True:
-        state = state * 48_271 % modulus
-        yield state * count // modulus
+    def containing(self, state: State) -> int:
+        """Return the BDD of the state's cell."""
+        diagram = self._diagram
+        case = next(case for case in self._cases if diagram.value(case.here, state.__contains__))
+        cell = diagram.every(self._as_in(state, conditions) for conditions in self._of_nodes)
+        cell = diagram.both(cell, self._as_in(state, self._of_cluster(case)))
+        if diagram.value(case.arbitration.any_living, state.__contains__):
+            return cell
+        return diagram.both(cell, self._as_in(state, tuple(self._partition_conditions())))
+
+    def _as_in(self, state: State, conditions: tuple[int, ...]) -> int:
+        """Return the BDD for "each condition has the value that it has in this state"."""
+        diagram, is_down = self._diagram, state.__contains__
+        return diagram.every(when if diagram.value(when, is_down) else diagram.negation(when) for when in conditions)
+
+    def _node_conditions(self, node: Node) -> Iterator[int]:
+        shared, up = self._shared, self._shared.lost.up("nodes", node.id)
+        yield from (up, shared.net.reach.connected[node.id])
+        for works in (shared.uplinks[node.id], *shared.net.access.stores(node).values()):
+            yield self._diagram.both(up, works)
+
+    def _cluster_conditions(self, case: ReplicationCase) -> Iterator[int]:
+        yield from (case.here, *case.storage.features(), *case.arbitration.memberships())
+        if can_lose_uplink_alone(case.design):
+            yield from (case.lost.up("switches", switch.id) for switch in case.design.switches)
+
+    def _partition_conditions(self) -> Iterator[int]:
+        """Yield which node classes hear each other; without quorum, that decides where it is forced."""
+        reach = self._shared.net.reach
+        for (this, here), (other, there) in combinations(enumerate(reach.any_connected), 2):
+            yield self._diagram.every((here, there, reach.hears[this][other]))

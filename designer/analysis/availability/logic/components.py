@@ -13,13 +13,14 @@ from itertools import cycle
 from math import inf
 
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
+from designer.base.ids import natural_key
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.project_data.reliability import Grade, PartKind, Reliability, Spread
-from designer.model.site import Site
+from designer.model.site import Site, SiteRole
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.storage.racks import graded_for
@@ -105,6 +106,11 @@ class Variable:
     gate: Gate
     event: str
 
+    @property
+    def has_single_cause(self) -> bool:
+        """Whether the failure of one component takes the variable down."""
+        return any(self.gate.holds({name}.__contains__) for name in self.gate.names())
+
 
 @record
 class GateEffect:
@@ -163,10 +169,18 @@ def wire(
     A link has one cable per independent path, with a termination at each end; links on the same route share one cable.
     A link that others carry has no cable of its own. iSCSI paths fail with the Ethernet switches and adapters.
     """
-    builder = _Builder(design, reliability, assumptions or assumptions_of(reliability), tries)
+    builder = _Builder(_in_fixed_order(design), reliability, assumptions or assumptions_of(reliability), tries)
     for step in (_add_switches, _add_links, _add_witness, _add_sites):
         step(builder)
     return Wiring(tuple(builder.parts), tuple(builder.variables), tuple(builder.effects))
+
+
+def _in_fixed_order(design: Design) -> Design:
+    """Sort the elements. The order of the variables decides between equally likely states; that of a file must not."""
+    lists = ("nodes", "arrays", "switches", "network_links", "replication_links", "witness_paths")
+    ordered = {name: tuple(sorted(getattr(design, name), key=lambda each: natural_key(each.id))) for name in lists}
+    ordered["sites"] = tuple(sorted(design.sites, key=lambda site: (tuple(SiteRole).index(site.role), site.id)))
+    return design if all(getattr(design, name) == own for name, own in ordered.items()) else design.evolve(**ordered)
 
 
 @dataclass

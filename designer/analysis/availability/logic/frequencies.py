@@ -61,6 +61,11 @@ def rates_by(variable: Variable, figures: Mapping[str, tuple[float, float]]) -> 
     return rates_of(variable, down, {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in own.items()})
 
 
+def quotient(above: float, below: float) -> float:
+    """Divide, with 0/0 = 0. Branch-free, so that it works on arrays."""
+    return above / (below + (below == 0.0))
+
+
 def _gate(gate: Gate, down: Mapping[str, float]) -> tuple[float, list[tuple[str, float]]]:
     """Return a gate's probability and derivatives; inputs are independent, as each component occurs once."""
     parts = [_gate(child, down) if isinstance(child, Gate) else (down[child], [(child, 1.0)]) for child in gate.parts]
@@ -105,8 +110,13 @@ class Passes:
 
     def reach(self, down: list[float], root: int) -> list[float]:
         """Return the probability of reaching each node from ``root``."""
+        return self.weighted_reach(down, {root: 1.0})
+
+    def weighted_reach(self, down: list[float], weights: Mapping[int, float]) -> list[float]:
+        """Return the weighted sum of :meth:`reach` over several roots, in one pass."""
         reach: list[float] = [0.0] * (TERMINALS + len(self.rows))
-        reach[self.place(root)] = 1.0
+        for root, weight in weights.items():
+            reach[self.place(root)] = weight
         for at, (variable, low, high) in zip(range(len(reach) - 1, 0, -1), reversed(self.rows), strict=False):
             here = reach[at]
             struck = here * down[variable]

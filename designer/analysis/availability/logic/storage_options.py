@@ -69,7 +69,8 @@ class StorageOptions:
 
     def at(self, vm: VirtualMachine, group: ResourceGroup | None, node: Node) -> list[tuple[StorageOption, int]]:
         """List a node's storage options, each with its condition on reachability, replication and arbitration."""
-        key = (self.key(vm, group), node.id)
+        is_owner = group is not None and (group.hosts is None or node.id in group.hosts)
+        key = ((self.key(vm, group), is_owner), node.id)
         if key not in self._at:
             diagram, conditions = self.diagram, dict[StorageOption, int]()
             luns = [self.design.lun(lun_id) for lun_id in moved_together(self.design, vm)]

@@ -1,28 +1,32 @@
 """The structure function as BDDs: each VM's outcome for every combination of failed variables.
 
 Reachability, partitions and arbitration are evaluated symbolically; storage options come from
-:mod:`designer.resilience.failover.options` case by case. Tests check state by state that the result equals the failure
-evaluator's.
+:mod:`designer.resilience.failover.options` case by case, and the effects of placement limits from :mod:`.limits`. Tests
+check state by state that the result equals the failure evaluator's.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import chain, combinations
 
 from designer.analysis.availability.logic.bdd import FALSE, Bdd
+from designer.analysis.availability.logic.cells import State
 from designer.analysis.availability.logic.components import Wiring
+from designer.analysis.availability.logic.limits import MOVED, Limits
 from designer.analysis.availability.logic.losses import array_pairs
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, placeless_skeleton_of
 from designer.analysis.availability.logic.symmetry import Block, blocks_of
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Loss
 
-_STOPPED = tuple(int(level in STOPPED) for level in Level)
+_MOVED = tuple(int(level in MOVED) for level in Level)
 BEYOND = (Level.RUNS, Level.RUNS, Level.AWAY, Level.MANUAL, Level.OUT, Level.OUT)
 """Terminal mapping that ignores local restarts and treats a lack of memory as an outage."""
 
@@ -60,37 +64,59 @@ class Structure:
     @cached_property
     def stopped(self) -> int:
         """The BDD for "some VM needs a repair or manual intervention"."""
-        diagram = self.diagram
-        if not self.derivation.is_unconstrained:
-            return diagram.some(diagram.with_terminals(row.level, _STOPPED) for row in self.rows)
-        return diagram.some(diagram.both(case.here, case.stopped()) for case in self._cases)
+        stopped = self._stopped_without_limits
+        for cell in self.limits.deciding:
+            if cell.is_stopped == STOPPED.isdisjoint(cell.unlimited.values()):
+                stopped = self.diagram.choose(cell.states, int(cell.is_stopped), stopped)
+        return stopped
 
     @cached_property
     def levels(self) -> tuple[tuple[int, tuple[str, ...]], ...]:
         """The level function and the ids of each set of equivalent VMs."""
-        levels = dict.fromkeys((vm.id for vm in self.judge.vms), int(Level.OUT))
-        for case in self._cases:
-            for vm_id, level in case.levels().items():
-                levels[vm_id] = self.diagram.choose(case.here, level, levels[vm_id])
+        levels = {vm.id: self._level_without_limits(vm) for vm in self.judge.vms}
+        for cell in self.limits.deciding:
+            for vm_id, level in cell.changed.items():
+                levels[vm_id] = self.diagram.choose(cell.states, level, levels[vm_id])
         return tuple((levels[first], vms) for first, vms in Grouping.by_key(levels.items()).members.items())
 
     @cached_property
+    def limits(self) -> Limits:
+        """What placement limits change in the likeliest states; ``stopped`` and ``levels`` include it."""
+        diagram, limits = self.diagram, Limits(self.derivation, self._cases, unlimited_in=self.unlimited_in)
+        if not self.derivation.is_unconstrained:
+            moving = defaultdict[int, float](float)
+            for row in self.rows:
+                moving[diagram.with_terminals(row.level, _MOVED)] += len(row.vms) / len(self.judge.vms)
+            # A row's function is that of one home; the VMs of the others also move when their own node fails.
+            limits.explore(diagram.either(diagram.some(moving), self._symmetric_home_fails()), moving)
+        return limits
+
+    def unlimited_in(self, state: State) -> dict[str, Level]:
+        """Return each VM's level in one state, without placement limits."""
+        levels: dict[str, Level] = {}
+        for function, exchanged, vms in self._by_home:
+            down = {exchanged.get(at, at) for at in state}
+            levels.update(dict.fromkeys(vms, Level(self.diagram.value(function, down.__contains__))))
+        return levels
+
+    @cached_property
     def blocks(self) -> tuple[Block, ...]:
-        """Sets of symmetric nodes; none if limits or the node order affect the outcome."""
-        if any(case.limits_decide or case.arbitration.follows_order for case in self._cases):
+        """Sets of nodes that are symmetric without placement limits; none if the node order affects the outcome."""
+        if any(case.arbitration.follows_order for case in self._cases):
             return ()
         return blocks_of(self.judge.design, self.wiring)
 
     @property
     def rows(self) -> tuple[EquivalentVms, ...]:
-        """All VMs, grouped by equivalence up to node symmetry."""
+        """All VMs without placement limits, grouped by equivalence up to node symmetry."""
         return self.rows_beside(frozenset())
 
     def rows_beside(self, odd: frozenset[str]) -> tuple[EquivalentVms, ...]:
         """Return the rows with the ``odd`` nodes excluded from symmetry."""
-        if not self.blocks:
-            return tuple(EquivalentVms(level, vms) for level, vms in self.levels)
-        if odd not in self._rows:
+        if odd not in self._rows and not self.blocks:
+            by_level = multimap((self._level_without_limits(vm), vm.id) for vm in self.judge.vms)
+            self._rows[odd] = tuple(EquivalentVms(level, tuple(vms)) for level, vms in by_level.items())
+        elif odd not in self._rows:
             block_of = {node_id: block for block in self.blocks for node_id in block.nodes}
             alike: dict[object, list[VirtualMachine]] = {}
             for vm in self.judge.vms:
@@ -101,18 +127,13 @@ class Structure:
         return self._rows[odd]
 
     @property
-    def takes_limits_lightly(self) -> bool:
-        """Whether memory and other limits were ignored because there are too many cases to evaluate."""
-        return not (self.derivation.is_unconstrained or all(case.covers_limits for case in self._cases))
-
-    @property
-    def forces_after_few_failures(self) -> bool:
-        """Whether memory after forced quorum is ignored in states with many failures."""
-        return any(case.forces_after_few_failures for case in self._cases)
+    def limits_stop(self) -> bool:
+        """Whether placement limits change when some VM needs a repair or manual intervention."""
+        return self.stopped != self._stopped_without_limits
 
     def reduced(self, design: Design) -> Design:
-        """Return the design's skeleton, unless limits decide outcomes, which takes every VM."""
-        return design if any(case.limits_decide for case in self._cases) else placeless_skeleton_of(design)
+        """Return the design's skeleton, unless limits stop VMs, which takes every VM to see."""
+        return design if self.limits_stop else placeless_skeleton_of(design)
 
     @property
     def fewest_ignored(self) -> int | None:
@@ -123,6 +144,28 @@ class Structure:
     def losses(self, down: Callable[[int], bool]) -> tuple[Loss, ...]:
         """Return the losses caused by the failed variables, given by index."""
         return self.wiring.losses_when({variable.id for at, variable in enumerate(self.wiring.variables) if down(at)})
+
+    @cached_property
+    def _stopped_without_limits(self) -> int:
+        return self.diagram.some(self.diagram.both(case.here, case.stopped()) for case in self._cases)
+
+    @cached_property
+    def _by_home(self) -> list[tuple[int, dict[int, int], list[str]]]:
+        """The VMs of each row by node, with the row's function and the variable swap that makes it theirs."""
+        return [
+            (row.level, row.block.exchanged(row.home, home) if row.block else {}, vms)
+            for row in self.rows
+            for home, vms in multimap((self.judge.design.vm(vm_id).node, vm_id) for vm_id in row.vms).items()
+        ]
+
+    def _symmetric_home_fails(self) -> int:
+        """Return the BDD for "a symmetric node with VMs has lost its heartbeats or a path to a store"."""
+        design, net = self.judge.design, self.derivation.net
+        homes = (design.node(node_id) for block in self.blocks for node_id in block.nodes if design.vms_on(node_id))
+        whole = (
+            self.diagram.every((net.reach.connected[node.id], *net.access.stores(node).values())) for node in homes
+        )
+        return self.diagram.negation(self.diagram.every(whole))
 
     def _rows_of(self, vms: list[VirtualMachine], block: Block | None, odd: frozenset[str]) -> Iterator[EquivalentVms]:
         """Yield one row if VMs on two home nodes are equivalent beyond local restarts, else one row per home."""
@@ -146,17 +189,13 @@ class Structure:
 
     @cached_property
     def _cases(self) -> tuple[ReplicationCase, ...]:
-        """One case per feasible set of array pairs whose replication failed first.
-
-        Limits that are ignored while replication works are ignored in the other, far rarer cases too.
-        """
+        """One case per feasible set of array pairs whose replication failed first."""
         diagram, lost, joined = self.diagram, self.derivation.lost, array_pairs(self.judge.design)
         cases: list[ReplicationCase] = []
         for cut in chain.from_iterable(combinations(joined, size) for size in range(len(joined) + 1)):
             here = diagram.every(lost.cut(pair) if pair in cut else diagram.negation(lost.cut(pair)) for pair in joined)
             if here != FALSE:
-                with_limits = not cases or cases[0].limits_decide
-                cases.append(ReplicationCase(self.derivation, frozenset(cut), here, with_limits=with_limits))
+                cases.append(ReplicationCase(self.derivation, frozenset(cut), here))
         return tuple(cases)
 
 

@@ -21,7 +21,7 @@ FEWEST = 7
 
 @record
 class Block:
-    """Symmetric nodes in design order, with each node's variable indices in corresponding order."""
+    """Symmetric nodes in variable order, with each node's variable indices in corresponding order."""
 
     nodes: tuple[str, ...]
     variables: tuple[tuple[int, ...], ...]
@@ -106,7 +106,7 @@ def blocks_of(design: Design, wiring: Wiring) -> tuple[Block, ...]:
         for element in {part.element for part in own}:
             variables[element].append(at)
             figures[element].append(tuple((part.kind, part.strikes, part.mttf_h, part.mttr_h) for part in own))
-    classes = design.classes.nodes.of.items()
+    classes = sorted(design.classes.nodes.of.items(), key=lambda entry: variables[entry[0]])
     symmetric = Grouping.by_key((node_id, (first, *figures[node_id])) for node_id, first in classes)
     large = (nodes for nodes in symmetric.members.values() if len(nodes) >= FEWEST)
     return tuple(Block(nodes, tuple(tuple(variables[node_id]) for node_id in nodes)) for nodes in large)

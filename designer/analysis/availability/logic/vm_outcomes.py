@@ -1,15 +1,13 @@
 """Each VM's outcome as a BDD, given which replication links failed first.
 
-Where memory or other limits matter, the failure evaluator runs once per combination of surviving nodes.
+Memory and other limits of the placement are left to :mod:`.limits`.
 """
 
 from collections.abc import Iterator, Sequence
-from functools import cached_property
-from itertools import combinations, islice
+from functools import cache, cached_property
 
 from designer.analysis.availability.logic.arbitration import QuorumArbitration
-from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
-from designer.analysis.availability.logic.cells import scattered_indices, split_cells, with_few_failures
+from designer.analysis.availability.logic.bdd import FALSE, TRUE, Bdd
 from designer.analysis.availability.logic.components import Gate, Wiring
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
@@ -23,20 +21,16 @@ from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import failovers_of, owners_of
+from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.protected_network import is_protected
 from designer.storage.volumes import leaves_volumes_behind, needs_cluster
 from designer.topology.segments import segments_of
-
-MOST_JUDGED = 40_000
-"""Limit on VMs times survivor combinations passed to the evaluator; about one second of work."""
-_MOST_SAMPLED_CELLS = 1000
-_SAMPLES_PER_CELL = 20
-_MOST_FORCED_CELLS = 400
 
 
 class SharedBdds:
@@ -44,6 +38,7 @@ class SharedBdds:
 
     def __init__(self, judge: StateEvaluator, wiring: Wiring, *, abridged: bool = False) -> None:
         self.judge = judge
+        self.outcomes = cache(judge.outcomes)
         self.design = judge.design
         self.wiring = wiring
         self.diagram = Bdd()
@@ -135,8 +130,7 @@ class _StartConditions:
 class ReplicationCase:
     """The VMs' level functions for the case that replication between the array pairs ``cut`` failed first."""
 
-    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int, *, with_limits: bool = True) -> None:
-        self._with_limits = with_limits
+    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
         self.shared = shared
         self.design = shared.design
         self.diagram = shared.diagram
@@ -160,16 +154,6 @@ class ReplicationCase:
         verdict = evaluate(design, (lines,))
         return verdict.after, self.shared.judge.levels(verdict)
 
-    def levels(self) -> dict[str, int]:
-        """Return every VM's level function, valid where ``here`` holds."""
-        levels = {vm.id: self._level(vm) for vm in self.shared.judge.vms}
-        for outcomes, cells in self._judged_cells().items():
-            for vm_id, level in zip(levels, outcomes, strict=True):
-                levels[vm_id] = self.diagram.choose(cells, level, levels[vm_id])
-        for vm_id, cells in self._without_room_when_forced().items():
-            levels[vm_id] = self.diagram.choose(cells, Level.OUT, levels[vm_id])
-        return {vm_id: self._at_least_initial(vm_id, level) for vm_id, level in levels.items()}
-
     def level_without_limits(self, vm: VirtualMachine) -> int:
         """Return one VM's level function, ignoring memory and other limits."""
         return self._at_least_initial(vm.id, self._level(vm))
@@ -180,21 +164,6 @@ class ReplicationCase:
         if earlier is Level.RUNS:
             return level
         return self.diagram.with_terminals(level, [max(terminal, earlier) for terminal in Level])
-
-    @property
-    def limits_decide(self) -> bool:
-        """Whether memory or other limits are evaluated: they can be reached, and the cases are few enough."""
-        return self._cells is not None
-
-    @property
-    def covers_limits(self) -> bool:
-        """Whether limits are evaluated both with quorum and after forcing it."""
-        return self.limits_decide and self._forced_cells[0] is not None
-
-    @property
-    def forces_after_few_failures(self) -> bool:
-        """Whether memory after forced quorum is evaluated only in the states with few failures."""
-        return self._forced_cells[1]
 
     def kind_of(self, vm: VirtualMachine) -> object:
         """Return a key that is equal for VMs that differ only in their node."""
@@ -345,122 +314,20 @@ class ReplicationCase:
         lives = self.arbitration.some_living({home: TRUE})
         return self.diagram.either(itself, self.diagram.both(lives, self._carried(vm, group, home)))
 
-    # --- Memory and other limits --------------------------------------------------------------------------------------
-
-    def _judged_cells(self) -> dict[tuple[Level, ...], int]:
-        """Run the evaluator once per combination of surviving nodes, and join the states with equal levels.
-
-        For the states without quorum see :meth:`_without_room_when_forced`.
-        """
-        judge, alike = self.shared.judge, dict[tuple[Level, ...], int]()
-        for cell in self._cells or ():
-            levels = tuple(judge.levels_of(judge.outcomes(self._losses_in(cell))).values())
-            alike[levels] = self.diagram.either(cell, alike.get(levels, FALSE))
-        return alike
-
-    @cached_property
-    def _cells(self) -> list[int] | None:
-        """Partition the states by surviving nodes, reachable arrays and replicating pairs.
-
-        None if no limit can be reached, or if there are too many cells, in which case the limits are ignored.
-        """
-        if self.shared.is_unconstrained or not self._with_limits:
-            return None
-        diagram = self.diagram
-        cells = [diagram.both(self.here, self.arbitration.any_living)]
-        features = self.storage.features()
-        # Non-clustered VMs keep running without quorum.
-        apart = {vm.node for vm in self.design.vms if self.design.group_of(vm.id) is None}
-        if _can_lose_uplink_alone(self.design):
-            features += [self.lost.up("switches", switch.id) for switch in self.design.switches]
-        for node in self.design.nodes:
-            living = self.arbitration.some_living({node.id: TRUE})
-            features.append(living)
-            if node.id in apart:
-                living = self.lost.up("nodes", node.id)
-                features.append(living)
-            features.append(diagram.both(living, self.shared.uplinks[node.id]))
-            features += [
-                diagram.both(living, works) for _, works in sorted(self.shared.net.access.stores(node).items())
-            ]
-        if self._shows_too_many_cells(cells[0], features):
-            return None
-        return split_cells(diagram, cells[0], features, MOST_JUDGED // max(1, len(self.design.vms)))
-
-    def _without_room_when_forced(self) -> dict[str, int]:
-        """Return, by VM, the BDD for "it finds no memory after quorum has been forced"."""
-        no_room: dict[str, int] = {}
-        for cell in self._forced_cells[0] or ():
-            for vm in self.shared.judge.outcomes(self._losses_in(cell)):
-                if vm.has_no_room:
-                    no_room[vm.vm] = self.diagram.either(cell, no_room.get(vm.vm, FALSE))
-        return no_room
-
-    @cached_property
-    def _forced_cells(self) -> tuple[list[int] | None, bool]:
-        """Partition the states in which quorum can be forced by network partitions, arrays and replicating pairs.
-
-        If there are too many cells, only the states with few failures are kept, as the flag says; None if these are too
-        many as well.
-        """
-        if self._cells is None or _has_ample_memory(self.design):
-            return [], False
-        diagram, net, reach = self.diagram, self.shared.net, self.shared.net.reach
-        forced = diagram.some({self._start_conditions(vm).manually: None for vm in self.shared.judge.vms})
-        within = diagram.every((self.here, diagram.negation(self.arbitration.any_living), forced))
-        features = self.storage.features()
-        for node in self.design.nodes:
-            up = self.lost.up("nodes", node.id)
-            features += [up, reach.connected[node.id]]
-            features += [diagram.both(up, works) for _, works in sorted(net.access.stores(node).items())]
-        for (this, here), (other, there) in combinations(enumerate(reach.any_connected), 2):
-            features.append(diagram.every((here, there, reach.hears[this][other])))
-        most = MOST_JUDGED // max(1, len(self.design.vms))
-        if (cells := split_cells(diagram, within, features, min(most, _MOST_FORCED_CELLS))) is not None:
-            return cells, False
-        few = with_few_failures(diagram, within, len(self.shared.wiring.variables))
-        return split_cells(diagram, few, features, most), True
-
-    def _shows_too_many_cells(self, within: int, features: list[int]) -> bool:
-        """Whether sampled states already fall into too many cells, which is much cheaper than splitting the BDDs."""
-        most = MOST_JUDGED // max(1, len(self.design.vms))
-        if most > min(_MOST_SAMPLED_CELLS, 3 ** len(self.design.nodes)):
-            return False
-        value, seen = self.diagram.value, set[tuple[int, ...]]()
-        count = len(self.shared.wiring.variables)
-        indices = scattered_indices(count)
-        for _ in range(_SAMPLES_PER_CELL * most):
-            down = frozenset(islice(indices, count // 6)).__contains__
-            if value(within, down):
-                seen.add(tuple(value(feature, down) for feature in features))
-                if len(seen) > most:
-                    return True
-        return False
-
-    def _losses_in(self, cell: int) -> tuple[Loss, ...]:
-        """Return the losses of a representative state of the cell, with as few failures as its path allows."""
-        diagram, down = self.diagram, set()
-        while cell >= TERMINALS:
-            if diagram.low[cell] == FALSE:
-                down.add(diagram.variable[cell])
-                cell = diagram.high[cell]
-            else:
-                cell = diagram.low[cell]
-        names = {self.shared.wiring.variables[at].id for at in down}
-        return self.shared.wiring.losses_of_variables(names.__contains__)
-
 
 def is_unconstrained(design: Design) -> bool:
     """Whether no limit can affect an outcome: every node can host all VMs and no failover threshold is reached.
 
     A disk failure uses up one failover on a futile attempt at a neighbour, so two remaining failovers suffice. No VM
-    may tie another to its storage either.
+    may tie another to its storage or time out while it starts either.
     """
     return (
         _has_ample_memory(design)
         and not storage_affinity_of(design).users
-        and not _can_lose_uplink_alone(design)
+        and not can_lose_uplink_alone(design)
         and all(_may_fail_over(design, group) for group in design.groups)
+        and not any(never_online(design, vm, FailoverKind.TAKE_OVER) for vm in design.vms)
+        and not any(misfit(design, design.node(node), vm) for node in design.classes.nodes.members for vm in design.vms)
     )
 
 
@@ -472,7 +339,7 @@ def _has_ample_memory(design: Design) -> bool:
     )
 
 
-def _can_lose_uplink_alone(design: Design) -> bool:
+def can_lose_uplink_alone(design: Design) -> bool:
     """Whether a node can keep its heartbeats on a switch that its virtual switch has no link to."""
     networks = [network.id for network in design.networks if network.is_clustered]
     return any(

@@ -1,6 +1,7 @@
 """The diagrams say what the evaluator says, state by state: all small ones of what ships, and any of other designs."""
 
 import os
+from dataclasses import replace
 from itertools import combinations, product
 from random import Random
 
@@ -8,13 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from designer.analysis.availability.assess import assess
-from designer.analysis.availability.logic import vm_outcomes
-from designer.analysis.availability.logic.cells import FEW_FAILURES
 from designer.analysis.availability.logic.components import wire
+from designer.analysis.availability.logic.limits import MOVED
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of
 from designer.analysis.availability.logic.structure import derive_structure
-from designer.analysis.availability.texts import approximation_texts
 from designer.assets.reliability import reliability
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
@@ -37,8 +35,14 @@ def structure_of(design):
 
 
 def assert_agrees(derived, states):
-    """In each of the states, which are sets of variables that are down."""
-    asked = {}
+    """In each of the states, which are sets of variables that are down.
+
+    Where limits can be reached, the enumeration is continued to the cells of these states. It evaluates a cell in its
+    likeliest state, so the others test that a cell is uniform. The error's bound needs that only moving VMs change.
+    """
+    asked, derived, states = {}, replace(derived), list(states)
+    for cell in () if derived.derivation.is_unconstrained else map(derived.limits.judge, map(frozenset, states)):
+        assert {cell.unlimited[vm] for vm in cell.changed} <= MOVED
     for state in states:
         losses = derived.losses(state.__contains__)
         if losses not in asked:
@@ -49,9 +53,6 @@ def assert_agrees(derived, states):
         named = [str(loss) for loss in losses]
         value = derived.diagram.value
         found = {vm: value(root, state.__contains__) for root, vms in derived.levels for vm in vms}
-        is_beyond = derived.forces_after_few_failures and len(state) > FEW_FAILURES
-        if (derived.takes_limits_lightly or is_beyond) and not verdict.quorum.living:
-            found |= {vm: Level.OUT for vm in verdict.not_started if found[vm] == Level.MANUAL}  # stated shortcuts
         assert found == levels, named
         assert value(derived.stopped, state.__contains__) == stopped, named
 
@@ -257,25 +258,11 @@ def test_votes_count_as_configured_whatever_the_membership():
     assert derived.diagram.value(derived.stopped, two.__contains__) == 1
 
 
-def test_too_many_cases_of_short_memory_are_taken_lightly_and_said(monkeypatch):
-    design = short_of_memory(build(Blueprint(2, 1, vms=4)))
-    assert not structure_of(design).takes_limits_lightly
-
-    monkeypatch.setattr(vm_outcomes, "MOST_JUDGED", 10)
-
-    assert structure_of(design).takes_limits_lightly
-    assert any("lack of memory" in str(text) for text in approximation_texts(assess(design, reliability())))
-
-
-@pytest.mark.parametrize(("most_cells", "is_abridged"), [(10_000, False), (1, True)])
-def test_memory_after_forced_quorum_is_followed_and_its_shortcut_is_said(monkeypatch, most_cells, is_abridged):
-    monkeypatch.setattr(vm_outcomes, "_MOST_FORCED_CELLS", most_cells)
-    found = assess(short_of_memory(build(Blueprint(2, 1, vms=4))), reliability())
-    derived = found.study.structure
+def test_memory_after_forced_quorum_is_followed():
+    derived = structure_of(short_of_memory(build(Blueprint(2, 1, vms=4))))
     count = len(derived.wiring.variables)
 
     assert_agrees(derived, small_states(count, 2) + random_states(count, 100))
-    assert any("after forced quorum" in str(text) for text in approximation_texts(found)) is is_abridged
 
 
 def test_products_of_states_cover_all():
@@ -292,8 +279,7 @@ def test_products_of_states_cover_all():
 def test_a_vm_is_out_where_another_keeps_their_lun_from_its_only_other_owner():
     of = changed_all(with_share(2, 2), "vms", luns=("lun-01",))
     found = structure_of(changed(of, "groups", "group-01", possible_owners=("p1", "s1")))
+    p1 = frozenset(at for at, variable in enumerate(found.wiring.variables) if variable.id == "p1")
 
-    for state in small_states(len(found.wiring.variables), 1):
-        is_down = state.__contains__
-        unrolled = {vm: Level(found.diagram.value(root, is_down)) for root, vms in found.levels for vm in vms}
-        assert unrolled == found.judge.levels(found.judge.verdict(found.losses(is_down)))
+    assert found.limits.changed_in(p1) == {"vm-01": Level.OUT}
+    assert_agrees(found, small_states(len(found.wiring.variables), 1))

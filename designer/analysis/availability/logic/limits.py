@@ -1,0 +1,130 @@
+"""What memory, processors and other placement limits change, by state enumeration in order of probability.
+
+The BDDs ignore these limits, which can only affect a VM that has to move. The failure evaluator is asked about every
+single failure, and then about the likeliest other states. The probability of the rest bounds the error.
+"""
+
+from collections.abc import Callable, Mapping
+from functools import cached_property
+
+from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
+from designer.analysis.availability.logic.bdd import FALSE, TRUE
+from designer.analysis.availability.logic.cells import Cells, State
+from designer.analysis.availability.logic.frequencies import ShortestPaths, rates_by
+from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
+from designer.base.record import record
+from designer.model.design import Design
+
+MOVED = frozenset({Level.LOCAL, Level.AWAY, Level.MANUAL})
+TOLERANCE_MINUTES = 0.02
+"""The error per VM and year at which the enumeration ends."""
+MOST_JUDGED = 10_000
+"""The budget for multiple failures, in VMs passed to the evaluator."""
+_OVERHEAD_VMS = 100
+"""What an evaluation costs besides its VMs."""
+
+
+def most_evaluations(design: Design) -> int:
+    return max(1, MOST_JUDGED // (len(design.vms) + _OVERHEAD_VMS))
+
+
+@record
+class JudgedCell:
+    """The BDD ``states`` of a cell, the VMs' levels there without limits, and those that limits change."""
+
+    states: int
+    unlimited: Mapping[str, Level]
+    changed: Mapping[str, Level]
+
+    @property
+    def stranded(self) -> tuple[str, ...]:
+        """The VMs that only a limit keeps down until the repair."""
+        return tuple(vm for vm, level in self.changed.items() if level in UNTIL_REPAIR and self.unlimited[vm] in MOVED)
+
+    @property
+    def is_stopped(self) -> bool:
+        return not STOPPED.isdisjoint({**self.unlimited, **self.changed}.values())
+
+
+class Limits:
+    """The ``judged`` cells of a design, and the ``error`` that is left, as a share of the VMs' time."""
+
+    def __init__(
+        self,
+        shared: SharedBdds,
+        cases: tuple[ReplicationCase, ...],
+        *,
+        unlimited_in: Callable[[State], Mapping[str, Level]],
+    ) -> None:
+        self._shared = shared
+        self._cases = cases
+        self._diagram = shared.diagram
+        self._unlimited_in = unlimited_in
+        base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in shared.wiring.parts}
+        self.down = [rates_by(variable, base).down for variable in shared.wiring.variables]
+        self._paths = ShortestPaths(self._diagram, self.down)
+        self._probabilities = {FALSE: 0.0, TRUE: 1.0}
+        self.judged: dict[int, JudgedCell] = {}
+        self.error = 0.0
+
+    def explore(self, within: int, moving: Mapping[int, float]) -> None:
+        """Judge the cells of the states ``within``. ``moving`` gives BDDs for "these VMs move" with the VMs' share."""
+        diagram, variables = self._diagram, self._shared.wiring.variables
+        singles = (frozenset({at}) for at, variable in enumerate(variables) if variable.has_single_cause)
+        for state in singles:
+            if diagram.value(within, state.__contains__):
+                self.judge(state)
+        unknown = sum(share * self._probability(moves) for moves, share in moving.items())
+        unknown -= sum(self._time_at(cell, cell.unlimited, MOVED) for cell in self.judged.values())
+        covered = diagram.some(self.judged)
+        for _ in range(most_evaluations(self._shared.design)):
+            if unknown * MINUTES_PER_YEAR <= TOLERANCE_MINUTES:
+                break
+            if (within := diagram.choose(covered, FALSE, within)) == FALSE:
+                break
+            cell = self.judge(frozenset(self._paths.to_true(within)))
+            unknown -= self._time_at(cell, cell.unlimited, MOVED)
+            # Recoveries are timed in their likeliest state, which may need no administrator.
+            self.error += self._time_at(cell, cell.changed, frozenset({Level.MANUAL}))
+            covered = cell.states
+        self.error += max(unknown, 0.0)
+
+    def judge(self, state: State) -> JudgedCell:
+        """Evaluate the cell of this state in its likeliest state, unless that has been done."""
+        states = self._cells.containing(state)
+        if states not in self.judged:
+            shared, likeliest = self._shared, frozenset(self._paths.to_true(states))
+            unlimited = levels = self._unlimited_in(likeliest)
+            if not MOVED.isdisjoint(unlimited.values()):
+                losses = shared.wiring.losses_when({shared.wiring.variables[at].id for at in likeliest})
+                levels = shared.judge.levels_of(shared.outcomes(losses))
+            changed = {vm: level for vm, level in levels.items() if level is not unlimited[vm]}
+            self.judged[states] = JudgedCell(states, unlimited, changed)
+        return self.judged[states]
+
+    @property
+    def deciding(self) -> list[JudgedCell]:
+        """The judged cells in which a limit changes some VM's level."""
+        return [cell for cell in self.judged.values() if cell.changed]
+
+    def changed_in(self, state: State) -> Mapping[str, Level]:
+        """Return the levels that limits are known to change in this state."""
+        value = self._diagram.value
+        return next((cell.changed for cell in self.deciding if value(cell.states, state.__contains__)), {})
+
+    @cached_property
+    def _cells(self) -> Cells:
+        return Cells(self._shared, self._cases)
+
+    def _time_at(self, cell: JudgedCell, levels: Mapping[str, Level], counted: frozenset[Level]) -> float:
+        """Return the share of all VMs' time that is spent in the cell at one of the ``counted`` levels."""
+        return self._probability(cell.states) * sum(map(counted.__contains__, levels.values())) / len(cell.unlimited)
+
+    def _probability(self, function: int) -> float:
+        if function not in self._probabilities:
+            diagram = self._diagram
+            down = self.down[diagram.variable[function]]
+            failed, working = self._probability(diagram.high[function]), self._probability(diagram.low[function])
+            self._probabilities[function] = down * failed + (1.0 - down) * working
+        return self._probabilities[function]
