@@ -10,6 +10,10 @@ from designer.assessment.downtime import annual_minutes
 from designer.comparison.compare import compare
 from designer.model.project import Project
 from designer.model.workload import VmMemory
+from designer.planning.blueprint import WitnessPlace
+from designer.resilience.evaluation.matrix import row
+from tests.support.agreement import differences, rto_bound_us
+from tests.support.designs import with_settings
 from tests.support.estates import PRODUCTS, estate
 
 LISTS = ("sites", "nodes", "arrays", "pools", "luns", "consistency_groups", "vms", "groups", "networks", "switches")
@@ -62,3 +66,22 @@ def test_the_order_of_elements_changes_no_figure(product, vms):
 
     assert astuple(annual_minutes(other)) == pytest.approx(astuple(annual_minutes(design)), abs=1e-8)
     assert criteria_of(other) == pytest.approx(criteria_of(design))
+
+
+@pytest.mark.parametrize(
+    ("product", "event"), [("storage-replica", "array:array-p"), ("s2d-stretch", "node:p1+node:p3")]
+)
+def test_engine_and_evaluator_fail_volumes_over_in_one_order(product, event):
+    design = estate(product, (3, 3), 6)
+
+    assert differences(design.evolve(vms=design.vms[::-1]), event, bound_us=rto_bound_us(design)) == []
+
+
+def test_the_primary_site_wins_a_tie_wherever_it_is_listed():
+    design = estate("storage-replica", (2, 2), 6, witness=WitnessPlace.NONE)
+    design = with_settings(design, "quorum", preferred_site=None, core_group_site=None)
+
+    assert row(design.evolve(sites=design.sites[::-1]), "link:link-lan+link:link-lan-b").verdict.quorum.living == (
+        "p1",
+        "p2",
+    )

@@ -6,6 +6,7 @@ See :mod:`designer.resilience.failover.pausing`.
 from collections.abc import Iterable
 from dataclasses import replace
 
+from designer.base.ids import natural_key
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.isolation import record_resumed
@@ -100,7 +101,8 @@ def fail_volumes_over(context: EventContext) -> list[tuple[str, FailoverOption]]
     plan = context.plan
     manual: list[tuple[str, FailoverOption]] = []
     queue: dict[tuple[str, ...], int] = {}
-    for vm in context.with_same_cause(context.plan.residents.paused(context.state)):
+    paused = sorted(context.plan.residents.paused(context.state), key=lambda vm: natural_key(vm.id))
+    for vm in context.with_same_cause(paused):
         procedure = context.procedure_of(vm.id)
         if procedure is None or procedure.stage is None or procedure.stage.act is not Act.AWAIT_STORAGE:
             continue

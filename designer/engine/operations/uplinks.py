@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from designer.base.ids import natural_key
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import storage_case
@@ -49,7 +50,7 @@ def protect_networks(context: EventContext) -> None:
         return
     tried = {moved.vm for moved in state.moved if moved.outcome != RunOutcome.COMPLETED.value}
     waiting = (vm for vm in _running_on(context, cut) if vm.id not in tried and context.procedure_of(vm.id) is None)
-    for vm in sorted(waiting, key=lambda vm: (vm.down_since_us, plan.vm_index[vm.id])):
+    for vm in sorted(waiting, key=lambda vm: (vm.down_since_us, natural_key(vm.id))):
         targets = migration_targets(
             storage_case(plan, state), plan.vms[vm.id], plan.nodes[vm.node], state.quorum.living
         )

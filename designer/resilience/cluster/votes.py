@@ -9,11 +9,13 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from designer.base.errors import DesignerError
+from designer.base.ids import natural_key
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
+from designer.model.site import SiteRole
 from designer.storage.access import reaches_witness
 from designer.storage.racks import preferred_site
 from designer.topology.down import Down
@@ -180,7 +182,7 @@ def _configured(design: Design) -> tuple[tuple[str, int], ...]:
 
 
 def _apply_tie_break(design: Design, current: tuple[tuple[str, int], ...]) -> tuple[tuple[str, int], ...]:
-    """Remove the vote of the last voting node outside the preferred site, or else of the last voting node.
+    """Remove the vote of the last voting node outside the preferred site, or else of the last one, by id.
 
     Without a preference Windows picks at random. The site without the core group is assumed, to keep runs
     deterministic. :func:`tie_break_candidates` lists the nodes that it could have picked.
@@ -189,7 +191,7 @@ def _apply_tie_break(design: Design, current: tuple[tuple[str, int], ...]) -> tu
     if not voting:
         return current
     spared = preferred_site(design) or core_group_site(design)
-    loser = (_outside(design, voting, spared) or voting)[-1]
+    loser = max(_outside(design, voting, spared) or voting, key=natural_key)
     return tuple((node_id, 0 if node_id == loser else vote) for node_id, vote in current)
 
 
@@ -204,7 +206,7 @@ def lower_priority_node(design: Design) -> str | None:
         return None
     voting = [node_id for node_id, vote in _configured(design) if vote]
     elsewhere = _outside(design, voting, preferred)
-    return elsewhere[-1] if 0 < len(elsewhere) < len(voting) else None
+    return max(elsewhere, key=natural_key) if 0 < len(elsewhere) < len(voting) else None
 
 
 def tie_break_candidates(design: Design, votes: Votes) -> tuple[str, ...]:
@@ -246,9 +248,9 @@ def has_preferred_site(design: Design) -> bool:
 
 
 def core_group_site(design: Design) -> str | None:
-    """Return the site of the core cluster group before any failure; the first site if none is entered."""
-    first = design.sites[0].id if design.sites else None
-    return design.cluster.quorum.core_group_site or first
+    """Return the site of the core cluster group before any failure; the primary site if none is entered."""
+    usual = design.site_with_role(SiteRole.PRIMARY) or next(iter(design.sites), None)
+    return design.cluster.quorum.core_group_site or (usual.id if usual else None)
 
 
 def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:

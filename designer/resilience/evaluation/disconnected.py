@@ -1,5 +1,6 @@
 """The VMs of nodes whose virtual switch has lost all its links."""
 
+from designer.base.ids import natural_key
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS, microseconds
 from designer.model.workload import VirtualMachine
@@ -29,7 +30,7 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
     running = (verdicts[vm.id] for vm in design.vms if vm.is_vm)
     struck = [verdict for verdict in running if verdict.node in cut and verdict.started and verdict.outcome in _RUNNING]
     held, idle_us = held_mib(design) if struck else {}, 0
-    for verdict in sorted(struck, key=lambda verdict: verdict.rto_us or 0):
+    for verdict in sorted(struck, key=lambda verdict: (verdict.rto_us or 0, natural_key(verdict.vm))):
         vm, stayed = design.vm(verdict.vm), verdict.outcome is Outcome.N
         targets = migration_targets(case, vm, design.node(verdict.node or ""), recovery.quorum.living)
         needed = held[vm.id] + vm.memory.overhead_mib

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
+from designer.base.ids import natural_key
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
@@ -62,7 +63,7 @@ def continue_paused(recovery: RecoveryState) -> None:
     at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
     failovers = recovery.ways.of(at_home) if at_home else {}
     pauses = {failover: _pause(case, quorum, failover) for failover in set(failovers.values())}
-    for vm in at_home:
+    for vm in sorted(at_home, key=lambda vm: natural_key(vm.id)):
         failover, home = failovers[vm.id], case.before.node_of(vm.id) or ""
         if (pause := pauses[failover]) is None:
             continue

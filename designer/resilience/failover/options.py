@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import filterfalse
 
+from designer.base.ids import natural_key
 from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.model.design import Design
@@ -318,7 +319,7 @@ def _owners(design: Design, group: ResourceGroup) -> Iterator[str]:
 
 
 def _possible_owners(design: Design, group: ResourceGroup) -> tuple[str, ...]:
-    return group.hosts_among(group.possible_owners or [node.id for node in design.nodes])
+    return group.hosts_among(group.possible_owners or sorted(design.node_ids, key=natural_key))
 
 
 def policy_of(design: Design, group: ResourceGroup) -> FailoverPolicy:

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 
+from designer.base.ids import natural_key
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -38,7 +39,7 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
 
     if quorum.living:
         return quorum.living
-    partitions = [standing.nodes for standing in quorum.standings]
+    partitions = sorted((standing.nodes for standing in quorum.standings), key=lambda ids: min(map(natural_key, ids)))
     if case.down.switches:
         partitions = [nodes for nodes in partitions if reach_in(case.design, case.down).worth_forcing[nodes[0]]]
     return partitions[0] if len(partitions) == 1 else min(partitions, key=cost, default=())
