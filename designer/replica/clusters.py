@@ -11,7 +11,7 @@ from functools import cached_property
 from math import ceil
 from operator import is_
 
-from designer.base.ids import next_id
+from designer.base.ids import natural_key, next_id
 from designer.base.memoize import memoize
 from designer.model.array import LunCopy, LunPair
 from designer.model.defaults.names import unique_names
@@ -151,10 +151,10 @@ def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, 
     """Give each replica, largest first, the node that is then least full among those with enough processors."""
     held = {node.id: sum(vm.memory.startup_mib for vm in standby.vms_on(node.id)) for node in standby.nodes}
     homes = {}
-    for vm in sorted(replicas, key=lambda vm: -vm.memory.startup_mib):
+    for vm in sorted(replicas, key=lambda vm: (-vm.memory.startup_mib, natural_key(vm.id))):
         nodes = [node for node in standby.nodes if node.logical_processors >= vm.vcpus] or standby.nodes
         fill = {node.id: (held[node.id] + vm.memory.startup_mib) / max(node.available_mib, 1) for node in nodes}
-        homes[vm.id] = min(fill, key=fill.__getitem__)
+        homes[vm.id] = min(sorted(fill, key=natural_key), key=fill.__getitem__)
         held[homes[vm.id]] += vm.memory.startup_mib
     return homes
 

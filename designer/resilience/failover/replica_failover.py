@@ -5,6 +5,7 @@ The evaluator and the engine both ask here. Each cluster's condition comes from 
 
 from collections.abc import Iterable, Mapping
 
+from designer.base.ids import natural_key
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS, microseconds
 from designer.model.design import Design
@@ -117,7 +118,7 @@ def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dic
     if strongest is None:
         return {}
     case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
-    nodes = [node_id for node_id in strongest.nodes if connected[node_id]]
+    nodes = sorted(filter(connected.__getitem__, strongest.nodes), key=natural_key)
     by_disks: dict[tuple[tuple[str, ...], str], tuple[str, ...]] = {}
     hosts = {}
     for vm in design.vms_by_id(vm.id for vm in clusters.replicated):

@@ -218,12 +218,12 @@ def likeliest_states(
     """
     paths = paths or ShortestPaths(diagram, down)
     to_node = paths.from_root(root)
-    best: dict[tuple[int, DowntimeKind], tuple[float, Crossing]] = {}
+    best: dict[tuple[int, DowntimeKind], tuple[float, tuple[int, ...], int]] = {}
     for crossing in found:
-        cost, key = to_node[crossing.node][0] + paths.cost_to_true(crossing.when), (crossing.variable, crossing.change)
-        if key not in best or cost < best[key][0]:
-            best[key] = (cost, crossing)
-    return {key: frozenset((*to_node[at.node][1], *paths.to_true(at.when))) for key, (_, at) in best.items()}
+        (cost, above), key = to_node[crossing.node], (crossing.variable, crossing.change)
+        way = cost + paths.cost_to_true(crossing.when), above, crossing.when
+        best[key] = min(way, best.get(key, way))
+    return {key: frozenset((*above, *paths.to_true(when))) for key, (_, above, when) in best.items()}
 
 
 class ShortestPaths:
@@ -235,17 +235,16 @@ class ShortestPaths:
         self._to_true = {FALSE: inf, TRUE: 0.0}
 
     def from_root(self, root: int) -> dict[int, tuple[float, tuple[int, ...]]]:
-        """Return the cost and the failed variables of the path to each node."""
+        """Return the cost and the failed variables of the path to each node; of equals, the earlier failures."""
         diagram = self._diagram
         cheapest: dict[int, tuple[float, tuple[int, ...]]] = {root: (0.0, ())}
         for node in reversed(diagram.reached([root])):
             cost, struck = cheapest[node]
             variable, low, high = diagram.variable[node], diagram.low[node], diagram.high[node]
             hit, miss = self._costs[variable]
-            if high not in cheapest or cost + hit < cheapest[high][0]:
-                cheapest[high] = (cost + hit, (*struck, variable))
-            if low not in cheapest or cost + miss < cheapest[low][0]:
-                cheapest[low] = (cost + miss, struck)
+            for child, way in ((high, (cost + hit, (*struck, variable))), (low, (cost + miss, struck))):
+                if child not in cheapest or way < cheapest[child]:
+                    cheapest[child] = way
         return cheapest
 
     def cost_to_true(self, node: int) -> float:
