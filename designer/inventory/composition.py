@@ -55,7 +55,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
         luns=workload.luns, vms=workload.vms, groups=workload.groups
     )
-    design, widened = _with_enough_processors(design, mapping)
+    design, widened = _with_enough_processors(design, mapping, estate)
     cluster = design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s)
     design = design.evolve(layout=arrange(design), cluster=cluster)
     if copies is not None:
@@ -134,10 +134,13 @@ def _node(default: Node, post: MappedHost, era: Era, short: Counter[str]) -> Nod
     )
 
 
-def _with_enough_processors(design: Design, mapping: NodeMapping) -> tuple[Design, tuple[Message, ...]]:
+def _with_enough_processors(
+    design: Design, mapping: NodeMapping, estate: Inventory
+) -> tuple[Design, tuple[Message, ...]]:
     """Raise the guessed cores or sockets until the widest VM can start, and return that assumption."""
     vcpus = max((vm.vcpus for vm in design.vms if vm.is_vm), default=0)
-    hosts = {post.node_id: post.host for post in mapping.posts}
+    reported = {host.name: host for host in estate.hosts}
+    hosts = {post.node_id: reported.get(post.host.name, Host(post.host.name)) for post in mapping.posts}
     nodes = tuple(_widened(node, hosts[node.id], vcpus) for node in design.nodes)
     if nodes == design.nodes:
         return design, ()

@@ -190,7 +190,9 @@ def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Ins
     known = _placement_cache(design)
     if lost not in known:
         ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
-        known[lost] = _of_places(lost, rest, _placed(design, ahead, has_quorum=has_quorum))
+        running, off = _placed(design, ahead, has_quorum=has_quorum)
+        unfit = ids(vm for vm in settled(design).left_out if rest and vm.node not in ids(rest))
+        known[lost] = _of_places(lost, rest, (running, (*unfit, *off)))
     return known[lost]
 
 
@@ -209,7 +211,8 @@ def _evaluated(design: Design, instant: Instant) -> _Places:
 
 def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
     """Place whole classes on their first choice if all fit there, and otherwise one VM at a time."""
-    if not (_unfit(design) or _bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
+    unfit = _unfit(design)
+    if not (unfit or _bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
         firsts = {
             vm_id: prospect.stays or next((way.node for way in chain(*prospect.turns)), "")
             for vm_id, prospect in ahead.items()
@@ -217,9 +220,8 @@ def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) 
         granted = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts.items() if node_id})
         if granted is not None:
             return granted, ()
-    running, off = placed(
-        design, design.classes.vms.of, ahead, bonds=_bonds(design), has_quorum=has_quorum, unfit=_unfit(design)
-    )
+    specimens = {vm_id: first for vm_id, first in design.classes.vms.of.items() if vm_id not in unfit}
+    running, off = placed(design, specimens, ahead, bonds=_bonds(design), has_quorum=has_quorum)
     return _in_order(design, running), off
 
 

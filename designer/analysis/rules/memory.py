@@ -30,7 +30,7 @@ from designer.model.reference.limits import Standing
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import target_mib
-from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.host_fit import Misfit, misfit
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -57,6 +57,8 @@ def does_not_start(design: Design) -> Iterator[Observation]:
                     **parts,
                 )
                 if needed > available
+                else msg("{event} {nodes} cannot start {vms}: no single node has enough memory.", **parts)
+                if all(misfit(design, node, vm) is Misfit.MEMORY for vm in off for node in placement.survivors)
                 else msg(
                     "{event} {nodes} cannot start {vms}: the free memory is not on a node that may run it.", **parts
                 ),

@@ -90,8 +90,8 @@ def _left_off(
     """Return the verdict that says why the VM does not start."""
     case = recovery.case
     if vm.id in case.before.idle:
-        hosts, loss = failover.choices.by_node, stranded(case, vm).data_loss
-        is_missed = vm.id in case.before.unfit and hosts and vm.node not in hosts
+        loss = stranded(case, vm).data_loss
+        is_missed = vm.id in case.before.unfit and vm.node in case.down.nodes and recovery.quorum.standings
         misfit = why_off(case.design, vm, (vm.node,)) if is_missed else None
         return VmVerdict(vm.id, Outcome.O, None, loss, None, started=False, never_ran=True, misfit=misfit)
     if tried is not None:

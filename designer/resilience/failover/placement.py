@@ -131,20 +131,15 @@ def placed(
     *,
     bonds: StorageAffinity,
     has_quorum: bool,
-    unfit: frozenset[str] = frozenset(),
 ) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
     """Place the VMs. Return the running ones by node, and those that fit on no node, in start order.
 
     ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
-    The ``unfit`` VMs never run, and count as left off once their node is lost.
     """
     staying, waiting, off = defaultdict[str, list[str]](list), {}, []
     for vm_id, first in specimens.items():
         ahead = prospects[first]
-        if vm_id in unfit:
-            if any(ahead.turns) and all(option.node != design.vm(vm_id).node for option in chain(*ahead.turns)):
-                off.append(vm_id)
-        elif ahead.stays is None:
+        if ahead.stays is None:
             waiting[vm_id] = ahead
         else:
             staying[ahead.stays].append(vm_id)

@@ -94,6 +94,7 @@ def test_a_vm_larger_than_every_node_never_runs(size, rule):
     assert [vm.vm for vm in row(design, "witness").verdict.vms if not vm.started] == ["vm-01"]
     assert row(design, "witness").verdict.rto_us == 0
     assert row(design, "node:p1").verdict.not_started == ("vm-01",)
+    assert differences(design, "node:p1") == []
     assert [finding.severity for finding in found(design, rule)] == [Severity.ERROR]
 
 
