@@ -142,7 +142,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         outcome=worse.outcome,
         recovery=_recovery(worse.outcome, moves=moves),
         case=_case(design, instants),
-        rto_s=inf if any(ending.not_started for ending in endings) else outage_s,
+        rto_s=inf if any(set(ending.not_started) - ending.after.unfit for ending in endings) else outage_s,
         outage_s=outage_s,
         rpo_s=recovery_point_s(design, instants, verdict),
         io_pause_s=seconds(worse.io_pause_us),
