@@ -76,13 +76,15 @@ class ColumnsPage(QWidget):
         self.encoding = ChoiceBox()
         self.encoding.setAccessibleName(context.text(msg("Encoding")))
         self.encoding.activated.connect(self._choose_encoding)
-        self._encoding_row = layouts.container(
-            layouts.row(plain_label(context, msg("Encoding")), grows(self.encoding), spacing=PADDING)
+        self._encoding_field = layouts.container(
+            layouts.column(section_head(context, msg("Encoding")), self.encoding, spacing=4)
         )
         self._lay_out()
 
     def _lay_out(self) -> None:
-        sheets = layouts.column(section_head(self._context, msg("Sheets")), self.sheets, self._encoding_row, spacing=4)
+        sheets = layouts.column(
+            section_head(self._context, msg("Sheets")), self.sheets, self._encoding_field, spacing=4
+        )
         unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
         below = layouts.row(grows(sheets), grows(unused, 3), spacing=2 * PADDING)
         layout = layouts.column(grows(self.grid, 3), self.questions, self.totals, spacing=PADDING)
@@ -98,7 +100,7 @@ class ColumnsPage(QWidget):
         if source.encoding is not None and not self.encoding.count():
             detected = msg("{encoding} (detected)", encoding=source.encoding)
             set_choices(self.encoding, self._context, {None: detected, **{name: name for name in COMMON_ENCODINGS}})
-        self._encoding_row.setVisible(bool(self.encoding.count()))
+        self._encoding_field.setVisible(bool(self.encoding.count()))
         rows = [
             FactRow((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)
             for sheet in mapping.sheets
