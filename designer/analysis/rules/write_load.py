@@ -7,13 +7,15 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, Param, msg
 from designer.base.units import rate_text
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.node import Node
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.workload import VirtualMachine
 from designer.model.write_load import (
     WriteLoad,
     WriteOrigin,
@@ -34,7 +36,7 @@ def link_beyond_ports(design: Design) -> Iterator[Observation]:
     sites = (design.nodes_in(site.id) for site in design.sites)
     ports = max((sum(_ports_mbit(node, over_ethernet=over_ethernet) for node in nodes) for nodes in sites), default=0)
     for links, needed, provided in _links(design) if ports else ():
-        names = {"links": named(design, links), "ports": rate_text(ports)}
+        names: dict[str, Param] = {"links": named(design, links), "ports": rate_text(ports)}
         if needed > ports:
             yield Observation(
                 links,
@@ -73,7 +75,7 @@ def added_peaks(design: Design) -> Iterator[Observation]:
     streams = [stream for stream in load.streams if stream.entered_peak_mib_s is not None]
     rate = load.total(streams)
     if len(streams) > 1 and not rate.is_assumed and rate.peak_mib_s > rate.average_mib_s * limits.PEAK_RATIO.value:
-        holders = (*design.luns, *design.vms)
+        holders: tuple[LunPair | VirtualMachine, ...] = (*design.luns, *design.vms)
         yield Observation(
             tuple(holder.id for holder in holders if holder.peak_write_mib_s is not None),
             msg(

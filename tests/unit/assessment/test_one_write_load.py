@@ -1,5 +1,6 @@
 """The write load's precedence, peaks and findings. 40 VMs of 80 GiB have 3,276,800 MiB of disks."""
 
+from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -10,9 +11,10 @@ from designer.assessment.site_link import link_need
 from designer.comparison.summary.key_rows import unequal_vms_note
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.write_load import WriteOrigin, write_load
+from designer.planning.reshape import shape_of
 from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import StorageChoice
-from designer.planning.variants import with_workload_of
+from designer.planning.variants import variant_of, with_workload_of
 from designer.replica.sizing import replica_load
 from designer.resilience.failover.replica_logs import seconds_until_full
 from tests.support.write_loads import designed, with_settings, with_vms
@@ -129,6 +131,15 @@ def test_the_change_rate_of_an_older_file_follows_to_any_product(product):
     assert write_load(with_storage(design, StorageChoice(product))).whole.average_mib_s == pytest.approx(
         12 * _ONE_PERCENT
     )
+
+
+@_both
+@pytest.mark.parametrize("nodes", [1, 3])
+def test_a_new_variant_writes_the_same(product, nodes):
+    design = _design(product, {}, {"write_mib_s": 10.0})
+    variant = variant_of(design, replace(shape_of(design), primary=nodes, secondary=nodes))
+
+    assert write_load(variant).whole == write_load(design).whole
 
 
 def test_the_busy_volume_is_the_one_that_its_logs_fill():

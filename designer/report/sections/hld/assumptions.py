@@ -14,7 +14,6 @@ from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
-from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
 from designer.replica.clusters import has_only_single_hosts
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
@@ -87,4 +86,4 @@ def _short(value: float) -> Decimal:
 
 def _writes(assessment: Assessment) -> Iterator[Topic]:
     if assessment.demand.writes.is_assumed:
-        yield msg("Average writes (to be confirmed)"), change_text(USUAL_CHANGE_PERCENT)
+        yield msg("Average writes (to be confirmed)"), assessment.demand.writes.text

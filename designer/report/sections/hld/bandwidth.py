@@ -44,7 +44,8 @@ def bandwidth_table(design: Design, load: LinkLoad) -> Table:
         Column(msg("Result"), Align.RIGHT),
     )
     rows = tuple((Cell(name, strong=True), how, result) for name, how, result in steps)
-    return Table("", columns, rows, _remark(design, load, links))
+    basis = msg("The VMs write {rate} on average.", rate=write_load(design).of_luns(luns).text)
+    return Table("", columns, rows, sentences(basis, _remark(design, load, links)))
 
 
 def _margins(link: ReplicationLink) -> float:
@@ -159,15 +160,13 @@ def _times(
         yield msg("Write latency"), how, Cell(total, Tone.BAD if budget.left_ms < 0 else Tone.PLAIN)
 
 
-def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) -> Text:
+def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) -> Message | None:
     if load.is_between_racks or any(carriers_of(design, link) for link in links):
         return msg("Replication shares bandwidth and failures with the cluster traffic.")
     if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit:
-        return ""
+        return None
     if load.assumed_mbit:
-        return msg(
-            "The link exceeds this need, which rests on assumed writes. Measure them before choosing a slower one."
-        )
+        return msg("Measure this before choosing a slower link.")
     return sentences(
         msg(
             "The link has {times} times the bandwidth needed.",
