@@ -14,7 +14,8 @@ DESIGNS = [pytest.param(design, id=name) for name, design in sample_designs().it
 STRETCHED = "Build Move Loss LossSecondary Cut Quorum Storage Return"
 ONE_SITE = "Build Maintain Node Quorum Storage"
 TWO_CLUSTERS = (
-    "Build BuildStandby BuildReplication Health Test Move Loss Protect Return Cut Resync Maintain Node Quorum Storage"
+    "Build BuildStandby BuildReplication Health Test Move Loss Partial Protect "
+    "Return Cut Resync Maintain Node Quorum Storage"
 )
 
 
