@@ -12,7 +12,7 @@ from designer.assessment.assess import Assessment, assess
 from designer.base.texts import sentences_in
 from designer.comparison.compare import compare
 from designer.comparison.ranking.measures import OUTCOMES
-from designer.comparison.ranking.order import ranked, row_figures
+from designer.comparison.ranking.order import ranked, row_keys
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.weights import weigh
@@ -70,10 +70,10 @@ def met(variant: Assessment):
     return {(check.id, check.case) for check in variant.stated_targets if check.is_met}
 
 
-def figures(variant: Assessment):
+def figures(variant: Assessment, rival: Assessment):
     """What the overview shows and what is bought, of which less is better."""
     hardware = variant.hardware
-    rows = [row_figures(topic, variant) for topic in dict.fromkeys(measure.topic for measure in OUTCOMES)]
+    rows = [row_keys(topic, (variant, rival))[0] for topic in dict.fromkeys(measure.topic for measure in OUTCOMES)]
     return [len(variant.errors), variant.purchase.total, hardware.licences, hardware.memory_mib, hardware.nodes, *rows]
 
 
@@ -81,7 +81,7 @@ def is_no_worse(variant: Assessment, rival: Assessment):
     has_no_more_parts = variant.purchase.unpriced <= rival.purchase.unpriced or not (
         variant.prices.items or rival.purchase.unpriced < variant.purchase.unpriced
     )
-    pairs = zip(figures(variant), figures(rival), strict=True)
+    pairs = zip(figures(variant, rival), figures(rival, variant), strict=True)
     return met(variant) >= met(rival) and has_no_more_parts and all(mine <= theirs for mine, theirs in pairs)
 
 

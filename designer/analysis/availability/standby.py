@@ -66,6 +66,11 @@ class Standby:
         moved = (vm for vm in verdict.vms if vm.started and vm.outcome in {Outcome.M_T, Outcome.QT})
         return {vm.vm: (vm.rto_us or 0) / US_PER_HOUR for vm in moved}
 
+    @property
+    def partly_rescued(self) -> frozenset[str]:
+        """The VMs that can fail over while others still run at the primary; none if their subnet has to move."""
+        return frozenset(() if clusters_of(self._design).moves_subnet else self.hours)
+
     def rescue(self, vm_ids: Iterable[str], rates: Sequence[Rates]) -> Rescue:
         """Return what a failover does for these VMs; ``rates`` are those of the variables of ``wiring``."""
         times = [self.hours.get(vm_id) for vm_id in vm_ids]

@@ -41,6 +41,6 @@ class Stranded:
 
 def stranded_groups(lived: Structure, standby: Standby | None) -> tuple[Stranded, ...]:
     """Keep the VMs whose replica can start apart from the others."""
-    rescued = standby.hours.keys() if standby else ()
+    rescued = standby.partly_rescued if standby else frozenset()
     others = (vm.id for vm in lived.judge.vms if vm.id not in rescued)
     return Stranded(lived, rescued, standby), Stranded(lived, others, None)

@@ -64,7 +64,7 @@ def test_vms_of_one_node_are_counted_at_the_site_where_each_restarts():
     design = changed_all(design, "groups", preferred_owners=("p1", "p2"))
     design = changed(design, "groups", design.groups[0].id, preferred_owners=("p1", "s1"))
     lost, count = worst(design, "node:p1"), len(design.vms)
-    said = str(what_happens(design, FailureClass((), lost.gravest.title, lost, None, ())))
+    said = str(what_happens(design, FailureClass((), lost.gravest.title, lost, None, (), None)))
 
     assert said.startswith(f"1 VM restarts at the other site. {count - 1} VM")
     assert said.endswith("at the same site.")

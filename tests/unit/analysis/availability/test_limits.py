@@ -17,7 +17,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.workload import StartPriority, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
-from tests.support.designs import changed, changed_all
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.estates import estate
 
 YEAR = 525_600
@@ -122,3 +122,16 @@ def test_a_vm_that_no_node_can_run_is_down_all_year():
     design = changed(build(Blueprint(2, 1)), "vms", "vm-01", memory=VmMemory(startup_mib=524_288))
 
     assert YEAR / 6 < Study(design, reliability()).minutes().total < YEAR / 6 + 100
+
+
+@pytest.mark.parametrize("changes_addresses", [True, False])
+def test_replicas_start_for_stranded_vms_unless_their_subnet_is_still_in_use(changes_addresses):
+    """Both primary nodes are full. P1 is down for 100 hours in a million, and a failover takes under one."""
+    design = estate("hyper-v-replica", (2, 2), 6, node_memory_mib=32_768, secondary_memory_mib=65_536)
+    design = with_settings(design, "replica", changes_addresses=changes_addresses)
+    study = Study(design, reliability(), Assumptions(windows_per_year=0))
+
+    minutes = study.minutes(dict.fromkeys(study.figures(), NEVER) | {"p1": (999_900.0, 100.0)})
+
+    hours = row(design, "node:p1").verdict.rto_us / 3.6e9 if changes_addresses else 100
+    assert minutes.total == pytest.approx(YEAR * hours / 1e6 / 2, rel=0.02)
