@@ -5,7 +5,6 @@ from enum import Enum, auto
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.resilience.cluster.host_fit import Misfit
-from designer.resilience.cluster.misfit_texts import REMEDIES
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
@@ -83,6 +82,12 @@ def remedy_for(cause: Cause, design: Design | None = None) -> Message:
     return _AT_ONE_SITE[cause] if is_local else _remedy(cause)
 
 
+def incompatibility_remedy(misfit: Misfit) -> Message:
+    if misfit is Misfit.VERSION:
+        return msg("Upgrade Windows Server on the older nodes.")
+    return msg("Use servers with more cores, or give the largest VMs fewer vCPUs.")
+
+
 def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one return per cause
     match cause:
         case Cause.NOT_CLUSTERED:
@@ -97,7 +102,7 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
         case Cause.MEMORY:
             return msg("Add memory to the nodes that take over, or lower the VMs' startup memory.")
         case Cause.PROCESSORS | Cause.VERSION:
-            return REMEDIES[Misfit[cause.name]]
+            return incompatibility_remedy(Misfit[cause.name])
         case Cause.NO_OWNER:
             return msg("Add possible owners that survive this failure.")
         case Cause.NO_RESTART:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from designer.analysis.figures.replication_link import independent_paths
 from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
-from designer.analysis.outage_causes import Cause, remedy_for
+from designer.analysis.outage_causes import Cause, incompatibility_remedy, remedy_for
 from designer.analysis.rule import eras_before
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import evaluated
@@ -24,7 +24,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import reshape, shape_of, with_quorum
 from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.resilience.cluster.fault_syntax import LossKind
-from designer.resilience.cluster.misfit_texts import REMEDIES
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import Outcome
 from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kinds_of
@@ -104,7 +104,8 @@ def _unstretched_remedy(failure: FailureClass, worst: WorstCase) -> Message | No
 
 
 def _more_room(effect: Effect) -> Message:
-    return sentences(*(REMEDIES[misfit] for misfit in sorted(set(effect.misfits))))
+    memory = msg("Add memory or a server.") if Misfit.MEMORY in effect.misfits else None
+    return sentences(memory, *map(incompatibility_remedy, sorted(set(effect.misfits) - {Misfit.MEMORY})))
 
 
 def _changes(design: Design, failure: FailureClass, cause: Cause) -> Iterator[tuple[Message, Design]]:

@@ -19,7 +19,7 @@ from designer.report.terms import outage_text
 from designer.resilience.evaluation.matrix import matrix
 from designer.storage.arbitration import is_active_active
 from tests.support.clusters import real_cluster, uneven
-from tests.support.designs import changed, with_settings
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes
 
 SEEDS = range(2 * len(Era))
@@ -56,7 +56,7 @@ def with_another_writer(design):
 @pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
-    design = changed(real_cluster(seed), "luns", "lun-01", csv=True)
+    design = changed_all(changed(real_cluster(seed), "luns", "lun-01", csv=True), "vms", disk_gib=40)
     disaster = ("--fail", "link:link-replication@0", "--fail", "site:site-p@600")
     disaster += ("--repair", "quorum:s1@1000", "--repair", "promote:lun-01/array-s@1100")
 

@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from designer.analysis.figures.survivors import after_losses, left_out_for, settled
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
+from designer.analysis.outage_causes import incompatibility_remedy
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.resilience.cluster.host_fit import incompatibility, lowered_version, possible_hosts
-from designer.resilience.cluster.misfit_texts import REMEDIES, incompatibility_text
+from designer.resilience.cluster.misfit_texts import incompatibility_text
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -44,7 +45,7 @@ def incompatible_hosts(design: Design) -> Iterator[Observation]:
                     nodes=named(design, node_ids),
                     reason=incompatibility_text(design, design.node(node_ids[0]), widest) or "",
                 ),
-                REMEDIES[misfit],
+                incompatibility_remedy(misfit),
                 None if stays_off else Severity.WARNING,
             )
 

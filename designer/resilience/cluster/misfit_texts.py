@@ -1,4 +1,4 @@
-"""The words for each reason why a host cannot run a VM, and its remedy."""
+"""The words for each reason why a host cannot run a VM."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -14,11 +14,6 @@ LACKS = {
     Misfit.MEMORY: msg("The remaining nodes do not have enough free memory."),
     Misfit.PROCESSORS: msg("The remaining nodes have too few logical processors."),
     Misfit.VERSION: msg("The remaining nodes do not accept the VM configuration version."),
-}
-REMEDIES = {
-    Misfit.MEMORY: msg("Add memory or a server."),
-    Misfit.PROCESSORS: msg("Use servers with more cores, or give the largest VMs fewer vCPUs."),
-    Misfit.VERSION: msg("Upgrade Windows Server on the older nodes."),
 }
 
 
