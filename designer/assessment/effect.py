@@ -114,7 +114,8 @@ class Effect:
     def gravity(self) -> tuple[float, ...]:
         """Sort key; higher is worse. The kind of harm comes first, then the number of VMs, then the time."""
         harm = not self.is_automatic, self.rpo_s, self.rto_s == inf, self.recovery
-        return *harm, len(self.left_off), self.stopped_count, self.rto_s, RANK[self.outcome], self.io_pause_s
+        counts = len(self.left_off), len(self.not_started), self.stopped_count
+        return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s
 
 
 @record

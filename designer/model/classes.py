@@ -97,10 +97,11 @@ class Classes:
         """
         apart = self._arbiter_hosts.union(vm.node for vm in self._vms if vm.id in self._arbiter_hosts)
         owners = {group.hosts for group in {group.make: group for group in self._groups}.values()}
+        paths = sorted(self._san_links, key=lambda link: link.array)
         keys = {
             node.id: (
                 node.without_addresses().evolve(id="node", name="node"),
-                tuple(link.evolve(id="link", node="node") for link in self._san_links if link.node == node.id),
+                tuple(link.evolve(id="link", node="node") for link in paths if link.node == node.id),
                 tuple(possible is None or node.id in possible for possible in owners),
             )
             for node in self._nodes

@@ -336,7 +336,8 @@ class Design(Frozen):
         return tuple(array for array in self.arrays if array.site == site_id)
 
     def switches_in(self, site_id: str) -> tuple[Switch, ...]:
-        return tuple(switch for switch in self.switches if switch.site == site_id)
+        """The site's switches by id, so that the first is side A wherever it is listed."""
+        return tuple(sorted((switch for switch in self.switches if switch.site == site_id), key=lambda it: it.id))
 
     def vms_on(self, node_id: str) -> tuple[VirtualMachine, ...]:
         """The VMs that run on a node at the start, in order."""

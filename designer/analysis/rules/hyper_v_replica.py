@@ -8,7 +8,7 @@ from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.survivors import after_site_loss, left_out_for
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
-from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Check, Observation, Rule, eras_before
+from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
@@ -396,7 +396,7 @@ RULES: tuple[Rule, ...] = (
     Rule("HR12", _W, msg("Replica misses the RPO target"), rpo_missed, ("S270",), _OURS),
     Rule("HR13", _I, msg("Replication unencrypted"), unencrypted, ("S272",)),
     Rule("HR14", _I, msg("No domain controller at the standby site"), no_standby_controller, (), _OURS),
-    Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS, heeds=MEMORY),
+    Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS, heeds=CAPACITY),
     Rule("HR16", _W, msg("Replication network not used"), unused_replication_network, (), _OURS),
     Rule("HR17", _W, msg("Replication port blocked"), port_closed, ("S272",)),
 )

@@ -273,5 +273,6 @@ def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
     alone = [side.nodes for side in standings if side.own >= votes.need]
     rivals = [side.nodes for side in standings if side.reaches_witness and side.own + votes.witness >= votes.need]
     favoured = min(down.first, default=favoured_site(design))
+    rivals.sort(key=lambda nodes: min(map(natural_key, nodes)))
     rivals.sort(key=lambda nodes: not any(design.node(node_id).site == favoured for node_id in nodes))
     return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), votes.need, votes.total, votes)

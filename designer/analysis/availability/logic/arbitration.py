@@ -6,6 +6,7 @@ from itertools import combinations
 
 from designer.analysis.availability.logic.bdd import FALSE, TRUE
 from designer.analysis.availability.logic.connectivity import Connectivity
+from designer.base.ids import natural_key
 from designer.resilience.cluster.votes import Votes, favoured_site
 
 
@@ -46,7 +47,7 @@ class QuorumArbitration:
 
     @property
     def follows_order(self) -> bool:
-        """Whether the winner can depend on the order of the nodes in the design."""
+        """Whether the winner can depend on the order of the nodes' ids."""
         return any(winners.by_node is not None for _, winners in self._ways)
 
     def some_living(self, conditions: dict[str, int]) -> int:
@@ -137,14 +138,14 @@ class QuorumArbitration:
         return contains
 
     def _break_tie(self, classes: list[int], isolated: dict[str, int]) -> _Winners:
-        """Break ties in favour of the candidate that contains the first node in design order."""
+        """Break ties in favour of the candidate that contains the first node by id."""
         diagram = self.diagram
         if not self._can_clash(classes, isolated):
             return _Winners(tuple(classes), isolated)
         wins = self._wins_by_node(classes, isolated)
         winners = dict.fromkeys(wins, FALSE)
         open_yet = TRUE
-        for node_id, win in wins.items():
+        for node_id, win in sorted(wins.items(), key=lambda entry: natural_key(entry[0])):
             chosen = diagram.both(open_yet, win)
             open_yet = diagram.both(open_yet, diagram.negation(win))
             if chosen != FALSE:
