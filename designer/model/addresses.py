@@ -45,6 +45,17 @@ A prefix length (10.0.0.5/24) is dropped, because it belongs to the network.
 """
 
 
+def _normalise_domain(text: str) -> str:
+    name = text.strip().removesuffix(".")
+    if name and not all(re.fullmatch(r"(?!-)[\w-]{1,63}(?<!-)", label) for label in name.split(".")):
+        raise PydanticCustomError("domain", "no DNS name")
+    return name
+
+
+DomainText = Annotated[str, Field(max_length=253), AfterValidator(_normalise_domain)]
+"""A DNS name such as corp.example, or empty."""
+
+
 def _normalise_wwpn(text: str) -> str:
     digits = re.sub(r"[\s:.-]", "", text).lower().removeprefix("0x")
     if not re.fullmatch(r"[0-9a-f]{16}", digits):

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
-from designer.model.addresses import Subnet, subnets_in
+from designer.model.addresses import AddressText, Subnet, subnets_in
 
 _STANDARD_MTU, _FRAME_OVERHEAD = 1500, 22
 
@@ -57,6 +57,8 @@ class Network(Frozen):
     vlan: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=1, le=4094)
     mtu: int = Field(default=_STANDARD_MTU, ge=1280, le=9216)
     rdma: Rdma = Rdma.NONE
+    gateway_address: AddressText = ""
+    """The gateway in each of its subnets; where there is none, the first free address is proposed."""
 
     @property
     def subnets(self) -> tuple[Subnet, ...]:

@@ -10,6 +10,7 @@ from designer.base.ids import IdText
 from designer.base.record import record
 from designer.model.addresses import AddressText
 from designer.model.replica import ReplicaSettings
+from designer.model.requirements import Requirements
 
 
 class EnablerProduct(StrEnum):
@@ -315,6 +316,7 @@ class ClusterSettings(Frozen):
     """The share of the VMs' disks that is written in a day, as entered."""
     host_peak_mib_s: float | None = Field(default=None, gt=0, le=1_000_000)
     """The sum of the peak disk throughputs of the hosts on which the VMs were measured."""
+    requirements: Requirements = Requirements()
 
     @property
     def has_default_targets(self) -> bool:

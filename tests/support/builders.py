@@ -72,7 +72,6 @@ from designer.editing.commands.variants import (
     ReplaceRegisterEntry,
     ReplaceScenario,
 )
-from designer.editing.commands.workload import ApplyWorkloadToAll
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements, PasteProperties
 from designer.editing.layout.bounds import has_place
@@ -119,6 +118,7 @@ from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
+from designer.requirements.commands import ApplyWorkloadToAll
 from tests.support.blueprints import built
 
 

@@ -87,7 +87,7 @@ class VariantHandlers(WindowPart):
 
     def apply_workload(self) -> None:
         """Give all other variants the VMs of the shown one, and report how many changed."""
-        from designer.editing.commands.workload import ApplyWorkloadToAll  # noqa: PLC0415 - not needed at startup
+        from designer.requirements.commands import ApplyWorkloadToAll  # noqa: PLC0415 - not needed at startup
 
         before = self._controller.project.designs
         command = ApplyWorkloadToAll(self._controller.design_id)

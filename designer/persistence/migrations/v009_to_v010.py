@@ -1,4 +1,4 @@
-"""Schema 9 to 10: adds the write load of VMs and of the design. Stored values are unchanged, and count as entered."""
+"""Schema 9 to 10: adds optional fields for the write load and the requirements. Stored values are unchanged."""
 
 from typing import Any
 

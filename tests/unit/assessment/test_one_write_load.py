@@ -14,8 +14,9 @@ from designer.model.write_load import WriteOrigin, write_load
 from designer.planning.reshape import shape_of
 from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import StorageChoice
-from designer.planning.variants import variant_of, with_workload_of
+from designer.planning.variants import variant_of
 from designer.replica.sizing import replica_load
+from designer.requirements.vm_placement import with_workload_of
 from designer.resilience.failover.replica_logs import seconds_until_full
 from tests.support.write_loads import designed, with_settings, with_vms
 

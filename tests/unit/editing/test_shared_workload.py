@@ -8,13 +8,13 @@ from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.commands.workload import ApplyWorkloadToAll
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.advice import todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import storage_choice_of
+from designer.requirements.commands import ApplyWorkloadToAll
 from designer.storage.capacity.usage import volume_usage
 
 TODAY = build(todays_blueprint())

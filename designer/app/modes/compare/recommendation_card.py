@@ -23,8 +23,8 @@ from designer.comparison.weights import weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
-from designer.editing.commands.workload import ApplyWorkloadToAll
 from designer.editing.undo.command import Command
+from designer.requirements.commands import ApplyWorkloadToAll
 
 _POINTS, _PRESENTED_POINTS = 9.75, 12.0
 _SHORT_LABEL = 16

@@ -5,7 +5,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand
 from designer.model.project import Project
-from designer.planning.variants import with_workload_of
+from designer.requirements.vm_placement import with_workload_of
 
 
 @record

@@ -1,0 +1,35 @@
+"""The client's facts that belong to no element and are no recovery target."""
+
+from enum import StrEnum
+
+from pydantic import Field
+
+from designer.base.frozen import Frozen
+from designer.model.addresses import AddressText, DomainText
+
+USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
+MOST_GROWTH_PERCENT = 1000
+FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
+
+
+class Origin(StrEnum):
+    """Where the value of a fact comes from."""
+
+    STATED = "stated"
+    MEASURED = "measured"
+    DEFAULT = "default"
+
+
+class Requirements(Frozen):
+    """What is None is not checked.
+
+    ``workload_growth_percent`` applies to memory, vCPUs, disks and writes. ``vcpus_per_core`` is the most that a core
+    may carry after growth and the worst failure. ``confirmed`` holds the ids of the facts that were stated with a
+    value that is also the default.
+    """
+
+    workload_growth_percent: int | None = Field(default=None, ge=0, le=MOST_GROWTH_PERCENT)
+    vcpus_per_core: float | None = Field(default=None, ge=FEWEST_VCPUS_PER_CORE, le=MOST_VCPUS_PER_CORE)
+    domain: DomainText = ""
+    dns_servers: AddressText = ""
+    confirmed: tuple[str, ...] = Field(default=(), max_length=100)
