@@ -1,5 +1,6 @@
 """Keep what each VM writes when it moves to other volumes, another product or another variant."""
 
+from collections.abc import Mapping
 from math import isclose
 
 from designer.model.design import Design
@@ -9,24 +10,25 @@ from designer.model.write_load import WriteLoad, WriteOrigin, entered_change_per
 _MAX_MIB_S = 1e6
 
 
-def with_writes_of(design: Design, source: Design) -> Design:
+def with_writes_of(design: Design, source: Design, source_ids: Mapping[str, str] | None = None) -> Design:
     """Return the design, whose VMs are all in ``source``, with their write load there.
 
     What a VM took from its volumes, be it an entered rate or its disk size, becomes its own where the design's volumes
-    would give it something else.
+    would give it something else. ``source_ids`` are needed where the VMs have other ids in the source.
     """
     design, wanted = _with_settings_of(design, source), write_load(source)
+    ids = source_ids or {vm.id: vm.id for vm in design.vms}
     settled: set[str] = set()
     while True:
         load = write_load(design)
-        off = {vm.id for vm in design.vms if vm.id not in settled and not _is_same(vm.id, load, wanted)}
+        off = {vm.id for vm in design.vms if vm.id not in settled and not _is_same(vm.id, load, ids[vm.id], wanted)}
         if not off:
             return design
         settled |= off
         # The other VMs of these volumes lose their share, and so follow in the next round.
         cleared = {lun_id for vm_id in off for lun_id in design.vm(vm_id).luns}
         design = design.evolve(
-            vms=tuple(_with_own_rates(vm, load, wanted) if vm.id in off else vm for vm in design.vms),
+            vms=tuple(_with_own_rates(vm, load, ids[vm.id], wanted) if vm.id in off else vm for vm in design.vms),
             luns=tuple(
                 lun.evolve(write_mib_s=None, peak_write_mib_s=None) if lun.id in cleared else lun for lun in design.luns
             ),
@@ -41,9 +43,9 @@ def _with_settings_of(design: Design, source: Design) -> Design:
     return design if cluster == design.cluster else design.evolve(cluster=cluster)
 
 
-def _is_same(vm_id: str, load: WriteLoad, wanted: WriteLoad) -> bool:
-    averages = [either.of_vms((vm_id,)).average_mib_s for either in (load, wanted)]
-    return isclose(*averages) and _entered_peak_mib_s(load, vm_id) == _entered_peak_mib_s(wanted, vm_id)
+def _is_same(vm_id: str, load: WriteLoad, source_id: str, wanted: WriteLoad) -> bool:
+    averages = load.of_vms((vm_id,)).average_mib_s, wanted.of_vms((source_id,)).average_mib_s
+    return isclose(*averages) and _entered_peak_mib_s(load, vm_id) == _entered_peak_mib_s(wanted, source_id)
 
 
 def _entered_peak_mib_s(load: WriteLoad, vm_id: str) -> float | None:
@@ -53,10 +55,10 @@ def _entered_peak_mib_s(load: WriteLoad, vm_id: str) -> float | None:
     return min(round(sum(entered) + load.total(others).peak_mib_s, 9), _MAX_MIB_S) if entered else None
 
 
-def _with_own_rates(vm: VirtualMachine, load: WriteLoad, wanted: WriteLoad) -> VirtualMachine:
-    rate, disk_gib = wanted.of_vms((vm.id,)), wanted.disks_gib[vm.id]
+def _with_own_rates(vm: VirtualMachine, load: WriteLoad, source_id: str, wanted: WriteLoad) -> VirtualMachine:
+    rate, disk_gib = wanted.of_vms((source_id,)), wanted.disks_gib[source_id]
     return vm.evolve(
         disk_gib=vm.disk_gib if disk_gib == load.disks_gib[vm.id] else min(round(disk_gib), 1 << 30),
         write_mib_s=min(rate.average_mib_s, _MAX_MIB_S) if WriteOrigin.ENTERED in rate.origins else None,
-        peak_write_mib_s=_entered_peak_mib_s(wanted, vm.id),
+        peak_write_mib_s=_entered_peak_mib_s(wanted, source_id),
     )

@@ -1,28 +1,131 @@
-"""The command that gives all variants the same workload."""
+"""Commands that state a fact. ``revise`` takes it on to the other variants."""
+
+import re
+from math import fsum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import in_design
+from designer.editing.support.naming import free_computer_name
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import BaseCommand
+from designer.editing.undo.command import BaseCommand, refusal
+from designer.model.design import Design
 from designer.model.project import Project
-from designer.requirements.vm_placement import with_workload_of
+from designer.model.site import SiteRole
+from designer.model.write_load import throughput_text, write_load
+from designer.requirements.differences import VMS
+from designer.requirements.table import CHANGE_RATE, CONFIRMED, FACT_BY_ID, HOST_NAME
+from designer.requirements.vms import can_hold_vms, with_workload_of
 
 
 @record
-class ApplyWorkloadToAll(BaseCommand):
-    """Give every other variant that has nodes the VMs and roles of this design, on its own nodes and storage."""
+class SetFact(DesignCommand):
+    """Set a fact of the table. Its default counts as stated from then on; None leaves it to the program again."""
 
-    design_id: str
+    fact_id: str
+    value: object
+    key: str = ""
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Apply the workload to all variants")
+        return msg("Change {what}", what=FACT_BY_ID[self.fact_id].title)
+
+    def _edit(self, design: Design) -> Design:
+        """Change nothing where the fact does not apply."""
+        fact = FACT_BY_ID[self.fact_id]
+        if self.key not in fact.read(design):
+            return design
+        design = fact.write(design, {self.key: self.value})
+        is_markable = fact.id in CONFIRMED.read(design)
+        return CONFIRMED.write(design, {fact.id: self.value is not None}) if is_markable else design
+
+
+@record
+class SetHostNames(BaseCommand):
+    """Name a site's nodes as a series from ``first``, in each variant that shares a name there with this one."""
+
+    design_id: str
+    role: SiteRole
+    first: str
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Rename the hosts")
 
     def apply(self, project: Project) -> Project:
-        source = project.design(self.design_id)
-        designs = tuple(
-            with_workload_of(design, source) if design is not source and design.nodes else design
-            for design in project.designs
+        """Refuse a name that a node of the other site has."""
+        own = self._names(project.design(self.design_id)).items()
+        for design in project.designs:
+            if own & self._names(design).items():
+                project = in_design(project, design.id, self._renamed)
+        return project
+
+    def _names(self, design: Design) -> dict[str, str]:
+        return {node.id: node.name for node in design.nodes if design.site(node.site).role is self.role}
+
+    def _renamed(self, design: Design) -> Design:
+        names, first = self._names(design), self.first.strip()
+        first += "01" if first and not re.search(r"\d(\.|$)", first) and "." not in first else ""
+        taken = [node.name for node in design.nodes if node.id not in names]
+        if free_computer_name(first, taken) != first:
+            raise refusal("name-taken", msg("A node of the other site is already called {name}.", name=first))
+        for key in names:
+            names[key] = free_computer_name(first, taken)
+            taken.append(names[key])
+        return HOST_NAME.write(design, names)
+
+
+@record
+class SetWrites(DesignCommand):
+    """State the average or the peak of all VMs' writes, which each VM takes its present share of. None withdraws it."""
+
+    mib_s: float | None
+    is_peak: bool = False
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Change {what}", what=msg("Peak writes") if self.is_peak else msg("Average writes"))
+
+    def _edit(self, design: Design) -> Design:
+        """Refuse a peak below the average."""
+        load, field = write_load(design), "peak_write_mib_s" if self.is_peak else "write_mib_s"
+        shares = [load.of_vms((vm.id,)).average_mib_s for vm in design.vms]
+        total = fsum(shares)
+        if self.is_peak and self.mib_s is not None and self.mib_s < round(total, 6):
+            message = msg("The peak cannot be below the average of {rate}.", rate=throughput_text(total))
+            raise refusal("value-refused", message)
+        rates = [self.mib_s and self.mib_s * (share / total if total else 1 / len(shares)) for share in shares]
+        design = design.evolve(
+            vms=tuple(vm.evolve(**{field: rate}) for vm, rate in zip(design.vms, rates, strict=True)),
+            luns=tuple(lun.evolve(**{field: None}) for lun in design.luns),
         )
-        if designs == project.designs:
-            return project
-        return without_stale_scenarios(project, project.evolve(designs=designs))
+        return design if self.is_peak or self.mib_s is not None else CHANGE_RATE.write(design, {"": None})
+
+
+@record
+class UseEverywhere(BaseCommand):
+    """End a difference: give all variants this design's value. VMs and their writes go together, as do host names."""
+
+    design_id: str
+    fact_id: str = VMS
+    key: str = ""
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        fact = FACT_BY_ID.get(self.fact_id)
+        return msg("Use in all variants: {what}", what=fact.title if fact else msg("Workload"))
+
+    def apply(self, project: Project) -> Project:
+        source, changed = project.design(self.design_id), project
+        for design in project.designs:
+            changed = in_design(changed, design.id, lambda other: self._agreeing(other, source))
+        return without_stale_scenarios(project, changed)
+
+    def _agreeing(self, design: Design, source: Design) -> Design:
+        fact = FACT_BY_ID.get(self.fact_id)
+        if fact is None:
+            return with_workload_of(design, source) if can_hold_vms(design) and can_hold_vms(source) else design
+        own, theirs = fact.read(design), fact.read(source)
+        keys = [key for key in own if key in theirs and (key == self.key or fact is HOST_NAME)]
+        values = {key: theirs[key] for key in keys if theirs[key] != own[key]}
+        return fact.write(design, values) if values else design
+
+
+ApplyWorkloadToAll = UseEverywhere

@@ -84,7 +84,7 @@ class Autosave(QObject):
         draft = self._controller.open_field.draft
         if draft is not None:
             with suppress(DesignerError):  # a half-entered value may be invalid
-                return self._controller.session.preview(draft)
+                return self._controller.revised(draft).project
         return self._controller.project
 
     def _on_draft(self) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from enum import StrEnum
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 from weakref import WeakMethod
@@ -13,16 +14,19 @@ from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
 from designer.app.document.layer_choice import LayerChoice
 from designer.app.document.pending_edit import PendingEdit
+from designer.app.document.shared_notice import shared_notice
 from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.changes import ChangeSet, diff
 from designer.editing.undo.command import Command
+from designer.editing.undo.macro import PrecomputedCommand
 from designer.editing.undo.session import Session
 from designer.editing.undo.undo_selection import selection_after_undo
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.requirements.revision import Revision, revise
 
 if TYPE_CHECKING:
     from designer.engine.kernel.timeline import Timeline
@@ -116,6 +120,7 @@ class DocumentController(QObject):
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
         self._timeline: Timeline | None = None
         self._mode = Mode.DESIGN
+        self._revision: Revision | None = None
         self._release: WeakMethod[Callable[[], bool]] | None = None
         self.layers = LayerChoice(self)
         """The hidden and locked layers of the diagram."""
@@ -212,21 +217,31 @@ class DocumentController(QObject):
     def attempt(self, command: Command, initiator: object | None = None, *, makes: str | None = None) -> None:
         """Run an edit, raising :class:`DesignerError` on refusal, for forms that display the error themselves."""
         self.cancel_gesture()
-        before = self.project
-        self._check_locked_layers(command)
-        self._session.run(command, about=self._selection if makes is None else (makes,))
+        before, revision = self.project, self.revised(command)
+        self._check_locked_layers(revision.project)
+        step = PrecomputedCommand(command, before, revision.project)
+        if self._session.run(step, about=self._selection if makes is None else (makes,)):
+            self._revision = revision
         design = self.design
         if makes is None or design is None or makes not in design.by_id:
             self._emit_change(before, initiator)
-            return
-        self._selection = (makes,)  # set first to avoid refreshing the old selection; emitted once the symbol is drawn
-        self._emit_change(before, initiator)
-        self.selection_changed.emit(self._selection)
+        else:
+            self._selection = (makes,)  # set first, so that the old one is not refreshed; emitted once it is drawn
+            self._emit_change(before, initiator)
+            self.selection_changed.emit(self._selection)
+        if revision.facts and self.project is revision.project:
+            self.notify(shared_notice(revision, self._design_id, partial(self._keep_to_one_variant, revision)))
+
+    def revised(self, command: Command) -> Revision:
+        """Return what the edit would do to all variants. Raises ``EditRefused``."""
+        last = self._revision
+        goes_on = last is not None and last.project is self.project and self._session.merges(command)
+        return revise(self.project, command, self._design_id, last if goes_on else None)
 
     def preview(self, command: Command) -> Project:
         """Return the project as the edit would leave it, or the current project if the edit is refused."""
         try:
-            return self._session.preview(command)
+            return self.revised(command).project
         except EditRefused:
             return self.project
 
@@ -337,9 +352,15 @@ class DocumentController(QObject):
         """Show a notice in the message strip."""
         self.noticed.emit(notice)
 
-    def _check_locked_layers(self, command: Command) -> None:
+    def _keep_to_one_variant(self, revision: Revision) -> None:
+        """Take the last edit back from the other variants; it stays one undo step."""
+        if self.project is revision.project:
+            self._session.amend(revision.unshared())
+            self._emit_change(revision.project, None)
+
+    def _check_locked_layers(self, edited: Project) -> None:
         if self.layers.locked and (shown := self.design) is not None:
-            for after in self._session.preview(command).designs:
+            for after in edited.designs:
                 if after.id == shown.id:
                     self.layers.refuse_removal(shown, after)
                     self.layers.refuse_move(shown, after, self._selection)

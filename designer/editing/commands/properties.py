@@ -91,7 +91,11 @@ class SetClusterSetting(DesignCommand):
 
     def _edit(self, design: Design) -> Design:
         """Refuse unknown fields and invalid values."""
-        return design.evolve(cluster=_with_value(design.cluster, self.path, self.value, msg("The cluster")))
+        return with_setting(design, self.path, self.value)
+
+
+def with_setting(design: Design, path: str, value: Value) -> Design:
+    return design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
 
 
 @record

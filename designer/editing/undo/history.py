@@ -43,7 +43,7 @@ class History:
         """
         if self.undone:
             self._displaced, self.undone = (before, self.undone), []
-        if self._open and merge_key is not None and self.done and self.done[-1].merge_key == merge_key:
+        if self.merges(merge_key):
             if self.done[-1].other == after:
                 return self._forget_from(len(self.done) - 1)
             return after
@@ -51,6 +51,9 @@ class History:
         del self.done[:-MAX_STEPS]
         self._open = True
         return after
+
+    def merges(self, merge_key: MergeKey) -> bool:
+        return self._open and merge_key is not None and bool(self.done) and self.done[-1].merge_key == merge_key
 
     def close_step(self) -> None:
         """Prevent the next edit from merging into the last step."""

@@ -74,6 +74,15 @@ class Session:
         self._about = about
         return True
 
+    def amend(self, project: Project) -> None:
+        """Replace the result of the last step."""
+        self._history.close_step()
+        self._set_project(project)
+
+    def merges(self, command: Command) -> bool:
+        """Whether the command would become part of the last undo step."""
+        return self._history.merges(command.merge_key)
+
     def preview(self, command: Command) -> Project:
         """Return the command's result without changing the project or the history. Raises ``EditRefused``."""
         return command.apply(self._project)

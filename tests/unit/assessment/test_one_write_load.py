@@ -16,7 +16,7 @@ from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.variants import variant_of
 from designer.replica.sizing import replica_load
-from designer.requirements.vm_placement import with_workload_of
+from designer.requirements.vms import with_workload_of
 from designer.resilience.failover.replica_logs import seconds_until_full
 from tests.support.write_loads import designed, with_settings, with_vms
 

@@ -29,7 +29,7 @@ from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import storage_choice_of
 from designer.replica.clusters import clusters_of, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history, vms_by_interval
-from designer.requirements.vm_placement import with_workload_of
+from designer.requirements.vms import with_workload_of
 from designer.resilience.failover.replica_failover import planned_failovers
 from tests.support.designs import changed_all
 from tests.support.unstretched import replicated

@@ -1,0 +1,20 @@
+"""The notice after an edit that reached other variants."""
+
+from collections.abc import Callable
+
+from designer.app.services.notices import Notice
+from designer.base.texts import msg, msg_n
+from designer.requirements.revision import Revision
+
+
+def shared_notice(revision: Revision, shown: str, keep_to_one: Callable[[], None]) -> Notice:
+    """Say what was shared. The offer names the edited variant if that is not the one shown."""
+    message = msg_n(
+        "{facts}: also changed in {n} other variant.",
+        "{facts}: also changed in {n} other variants.",
+        len(revision.reached),
+        facts=revision.facts,
+    )
+    edited = next(design for design in revision.alone.designs if design not in revision.before.designs)
+    offer = msg("Only in this variant") if edited.id == shown else msg("Only in {label}", label=edited.label)
+    return Notice(message, action_text=offer, action=keep_to_one)

@@ -1,0 +1,132 @@
+"""The facts on which variants differ. Requirements, Compare and the document all name these."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from enum import Enum
+from functools import reduce
+from operator import attrgetter
+from typing import Any
+
+from designer.base.grouping import group_by
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import memory_text, with_unit
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
+from designer.model.design import Design
+from designer.model.workload import VirtualMachine
+from designer.model.write_load import throughput_text, write_load
+from designer.requirements.fact import Fact
+from designer.requirements.table import FACTS, HOST_NAME
+from designer.requirements.vms import VM_FACTS, by_name, can_hold_vms, differs, memory_size_mib
+
+VMS, WRITES, PEAK_WRITES = "vms", "writes", "peak-writes"
+"""Ids of the facts that the VMs hold."""
+_SAME_WRITES = 1.02
+_OF_WRITES = {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
+
+
+@record
+class Difference:
+    """``values`` and ``labels`` are by the id of each design to which the fact applies."""
+
+    fact: str
+    key: str
+    title: Message
+    values: Mapping[str, Message | str]
+    labels: Mapping[str, str]
+
+    @property
+    def text(self) -> Message:
+        """Such as: Distance: 30 km in “3+3”; 200 km in “3+2 Replica”."""
+        parts = (
+            msg(
+                "{value} in {variants}",
+                value=self.values[ids[0]],
+                variants=tuple(msg("“{title}”", title=self.labels[key]) for key in ids),
+            )
+            for ids in group_by(self.values, lambda key: str(self.values[key])).values()
+        )
+        values = reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts)
+        return msg("{title}: {values}.", title=self.title, values=values)
+
+
+def differences(designs: Sequence[Design]) -> tuple[Difference, ...]:
+    """Return the workload's differences, then the others in the order of the table."""
+    loaded = [design for design in designs if can_hold_vms(design)]
+    of_vms = (tuple(_of_vms(loaded)) or tuple(_of_writes(loaded))) if len(loaded) > 1 else ()
+    return (*of_vms, *(each for fact in FACTS if fact.is_listed for each in _of_fact(fact, designs)))
+
+
+def has_same_vms(design: Design, other: Design) -> bool:
+    return not any(_of_vms((design, other)))
+
+
+def _difference(
+    fact: str, title: Message, designs: Sequence[Design], values: Sequence[Message | str], *, key: str = ""
+) -> Difference:
+    labels = {design.id: design.label for design in designs}
+    return Difference(fact, key, title, dict(zip(labels, values, strict=True)), labels)
+
+
+def _of_fact(fact: Fact, designs: Sequence[Design]) -> Iterator[Difference]:
+    """Of the host names, the first that differs stands for its site."""
+    values, told = {design.id: fact.settled(design) for design in designs}, set()
+    for key in dict.fromkeys(key for own in values.values() for key in own):
+        having = [design for design in designs if key in values[design.id]]
+        own = [values[design.id][key] for design in having]
+        subject = having[0].node(key).site if fact is HOST_NAME else key
+        if len(set(own)) > 1 and subject not in told:
+            told.add(subject)
+            yield _difference(fact.id, fact.title_of(having[0], key), having, [*map(fact.text, own)], key=key)
+
+
+def _of_vms(designs: Sequence[Design]) -> Iterator[Difference]:
+    """Tell the number of VMs or one that some lack, and for each field the first VM that differs in it."""
+    keyed = [by_name(design.vms) for design in designs]
+    common = {key: [vms[key] for vms in keyed] for key in keyed[0] if all(key in vms for vms in keyed)}
+    if len({len(vms) for vms in keyed}) > 1:
+        yield _difference(VMS, msg("Workload"), designs, [msg_n("{n} VM", "{n} VMs", len(vms)) for vms in keyed])
+    elif len(common) < len(keyed[0]):
+        odd = [next(vm.name for key, vm in vms.items() if key not in common) for vms in keyed]
+        yield _difference(VMS, msg("A VM that another variant lacks"), designs, odd)
+    unequal = [twins for twins in common.values() if any(differs(twins[0], twin) for twin in twins[1:])]
+    for name in (name for name in VM_FACTS if name not in {"name", *_OF_WRITES}):
+        value_of: Callable[[VirtualMachine], Any] = _memory_mib if name == "memory" else attrgetter(name)
+        if off := [twins for twins in unequal if len(set(map(value_of, twins)) - {None}) > 1]:
+            first, field = off[0], field_label(name)
+            subject = first[0].name if len(off) == 1 else _one_of(first[0].name, len(off))
+            title = msg("{title} ({subject})", title=field, subject=subject)
+            yield _difference(VMS, title, designs, [_value_text(name, value_of(vm)) for vm in first], key=name)
+
+
+def _of_writes(designs: Sequence[Design]) -> Iterator[Difference]:
+    rates = [write_load(design).whole for design in designs]
+    for fact, title, values in (
+        (WRITES, msg("Average writes"), [rate.average_mib_s for rate in rates]),
+        (PEAK_WRITES, msg("Peak writes"), [rate.peak_mib_s for rate in rates]),
+    ):
+        if max(values) > min(values) * _SAME_WRITES:
+            yield _difference(fact, title, designs, [*map(throughput_text, values)])
+
+
+def _memory_mib(vm: VirtualMachine) -> int:
+    return memory_size_mib(vm.memory)
+
+
+def _one_of(name: str, count: int) -> Message:
+    return msg("{name}, one of {count} VMs that differ", name=name, count=count)
+
+
+def _value_text(name: str, value: object) -> Message | str:
+    match value:
+        case None | "":
+            return msg("not set")
+        case bool():
+            return msg("yes") if value else msg("no")
+        case Enum():
+            return name_of_choice(value)
+        case int() if name == "memory":
+            return memory_text(value)
+        case int() | float():
+            return msg("{value}", value=with_unit(name, value))
+    return str(value)

@@ -1,0 +1,47 @@
+"""A fact of the client: a value that is read from a design and applied to one."""
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.model.requirements import Origin
+
+Values = Mapping[str, Any]
+"""By site, node or network; the key of a fact with a single value is empty."""
+
+
+@record
+class Fact:
+    """``read`` leaves out what does not apply to a design, such as the distance at one site.
+
+    ``write`` takes some of the keys that ``read`` gave. ``subject`` names a key.
+    With ``is_optional``, None means that a variant leaves the value open, which is no difference.
+    A fact that is not ``is_listed`` is shared, but its difference is told by another.
+    """
+
+    id: str
+    title: Message
+    read: Callable[[Design], Values]
+    write: Callable[[Design, Values], Design]
+    format: Callable[[Any], Message | str] = str
+    is_default: Callable[[Design, str, Any], bool] = lambda _design, _key, value: not value
+    subject: Callable[[Design, str], Message | str] = Design.name_of
+    is_optional: bool = False
+    is_listed: bool = True
+
+    def settled(self, design: Design) -> Values:
+        """Return the values that are not left open."""
+        values = self.read(design)
+        return {key: value for key, value in values.items() if value is not None} if self.is_optional else values
+
+    def text(self, value: object) -> Message | str:
+        return msg("not set") if value in {None, ""} else self.format(value)
+
+    def title_of(self, design: Design, key: str) -> Message:
+        return msg("{title} ({subject})", title=self.title, subject=self.subject(design, key)) if key else self.title
+
+    def origin(self, design: Design, key: str = "") -> Origin:
+        is_default = self.is_default(design, key, self.read(design).get(key))
+        return Origin.DEFAULT if is_default and self.id not in design.cluster.requirements.confirmed else Origin.STATED

@@ -1,0 +1,73 @@
+"""What is new in a project starts with the facts of the other variants, so that the program makes no difference."""
+
+from collections.abc import Sequence
+
+from designer.editing.support.naming import free_computer_name
+from designer.model.design import Design
+from designer.planning.platforms import platform_of
+from designer.requirements.differences import has_same_vms
+from designer.requirements.fact import Fact, Values
+from designer.requirements.table import FACTS, HOST_NAME
+from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
+
+
+def is_rebuilt(before: Design, after: Design) -> bool:
+    """Whether an edit changed the product, version or cabling. What that does to a fact was not asked for."""
+    old, new = ((platform_of(design), design.network_layout, design.san) for design in (before, after))
+    return old != new
+
+
+def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bool) -> Design:
+    """Give a new variant the facts of the first of the ``others``, except where it agrees with any of them.
+
+    With ``keeps_stated``, as for an imported one, it also keeps its VMs and whatever is not a default.
+    """
+    for fact in FACTS:
+        own = fact.settled(design)
+        open_keys = {key: own[key] for key in own if not keeps_stated or fact.is_default(design, key, own[key])}
+        design = _inherited(fact, design, open_keys, [fact.settled(other) for other in others])
+    return design if keeps_stated and design.vms else _with_workload(design, others)
+
+
+def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:
+    """Give an edited design's new sites, links, networks and nodes the facts of the variants that it agrees with."""
+    was_rebuilt = is_rebuilt(before, design)
+    for fact in FACTS:
+        old, own = fact.settled(before) if was_rebuilt else fact.read(before), fact.settled(design)
+        if was_rebuilt and (touched := {key: old[key] for key in own if old.get(key, own[key]) != own[key]}):
+            design = fact.write(design, touched)
+        if new := {key: own[key] for key in own if key not in old}:
+            theirs = [fact.settled(other) for other in others]
+            agreeing = [values for values in theirs if all(values.get(key, old[key]) == old[key] for key in old)]
+            design = _inherited(fact, design, new, agreeing if fact is HOST_NAME else agreeing + theirs)
+    if not can_hold_vms(before):
+        return _with_workload(design, others)
+    if was_rebuilt and len(before.vms) == len(design.vms):
+        return VmEdit(design, before, ("guest_os",)).applied_to(design)
+    return design
+
+
+def _inherited(fact: Fact, design: Design, new: Values, others: Sequence[Values]) -> Design:
+    known = {key: [values[key] for values in others if key in values] for key in new}
+    taken = {key: values[0] for key, values in known.items() if values and new[key] not in values}
+    if not taken:
+        return design
+    design = fact.write(design, taken)
+    return _with_continued_names(design, [key for key in new if not known[key]]) if fact is HOST_NAME else design
+
+
+def _with_continued_names(design: Design, node_ids: Sequence[str]) -> Design:
+    """Let the nodes that no other variant has continue the series of their site."""
+    for node in map(design.node, node_ids):
+        peers = design.nodes_in(node.site)
+        if (place := peers.index(node)) and HOST_NAME.is_default(design, node.id, node.name):
+            taken = [other.name for other in design.nodes if other.id != node.id]
+            design = HOST_NAME.write(design, {node.id: free_computer_name(peers[place - 1].name, taken)})
+    return design
+
+
+def _with_workload(design: Design, others: Sequence[Design]) -> Design:
+    loaded = [other for other in others if other.vms]
+    if not loaded or not can_hold_vms(design) or any(has_same_vms(design, other) for other in loaded):
+        return design
+    return with_workload_of(design, loaded[0])

@@ -1,0 +1,113 @@
+"""The one place where an edit of a fact reaches every variant that agreed on it (docs/requirements.md)."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.commands.importing import ImportDesign
+from designer.editing.layout.spacing import kept_apart
+from designer.editing.support.stale_scenarios import without_stale_scenarios
+from designer.editing.undo.command import Command, refusing
+from designer.editing.undo.macro import MacroCommand
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.requirements.differences import VMS
+from designer.requirements.fact import Fact
+from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
+from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
+from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
+
+
+@record
+class Revision:
+    """An edit from ``before`` to ``project``. Had it reached no other variant, it would have left ``alone``.
+
+    ``reached`` are the ids of those other variants, and ``facts`` the titles of what changed in them.
+    """
+
+    before: Project
+    alone: Project
+    project: Project
+    reached: tuple[str, ...] = ()
+    facts: tuple[Message, ...] = ()
+
+    def unshared(self) -> Project:
+        return self.alone
+
+
+@refusing
+def revise(project: Project, command: Command, shown: str = "", continued: Revision | None = None) -> Revision:
+    """Apply the command, share the facts that it changes, and keep the prices. Raises ``EditRefused``.
+
+    Where the variants differ, what is new follows the one ``shown``. A command that goes on with the revision
+    ``continued``, as while a number is typed, reaches the variants that agreed before that one.
+    """
+    before, start = (continued.before, continued.alone) if continued else (project, project)
+    alone = command.apply(start)
+    if len(alone.designs) > 1:
+        alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
+    sharing = _Sharing(before, alone)
+    reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
+    shared = without_stale_scenarios(alone, sharing.project) if reached else alone
+    return Revision(before, alone, shared, reached, tuple(sharing.titles.values()))
+
+
+def _brings_facts(command: Command) -> bool:
+    if isinstance(command, MacroCommand):
+        return any(map(_brings_facts, command.commands))
+    return isinstance(command, ImportDesign)
+
+
+def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bool) -> Project:
+    old = {design.id: design for design in before.designs}
+    known = sorted((design for design in after.designs if design.id in old), key=lambda design: design.id != shown)
+    for design in (design for design in after.designs if design is not old.get(design.id)):
+        others = [other for other in known if other.id != design.id]
+        if design.id in old:
+            changed = with_inherited_facts(old[design.id], design, others)
+        else:
+            changed = as_new_variant(design, others, keeps_stated=keeps_stated)
+        if changed is not design:
+            after = after.with_design(kept_apart(design, changed))
+    return after
+
+
+class _Sharing:
+    """Repeats each design's changes of facts in the others."""
+
+    def __init__(self, before: Project, after: Project) -> None:
+        self.project = after
+        self.titles: dict[str, Message] = {}
+        old = {design.id: design for design in before.designs}
+        for design in after.designs if len(after.designs) > 1 else ():
+            if old.get(design.id, design) is not design and not _swaps_sites(old[design.id], design):
+                self._share(old[design.id], design, [other.id for other in after.designs if other.id in old])
+
+    def _share(self, before: Design, after: Design, design_ids: list[str]) -> None:
+        changes = [(fact, old, new) for fact in FACTS if (old := fact.read(before)) != (new := fact.read(after))]
+        was_rebuilt, has_vms = is_rebuilt(before, after), can_hold_vms(before) and can_hold_vms(after)
+        vms = VmEdit(before, after if has_vms else before, () if was_rebuilt else VM_FACTS)
+        for other in (self.project.design(key) for key in design_ids if key != after.id):
+            design = vms.applied_to(other)
+            if design is not other:
+                self.titles[VMS] = msg("Workload")
+            for fact, old, new in () if was_rebuilt else changes:
+                own = fact.read(other)
+                agreed = {
+                    key: new[key] for key in new if key in old and key in own and own[key] == old[key] != new[key]
+                }
+                if fact is CONFIRMED:
+                    agreed = {key: agreed[key] for key in agreed if _agree(FACT_BY_ID[key], design, after)}
+                elif agreed:
+                    self.titles[fact.id] = fact.title
+                design = fact.write(design, agreed) if agreed else design
+            if design is not other:
+                self.project = self.project.with_design(kept_apart(other, design))
+
+
+def _agree(fact: Fact, design: Design, other: Design) -> bool:
+    return fact.read(design) == fact.read(other)
+
+
+def _swaps_sites(before: Design, after: Design) -> bool:
+    """Which site is the primary is a variant's choice, and renames no other variant's sites."""
+    roles = {site.id: site.role for site in before.sites}
+    return any(roles.get(site.id, site.role) is not site.role for site in after.sites)

@@ -1,0 +1,219 @@
+"""The table of the client's facts, from which sharing, the differences and the page all come. VMs are in ``vms``."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from operator import attrgetter
+from typing import Any
+
+from designer.base.texts import Decimal, Message, msg
+from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text
+from designer.editing.commands.distance import inter_site_links
+from designer.editing.commands.elements import renamed
+from designer.editing.commands.properties import replaced, with_setting
+from designer.editing.support.lookups import with_element
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
+from designer.model.defaults.names import ENGLISH_NAMES
+from designer.model.design import Design
+from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
+from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE
+from designer.model.site import Site
+from designer.model.write_load import change_text, entered_change_percent, throughput_text
+from designer.requirements.fact import Fact, Values
+
+
+def site_key(design: Design, site: Site) -> str:
+    """The racks of a campus cluster are not the sites of the other variants."""
+    is_rack = design.pool is not None and design.nodes_in(site.id)
+    return f"{site.role.value}-rack" if is_rack else site.role.value
+
+
+def _title(path: str) -> Message:
+    label = field_label(path.rpartition(".")[2])
+    return label if isinstance(label, Message) else msg("{name}", name=label)
+
+
+def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str, *usual: object) -> Fact:
+    """``usual`` are values that the program chooses, besides the field's default."""
+    value_in = attrgetter(path)
+    defaults = (value_in(ClusterSettings()), *usual)
+    return Fact(
+        fact_id,
+        _title(path),
+        lambda design: {"": value_in(design.cluster)},
+        lambda design, values: with_setting(design, path, values[""]),
+        text,
+        lambda _design, _key, value: value in defaults,
+    )
+
+
+def _demand(fact_id: str, path: str) -> Fact:
+    """The program drops such a target from a project in which no variant is stretched."""
+    fact = _setting(fact_id, path, _yes_or_no)
+    return replace(fact, is_default=lambda design, _key, value: value or not design.is_stretched)
+
+
+def _recovery(fact_id: str, title: Message, case: FailureCase, name: str) -> Fact:
+    def by_case(cluster: ClusterSettings) -> dict[FailureCase, RecoveryTargets]:
+        if not cluster.targets.covers_site_loss:
+            cluster = cluster.evolve(targets=cluster.targets.evolve(covers_site_loss=True))
+        return {each: cluster.recovery_targets(each) for each in FailureCase}
+
+    def write(design: Design, values: Values) -> Design:
+        targets = by_case(design.cluster)
+        targets[case] = replace(targets[case], **{name: values[""]})
+        return design.evolve(cluster=design.cluster.with_recovery_targets(*targets.values()))
+
+    return Fact(
+        fact_id,
+        title,
+        lambda design: {"": getattr(by_case(design.cluster)[case], name)},
+        write,
+        lambda time_s: exact_duration_text(microseconds(time_s)),
+        lambda _design, _key, value: value is None,
+    )
+
+
+def _with_fields(design: Design, name: str, by_id: Values) -> Design:
+    if name != "name":
+        changed = (replaced(design.by_id[key], name, value, design.name_of(key)) for key, value in by_id.items())
+        return with_element(design, *changed)
+    for key, value in by_id.items():
+        design = renamed(design, key, value)
+    return design
+
+
+def _of_sites(fact_id: str, title: Message, name: str) -> Fact:
+    def sites(design: Design) -> dict[str, Site]:
+        return {site_key(design, site): site for site in design.sites}
+
+    def is_default(design: Design, key: str, value: str) -> bool:
+        role = sites(design)[key].role
+        return value in {"", ENGLISH_NAMES.site(role), ENGLISH_NAMES.rack(role)}
+
+    return Fact(
+        fact_id,
+        title,
+        lambda design: {key: getattr(site, name) for key, site in sites(design).items()},
+        lambda design, values: _with_fields(design, name, {sites(design)[key].id: values[key] for key in values}),
+        is_default=is_default,
+        subject=lambda design, key: name_of_choice(sites(design)[key].role),
+    )
+
+
+def _of_networks(fact_id: str, name: str) -> Fact:
+    return Fact(
+        fact_id,
+        _title(name),
+        lambda design: {network.id: getattr(network, name) for network in design.networks},
+        lambda design, values: _with_fields(design, name, values),
+        is_optional=True,
+    )
+
+
+def _distance(design: Design) -> Values:
+    """Routes may differ in length; the longest counts."""
+    links = inter_site_links(design)
+    return {"": max(link.distance_km for link in links)} if links else {}
+
+
+def _with_distance(design: Design, values: Values) -> Design:
+    return _with_fields(design, "distance_km", {link.id: values[""] for link in inter_site_links(design)})
+
+
+def _with_host_names(design: Design, names: Values) -> Design:
+    """Leave out a name that another node has."""
+    taken = {node.name.casefold() for node in design.nodes if node.id not in names}
+    return _with_fields(design, "name", {key: name for key, name in names.items() if name.casefold() not in taken})
+
+
+def _with_change_rate(design: Design, values: Values) -> Design:
+    design = with_setting(design, "replica.change_percent", None) if design.replica else design
+    return with_setting(design, "change_percent", values[""])
+
+
+def _with_confirmed(design: Design, values: Values) -> Design:
+    marks = dict.fromkeys(design.cluster.requirements.confirmed, True) | dict(values)
+    return with_setting(design, "requirements.confirmed", sorted(key for key in marks if marks[key]))
+
+
+def _yes_or_no(value: object) -> Message:
+    return msg("yes") if value else msg("no")
+
+
+def _number(value: float) -> Message:
+    return msg("{value}", value=Decimal(value, 6, keep_zeros=False))
+
+
+GROWTH = _setting("growth", "requirements.workload_growth_percent", percent_text, USUAL_GROWTH_PERCENT)
+VCPU_RATIO = _setting("vcpu-ratio", "requirements.vcpus_per_core", _number, USUAL_VCPUS_PER_CORE)
+HEADROOM = _setting("headroom", "targets.headroom_percent", percent_text)
+CHANGE_RATE = Fact(
+    "change-rate",
+    _title("change_percent"),
+    lambda design: {"": entered_change_percent(design)},
+    _with_change_rate,
+    change_text,
+    is_listed=False,
+)
+HOST_PEAK = replace(_setting("host-peak", "host_peak_mib_s", throughput_text), is_listed=False)
+
+RTO = _recovery("rto", msg("RTO for a failed component"), FailureCase.COMPONENT, "rto_s")
+RPO = _recovery("rpo", msg("RPO for a failed component"), FailureCase.COMPONENT, "rpo_s")
+SITE_RTO = _recovery("site-rto", _title("site_recovery_s"), FailureCase.SITE, "rto_s")
+SITE_RPO = _recovery("site-rpo", _title("site_data_loss_s"), FailureCase.SITE, "rpo_s")
+AUTOMATIC_RECOVERY = _demand("automatic-recovery", "targets.automatic_recovery")
+AUTOMATIC_SITE_RECOVERY = _demand("automatic-site-recovery", "quorum.automatic_failover_wanted")
+COVERS_SITE_LOSS = _demand("site-loss", "targets.covers_site_loss")
+RESTART_ON_SITE = _demand("restart-on-site", "targets.restart_on_site")
+AVAILABILITY = _setting(
+    "availability", "targets.availability_percent", lambda share: msg("{value}\u00a0%", value=_number(share))
+)
+BLACKOUT = _setting("blackout", "targets.blackout_ms", lambda time_ms: exact_duration_text(1000 * time_ms))
+WRITE_LATENCY = _setting("write-latency", "targets.write_ms", lambda time_ms: milliseconds_text(round(1000 * time_ms)))
+
+SITE_NAME = _of_sites("site-name", msg("Site name"), "name")
+SITE_PLACE = _of_sites("site-place", _title("place"), "place")
+DISTANCE = Fact(
+    "distance",
+    _title("distance_km"),
+    _distance,
+    _with_distance,
+    lambda km: msg("{value}\u00a0km", value=km) if km else msg("not set"),
+)
+
+DOMAIN = _setting("domain", "requirements.domain")
+DNS = _setting("dns-servers", "requirements.dns_servers")
+NAME_SERVICES = _setting("name-services-outside", "name_services_outside", _yes_or_no)
+CLUSTER_NAME = replace(_setting("cluster-name", "name"), title=msg("Cluster name"))
+HOST_NAME = Fact(
+    "host-name",
+    msg("Host name"),
+    lambda design: {node.id: node.name for node in design.nodes},
+    _with_host_names,
+    is_default=lambda _design, key, name: name == key.upper(),
+    subject=lambda design, key: design.name_of(design.node(key).site),
+)
+VLAN = _of_networks("vlan", "vlan")
+SUBNET = _of_networks("subnet", "subnet")
+SECONDARY_SUBNET = _of_networks("secondary-subnet", "secondary_subnet")
+GATEWAY = _of_networks("gateway", "gateway_address")
+
+CONFIRMED = Fact(
+    "confirmed",
+    _title("confirmed"),
+    lambda design: {fact.id: fact.id in design.cluster.requirements.confirmed for fact in (*SIZING, *TARGETS)},
+    _with_confirmed,
+    is_listed=False,
+)
+
+SIZING = (GROWTH, VCPU_RATIO, HEADROOM)
+TARGETS = (
+    RTO, RPO, AUTOMATIC_RECOVERY, RESTART_ON_SITE, COVERS_SITE_LOSS, SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY,
+    AVAILABILITY, BLACKOUT, WRITE_LATENCY,
+)  # fmt: skip
+FACTS = (
+    *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, DISTANCE, SITE_NAME, SITE_PLACE,
+    DOMAIN, DNS, NAME_SERVICES, CLUSTER_NAME, HOST_NAME, VLAN, SUBNET, SECONDARY_SUBNET, GATEWAY, CONFIRMED,
+)  # fmt: skip
+FACT_BY_ID = {fact.id: fact for fact in FACTS}

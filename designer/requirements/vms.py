@@ -1,0 +1,150 @@
+"""The VMs as a fact. Variants know the same VM by its name; where it runs and its volumes are each variant's own."""
+
+from collections.abc import Iterable, Sequence
+from operator import attrgetter
+
+from designer.editing.support.lookups import with_element
+from designer.editing.support.removal import without
+from designer.model.design import Design, Element
+from designer.model.site import SiteRole
+from designer.model.workload import ResourceGroup, VirtualMachine, VmMemory
+from designer.planning.carried_writes import with_writes_of
+from designer.requirements.vm_placement import with_new_vms
+
+_SOLUTION = {"id", "node", "luns", "migration_networks", "replicated", "replica_interval_s", "replica_history_h"}
+VM_FACTS = tuple(name for name in VirtualMachine.model_fields if name not in _SOLUTION)
+_facts_of = attrgetter(*VM_FACTS)
+
+VmKey = tuple[str, int]
+
+
+def by_name(vms: Iterable[VirtualMachine]) -> dict[VmKey, VirtualMachine]:
+    """Key the VMs by name, ignoring case; VMs of one name are numbered."""
+    seen: dict[str, int] = {}
+    keyed = {}
+    for vm in vms:
+        name = vm.name.casefold()
+        seen[name] = number = seen.get(name, 0) + 1
+        keyed[name, number] = vm
+    return keyed
+
+
+def differs(vm: VirtualMachine, other: VirtualMachine) -> bool:
+    return bool(_facts_of(vm) != _facts_of(other))
+
+
+def can_hold_vms(design: Design) -> bool:
+    """A variant that is being drawn gets the VMs with the first node of its primary site."""
+    return bool(design.vms or design.node_count(SiteRole.PRIMARY))
+
+
+def memory_size_mib(memory: VmMemory) -> int:
+    """Return what the guest uses. Whether it gets that as static or Dynamic Memory is the variant's choice."""
+    return (memory.is_dynamic and memory.demand_mib) or memory.startup_mib
+
+
+def with_memory_size(memory: VmMemory, size_mib: int) -> VmMemory:
+    if size_mib == memory_size_mib(memory):
+        return memory
+    if not memory.is_dynamic:
+        return memory.evolve(startup_mib=max(size_mib, 8))
+    return memory.evolve(demand_mib=size_mib, maximum_mib=max(memory.largest_mib, size_mib))
+
+
+def with_vms(
+    design: Design, vms: Sequence[VirtualMachine], groups: Sequence[ResourceGroup] = (), source: Design | None = None
+) -> Design:
+    """Give a design with nodes exactly these VMs. Known ones keep their id, node, volumes, owners and kind of memory.
+
+    ``groups`` hold the settings for new ones, and ``source`` is the design that they come from, if any.
+    """
+    known, wanted = by_name(design.vms), by_name(vms)
+    changed = [_with_facts(known[key], vm) for key, vm in wanted.items() if key in known]
+    design = without(_with_changed(design, changed), tuple(vm.id for key, vm in known.items() if key not in wanted))
+    return with_new_vms(design, [vm for key, vm in wanted.items() if key not in known], groups, source)
+
+
+def with_workload_of(design: Design, source: Design) -> Design:
+    """Give a design with nodes the VMs of another, and what they write there."""
+    return _with_writes(with_vms(design, source.vms, source.groups, source), source)
+
+
+class VmEdit:
+    """What an edit of one design did to these ``fields`` of its VMs, and which VMs it added and removed."""
+
+    def __init__(self, before: Design, after: Design, fields: Sequence[str] = VM_FACTS) -> None:
+        self._before, self._after, self._fields = before, after, fields
+        old, new = ({vm.id: vm for vm in side.vms if before.vms is not after.vms} for side in (before, after))
+        self._added = [vm for key, vm in new.items() if key not in old]
+        self._removed = [key for key in old if key not in new]
+        self._changed = [
+            (old[key], vm) for key, vm in new.items() if old.get(key, vm) is not vm and differs(old[key], vm)
+        ]
+        self._sets_volume_writes = "write_mib_s" in fields and _sets_volume_writes(before, after)
+
+    def applied_to(self, design: Design) -> Design:
+        """Repeat each change where the design agreed. A design with none of these VMs is about another workload."""
+        if not (self._added or self._removed or self._changed or self._sets_volume_writes):
+            return design
+        known = by_name(design.vms)
+        twins = {vm.id: known[key] for key, vm in by_name(self._before.vms).items() if key in known}
+        if not can_hold_vms(design) or (not twins and (known or self._before.vms)):
+            return design
+        is_same_load = self._sets_volume_writes and _with_writes(design, self._before) == design
+        changed = [self._followed(twins[old.id], old, new) for old, new in self._changed if old.id in twins]
+        design = without(_with_changed(design, changed), tuple(twins[key].id for key in self._removed if key in twins))
+        if self._added:
+            present = by_name(design.vms)
+            lacking = {vm.id for key, vm in by_name(self._after.vms).items() if key not in present}
+            design = with_new_vms(
+                design, [vm for vm in self._added if vm.id in lacking], self._after.groups, self._after
+            )
+        return _with_writes(design, self._after) if is_same_load else design
+
+    def _followed(self, twin: VirtualMachine, old: VirtualMachine, new: VirtualMachine) -> VirtualMachine:
+        names = [name for name in self._fields if name != "memory" and getattr(twin, name) == getattr(old, name)]
+        if "memory" in self._fields:
+            twin = twin.evolve(memory=_followed_memory(twin.memory, old.memory, new.memory))
+        return twin.with_fields_of(new, names)
+
+
+def _followed_memory(own: VmMemory, old: VmMemory, new: VmMemory) -> VmMemory:
+    """Settings of Dynamic Memory reach only the variants that had the same ones."""
+    if old.kind is not new.kind:
+        return own
+    if own == old:
+        return new
+    is_resized = not new.is_dynamic or (new.demand_mib and new.demand_mib != old.demand_mib)
+    is_agreed = memory_size_mib(own) == memory_size_mib(old)
+    return with_memory_size(own, memory_size_mib(new)) if is_resized and is_agreed else own
+
+
+def _with_facts(vm: VirtualMachine, model: VirtualMachine) -> VirtualMachine:
+    changed = vm.with_fields_of(model, VM_FACTS)
+    if vm.memory.kind is model.memory.kind:
+        return changed
+    return changed.evolve(memory=with_memory_size(vm.memory, memory_size_mib(model.memory)))
+
+
+def _with_changed(design: Design, vms: Iterable[VirtualMachine]) -> Design:
+    """Replace the VMs; a group that is named after its VM is renamed with it."""
+    changed: list[Element] = []
+    for vm in vms:
+        old, group = design.vm(vm.id), design.group_of(vm.id)
+        changed += [vm] if vm != old else []
+        changed += [group.evolve(name=vm.name)] if group and group.name == old.name != vm.name else []
+    return with_element(design, *changed) if changed else design
+
+
+def _sets_volume_writes(before: Design, after: Design) -> bool:
+    rates = attrgetter("write_mib_s", "peak_write_mib_s")
+    old = {lun.id: lun for lun in before.luns if before.luns is not after.luns}
+    return any(rates(lun) != rates(old[lun.id]) for lun in after.luns if lun.id in old)
+
+
+def _with_writes(design: Design, source: Design) -> Design:
+    """Carry the writes over, if the source has all of the design's VMs."""
+    theirs, own = by_name(source.vms), by_name(design.vms)
+    if not own.keys() <= theirs.keys():
+        return design
+    return with_writes_of(design, source, {vm.id: theirs[key].id for key, vm in own.items()})
