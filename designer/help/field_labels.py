@@ -269,6 +269,7 @@ _LABELS: dict[str, Message] = {
     "preferred_owners": msg("Preferred owners"),
     "preferred_site": msg("Preferred site"),
     "preset": msg("Preset"),
+    "carried_from": msg("Price entered for"),
     "price": msg("Price"),
     "prices": msg("Prices"),
     "priorities": msg("Priorities"),

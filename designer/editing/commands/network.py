@@ -5,7 +5,7 @@ from collections.abc import Callable
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.layout_effects import with_carried_prices, with_carried_scenarios
+from designer.editing.support.layout_effects import with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.support.stale_scenarios import without_stale_scenarios
@@ -77,4 +77,4 @@ class SetReplicationCarrier(DesignCommand):
 
 def _recabled(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
     before, changed = project.design(design_id), without_stale_scenarios(project, in_design(project, design_id, change))
-    return with_carried_scenarios(with_carried_prices(changed, before), before)
+    return with_carried_scenarios(changed, before)

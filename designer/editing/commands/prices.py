@@ -35,12 +35,28 @@ class SetPrices(BaseCommand):
         for change in self.changes:
             amount = change.price.once if change.is_licence_sum else None
             for place in change.replaces:
-                changed = changed.with_design(_with_stored(changed.design(place.design), place, amount))
+                changed = changed.with_design(with_stored_price(changed.design(place.design), place, amount))
             if not change.is_licence_sum:
                 prices = prices.with_price(change.kind, change.price)
         if prices != project.prices:
             changed = changed.evolve(prices=_with_shared_terms(prices, project))
         return project if changed == project else changed
+
+
+@record
+class ConfirmPrices(BaseCommand):
+    """Accept the prices that these kinds of parts kept when they changed."""
+
+    kinds: tuple[str, ...]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Confirm prices")
+
+    def apply(self, project: Project) -> Project:
+        prices = project.prices
+        for kind in self.kinds:
+            prices = prices.with_price(kind, prices.price_of(kind))
+        return _with_prices(project, prices)
 
 
 @record
@@ -90,22 +106,7 @@ class MarkExamplePrices(BaseCommand):
         return _with_prices(project, project.prices.evolve(is_example=self.is_example))
 
 
-def _with_prices(project: Project, prices: PriceList) -> Project:
-    return project if prices == project.prices else project.evolve(prices=prices)
-
-
-def _with_shared_terms(prices: PriceList, project: Project) -> PriceList:
-    """Adopt the currency and the period on which the designs agree, so that they hold for later designs too."""
-    currencies = {design.cluster.costs.currency for design in project.designs} - {""}
-    periods = {design.cluster.costs.years for design in project.designs}
-    if prices.currency is None and len(currencies) == 1:
-        prices = prices.evolve(currency=currencies.pop())
-    if prices.years is None and len(periods) == 1:
-        prices = prices.evolve(years=periods.pop())
-    return prices
-
-
-def _with_stored(design: Design, place: StoredPrice, amount: float | None) -> Design:
+def with_stored_price(design: Design, place: StoredPrice, amount: float | None) -> Design:
     """Write the amount to a cost setting, or clear the prices of elements."""
     if place.setting is not None:
         return design.evolve(
@@ -119,3 +120,18 @@ def _with_stored(design: Design, place: StoredPrice, amount: float | None) -> De
             for name, fields in cleared.items()
         }
     )
+
+
+def _with_prices(project: Project, prices: PriceList) -> Project:
+    return project if prices == project.prices else project.evolve(prices=prices)
+
+
+def _with_shared_terms(prices: PriceList, project: Project) -> PriceList:
+    """Adopt the currency and the period on which the designs agree, so that they hold for later designs too."""
+    currencies = {design.cluster.costs.currency for design in project.designs} - {""}
+    periods = {design.cluster.costs.years for design in project.designs}
+    if prices.currency is None and len(currencies) == 1:
+        prices = prices.evolve(currency=currencies.pop())
+    if prices.years is None and len(periods) == 1:
+        prices = prices.evolve(years=periods.pop())
+    return prices

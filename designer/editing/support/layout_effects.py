@@ -1,4 +1,4 @@
-"""Let a project's prices and saved scenarios keep their meaning when a design gets another network layout."""
+"""Let a project's saved scenarios keep their meaning when a design gets another network layout."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -7,18 +7,8 @@ from designer.base.ids import next_id
 from designer.editing.support.stale_scenarios import fits
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.project_data.part_kinds import server_kind, switch_kind
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target, parse_target
-
-
-def with_carried_prices(project: Project, before: Design) -> Project:
-    """List each server and switch at the price that it had in ``before``, unless its new kind has one."""
-    prices, old_kinds = project.prices, _kinds(before)
-    for key, kind in _kinds(project.design(before.id)).items():
-        if key in old_kinds and not prices.price_of(kind).is_entered:
-            prices = prices.with_price(kind, project.prices.price_of(old_kinds[key]))
-    return project if prices == project.prices else project.evolve(prices=prices)
 
 
 def with_carried_scenarios(project: Project, before: Design) -> Project:
@@ -50,11 +40,6 @@ def with_carried_scenarios(project: Project, before: Design) -> Project:
 
     scenarios = tuple(new for scenario in project.scenarios for new in carried(scenario))
     return project if scenarios == project.scenarios else project.evolve(scenarios=scenarios)
-
-
-def _kinds(design: Design) -> dict[str, str]:
-    servers = {node.id: server_kind(design, node) for node in design.nodes}
-    return servers | {switch.id: switch_kind(switch) for switch in design.switches}
 
 
 def _on_both(action: Action, design: Design, twins: Mapping[str, str]) -> Action:

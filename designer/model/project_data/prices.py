@@ -26,10 +26,14 @@ class Price(Frozen):
 
 
 class ListedPrice(Frozen):
-    """The price of a kind of part. ``kind`` spells out its specification, such as ``licence/SRDF/S/array``."""
+    """The price of a kind of part. ``kind`` spells out its specification, such as ``licence/SRDF/S/array``.
+
+    A price that is to be checked was entered for the kind ``carried_from``. It is empty where the elements store it.
+    """
 
     kind: str = Field(min_length=1, max_length=2000)
     price: Price
+    carried_from: str | None = Field(default=None, min_length=1, max_length=2000)
 
 
 class PriceList(Frozen):
@@ -46,8 +50,11 @@ class PriceList(Frozen):
     def price_of(self, kind: str) -> Price:
         return next((item.price for item in self.items if item.kind == kind), NO_PRICE)
 
+    def carried_from(self, kind: str) -> str | None:
+        return next((item.carried_from for item in self.items if item.kind == kind), None)
+
     def with_price(self, kind: str, price: Price) -> "PriceList":
-        """Return a copy with this price; an empty price is not stored."""
+        """Return a copy with this price, confirmed; an empty price is not stored."""
         items = [item for item in self.items if item.kind != kind]
         if price.is_entered:
             items.append(ListedPrice(kind=kind, price=price))

@@ -13,6 +13,7 @@ from designer.model.project_data.prices import Price
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
+from designer.requirements.revision import revise
 from tests.support.designs import changed_all, with_settings
 from tests.support.switched import on_iscsi, replicating_over_route_a, switched
 
@@ -140,7 +141,7 @@ def test_a_server_is_bought_with_its_physical_ports_and_not_its_virtual_adapters
 def test_servers_keep_their_price_when_a_layout_changes_their_ports():
     project = enter(variants(), "server", 10_000.0)
 
-    changed = SetNetworkLayout(project.designs[0].id, NetworkLayout.SEPARATE_ALL).apply(project)
+    changed = revise(project, SetNetworkLayout(project.designs[0].id, NetworkLayout.SEPARATE_ALL)).project
 
     assert totals(changed) == [4 * 10_000, 6 * 10_000]
 
@@ -150,7 +151,7 @@ def test_a_layout_does_not_overwrite_the_price_of_its_servers():
     design_id = project.designs[0].id
     project = enter(SetNetworkLayout(design_id, NetworkLayout.CONVERGED).apply(project), "server", 10_000.0)
 
-    assert totals(SetNetworkLayout(design_id, NetworkLayout.SEPARATE_ALL).apply(project)) == [4 * 12_000]
+    assert totals(revise(project, SetNetworkLayout(design_id, NetworkLayout.SEPARATE_ALL)).project) == [4 * 12_000]
 
 
 def counts_of(design, group: PartGroup) -> list[tuple[str, int]]:

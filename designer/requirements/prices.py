@@ -1,0 +1,107 @@
+"""A part whose specification changes keeps its price, marked to be checked (docs/prices.md)."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from operator import attrgetter, is_
+
+from designer.analysis.bom.costs import cost_terms, unit_price
+from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, parts_of
+from designer.base.memoize import memoize
+from designer.editing.commands.prices import with_stored_price
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.project_data.prices import MOST_PRICE, NO_PRICE, ListedPrice, Price, PriceList, StoredPrice
+
+_NOT_BOUGHT = {"label", "description", "vms", "groups", "notes", "waivers", "layout"}
+_equipment = attrgetter(*(name for name in Design.model_fields if name not in _NOT_BOUGHT))
+_parts = memoize(same=is_)(parts_of)
+
+
+def with_kept_prices(before: Project, after: Project) -> Project:
+    """Carry prices to the kinds that an edit made, and drop the carried prices that nothing uses any more."""
+    if not before.prices.items and not any(map(_stores_prices, before.designs)):
+        return after
+    old = {design.id: design for design in before.designs}
+    changed = [design for design in after.designs if _may_differ(old.get(design.id), design, before.prices)]
+    if not changed and len(before.designs) == len(after.designs):
+        return after
+    listed = {item.kind: item for item in after.prices.items}
+    carried: list[ListedPrice] = []
+    for design in changed:
+        for former, part in _successions(before, old.get(design.id), design):
+            is_stored = part.own_price.is_entered
+            if is_stored and part.own_price != former.own_price:
+                continue
+            origin = before.prices.carried_from(former.kind)
+            has_own = after.prices.price_of(part.kind).is_entered and not after.prices.carried_from(part.kind)
+            if is_stored and has_own and origin != part.kind:
+                place, is_stored = StoredPrice(design.id, part.subjects), False
+                after = after.with_design(with_stored_price(after.design(design.id), place, None))
+            if former.own_price.is_entered and not is_stored and design.id in old:  # for the way back
+                listed.setdefault(kind := origin or former.kind, ListedPrice(kind=kind, price=former.own_price))
+            price = _per_unit(unit_price(former, before.prices), former, part)
+            if price.is_entered and origin != part.kind:
+                price = NO_PRICE if is_stored else price
+                carried.append(ListedPrice(kind=part.kind, price=price, carried_from=origin or former.kind))
+    for item in sorted(carried, key=lambda item: -item.price.over(cost_terms(changed[0], after.prices)[1])):
+        if item.kind not in listed or not listed[item.kind].price.is_entered:
+            listed[item.kind] = item
+    used = _kinds(after.designs) if any(item.carried_from for item in listed.values()) else set()
+    items = tuple(item for kind, item in sorted(listed.items()) if kind in used or not item.carried_from)
+    return after if set(items) == set(after.prices.items) else after.evolve(prices=after.prices.evolve(items=items))
+
+
+def _stores_prices(design: Design) -> bool:
+    links = design.replication_links + design.network_links
+    return any(link.cost_per_year is not None for link in links) or any(
+        element.cost is not None for element in design.nodes + design.arrays + design.switches + links
+    )
+
+
+def _may_differ(old: Design | None, design: Design, prices: PriceList) -> bool:
+    """Of all parts, only a single host's own disks follow the VMs."""
+    if old is None or _equipment(old) != _equipment(design):
+        return True
+    return any(item.kind.startswith(OWN_DISKS) for item in prices.items) and old.vms != design.vms
+
+
+def _successions(before: Project, old: Design | None, design: Design) -> Iterator[tuple[BomItem, BomItem]]:
+    """Pair each changed part with those that it replaces. A new variant follows the one that is most like it."""
+    kinds = _kinds((design,))
+    sources = [old] if old else sorted(before.designs, key=lambda other: -len(kinds & _kinds((other,))))
+    known, by_source = _kinds(sources), [*map(_parts, sources)]
+    for part in (part for part in _parts(design) if part.setting is None and (old or part.kind not in known)):
+        alike = ([other for other in parts if _purpose(other.kind) == _purpose(part.kind)] for parts in by_source)
+        related: Sequence[BomItem] = next(filter(None, alike), None) or _removed_earlier(before, part)
+        formers = [other for other in related if set(other.subjects) & set(part.subjects)]
+        if not formers and part.kind not in known:
+            formers = [other for other in related if other.kind not in kinds]
+        yield from ((former, part) for former in formers if former.kind != part.kind)
+
+
+def _removed_earlier(project: Project, part: BomItem) -> list[BomItem]:
+    """An array or link that one product does without may come back with another, at a new size or distance."""
+    if part.group not in {PartGroup.ARRAYS, PartGroup.LINKS}:
+        return []
+    kinds = {item.kind for item in project.prices.items if _purpose(item.kind) == _purpose(part.kind)}
+    return [BomItem(kind, part.group, part.title, part.count) for kind in sorted(kinds - _kinds(project.designs))]
+
+
+def _kinds(designs: Iterable[Design]) -> set[str]:
+    return {part.kind for design in designs for part in _parts(design)}
+
+
+def _purpose(kind: str) -> tuple[str, ...]:
+    """Licences other than Windows differ by their unit: Cluster Enabler's is the server, replication's the array."""
+    head, *details = kind.split("/")
+    return (head, details[-1]) if head == "licence" and not details[0].startswith("Windows") else (head,)
+
+
+def _per_unit(price: Price, former: BomItem, part: BomItem) -> Price:
+    """Keep the total of a licence that is now sold by another unit."""
+    if part.group is not PartGroup.LICENCES or former.kind.split("/")[-1] == part.kind.split("/")[-1]:
+        return price
+    once, yearly = (
+        amount and min(round(amount * former.count / part.count, 2), MOST_PRICE)
+        for amount in (price.once, price.yearly)
+    )
+    return Price(once=once, yearly=yearly)
