@@ -339,6 +339,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "analysis.design_cache": {"once": "compat.retired:once", "once_ignoring": "compat.retired:once_ignoring"},
     "analysis.figures.memory": {"Ease": "PressureLevel"},
     "analysis.figures.replication_link": {
+        "required_mbit": "planning.sizing.link_need:required_mbit",
         "LineLoad": "LinkLoad",
         "average_mib_s": "compat.retired:entered_mib_s",
         "line_loads": "link_loads",

@@ -33,3 +33,7 @@ class Requirements(Frozen):
     domain: DomainText = ""
     dns_servers: AddressText = ""
     confirmed: tuple[str, ...] = Field(default=(), max_length=100)
+
+    def growth_or(self, percent: int) -> int:
+        """Return the stored growth, or ``percent`` where there is none."""
+        return percent if self.workload_growth_percent is None else self.workload_growth_percent

@@ -23,7 +23,7 @@ PEAK_FACTOR = 3
 PEAK_S = 3600
 GROWTH_PERCENT = 30
 USABLE_PERCENT = 80
-"""Assumptions: the peak's height and length, growth, and the link's usable share."""
+"""Assumptions: the peak's height and length, growth where none is stored, and the link's usable share."""
 
 LOG_LIMIT_PERCENT = 50
 """A VM must be resynchronized once its log passes this share of its disks (S274)."""
@@ -46,6 +46,7 @@ class ReplicaLoad:
     link_mbit: float
     interval_s: int = 300
     peak_factor: float = PEAK_FACTOR
+    growth_percent: int = GROWTH_PERCENT
 
     @property
     def mean_mbit(self) -> float:
@@ -58,7 +59,7 @@ class ReplicaLoad:
     @property
     def needed_mbit(self) -> int:
         """The link that carries the peak after growth."""
-        return ceil(self.peak_mbit * (100 + GROWTH_PERCENT) / USABLE_PERCENT)
+        return ceil(self.peak_mbit * (100 + self.growth_percent) / USABLE_PERCENT)
 
     @property
     def usable_mbit(self) -> float:
@@ -124,6 +125,7 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
         replica_mbit(design),
         max(vms_by_interval(design)),
         max(round(writes.peak_mib_s / average, 12), 1) if gib else PEAK_FACTOR,
+        design.cluster.requirements.growth_or(GROWTH_PERCENT),
     )
 
 

@@ -9,7 +9,6 @@ from designer.analysis.figures.replication_link import (
     LinkLoad,
     estimated_rate_text,
     link_loads,
-    rack_links,
     rack_loads,
     synchronous_links,
     write_budget,
@@ -22,8 +21,9 @@ from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
+from designer.planning.sizing.link_need import rack_links
 from designer.replica.links import replica_links
-from designer.replica.sizing import FIRST_COPY_NOTE, GROWTH_PERCENT, USABLE_PERCENT, replica_load
+from designer.replica.sizing import FIRST_COPY_NOTE, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 
@@ -69,7 +69,7 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         change=percent_text(load.change_percent, 1),
         mean=two_digits(load.mean_mbit),
         peak=Decimal(load.peak_factor, 1, keep_zeros=False),
-        growth=percent_text(GROWTH_PERCENT),
+        growth=percent_text(load.growth_percent),
         usable=percent_text(USABLE_PERCENT),
     )
     logs = msg(

@@ -7,22 +7,20 @@ from collections.abc import Sequence
 from math import ceil
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
 from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, US_PER_S, duration_text, milliseconds_text, rate_text
+from designer.base.units import MIB_PER_GIB, US_PER_S, duration_text, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
+from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
-from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteLoad, WriteRate, change_text, write_load
+from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteRate, change_text, write_load
+from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
+from designer.planning.sizing.link_need import bandwidth_need, megabits, rack_links
 from designer.storage.racks import spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
-
-_BITS_PER_MEGABIT = 1_000_000
-
 
 # --- Formulas ---------------------------------------------------------------------------------------------------------
 
@@ -30,13 +28,6 @@ _BITS_PER_MEGABIT = 1_000_000
 def serialization_ms(kib: float, rate_mbit: float) -> float:
     """Return the serialization delay of ``kib`` at ``rate_mbit`` with 8b/10b encoding."""
     return kib * 1024 * limits.LINE_BITS_PER_BYTE.value / (rate_mbit * 1000)
-
-
-def required_mbit(
-    peak_mb_s: float, *, growth: float, safety: float, utilisation: float, compression: float = 1.0
-) -> float:
-    """Return the bandwidth for writes of ``peak_mb_s`` (10⁶ bytes/s); margins are fractions, 0.3 for 30 % (S58)."""
-    return peak_mb_s * 8 * (1 + growth) * (1 + safety) / (utilisation * compression)
 
 
 def resync_s(changed_gb: float, *, rate_mbit: float, live_mbit: float) -> float | None:
@@ -238,21 +229,6 @@ def link_loads(design: Design) -> tuple[LinkLoad, ...]:
     return tuple(_load(design, arrays, links, luns) for arrays, links, luns in joined if links)
 
 
-def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
-    """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
-    racks = {node.site for node in design.nodes if node.drives} if spans_racks(design) else set()
-    storage = {network.id for network in design.networks if NetworkRole.STORAGE in network.roles}
-    return tuple(
-        ReplicationLink(
-            **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),
-            paths=1,
-            protocol=LinkProtocol.SMB,
-        )
-        for link in design.network_links
-        if {link.a, link.b} <= racks and not (storage and link.networks and storage.isdisjoint(link.networks))
-    )
-
-
 def rack_loads(design: Design) -> tuple[LinkLoad, ...]:
     """Return the load between the racks of a pool, if any. Each write is sent once for each copy in the other rack."""
     links = rack_links(design)
@@ -274,27 +250,26 @@ def _load(
     writes = write_load(design)
     rates, whole = {lun.id: writes.of_luns((lun,)) for lun in luns}, writes.of_luns(luns)
     unmeasured = tuple(lun.id for lun in luns if rates[lun.id].is_assumed)
-    average, assumed = copies * _megabits(whole.average_mib_s), copies * _megabits(whole.assumed_mib_s)
-    peak = copies * _megabits(_sizing_mib_s(writes, luns))
+    average, assumed = copies * megabits(whole.average_mib_s), copies * megabits(whole.assumed_mib_s)
+    need = bandwidth_need(design, links, luns, copies)
     compression = min(link.compression for link in links)
     capacity = sum(_carried_mbit(design, link) for link in links)
     outage_s = limits.OUTAGE_S.value
     changed_gb = copies * sum(_changed_gb(lun, rates[lun.id], outage_s) for lun in luns)
-    whole_gb = copies * _megabits(sum(lun.r1.size_gib for lun in luns) * MIB_PER_GIB) / 8000
+    whole_gb = copies * megabits(sum(lun.r1.size_gib for lun in luns) * MIB_PER_GIB) / 8000
 
     def copy_s(gigabytes: float, writes_mbit: float) -> float | None:
         return resync_s(gigabytes / compression, rate_mbit=capacity, live_mbit=writes_mbit / compression)
 
-    required = max(_required(link, peak) for link in links)
-    far = _far_load(design, links, luns, required)
+    far = _far_load(design, links, luns, need.far_worst)
     shared = far if far and far.is_shared and far.capacity_mbit <= capacity else None
     return LinkLoad(
         arrays=arrays,
         links=tuple(link.id for link in links),
         unmeasured=unmeasured,
         average_mbit=average / compression,
-        peak_mbit=peak / compression,
-        required_mbit=shared.required_mbit if shared else required,
+        peak_mbit=need.peak / compression,
+        required_mbit=shared.required_mbit if shared else need.replication,
         capacity_mbit=capacity,
         surviving_mbit=capacity - _largest_path_mbit(design, links),
         changed_gb=changed_gb,
@@ -302,26 +277,17 @@ def _load(
         full_copy_s=copy_s(whole_gb, average),
         idle_copy_s=copy_s(whole_gb, 0.0),
         assumed_mbit=assumed / compression,
-        replication_required_mbit=required,
-        normal_required_mbit=required + (_uncompressed(links, shared.normal_mbit) if shared else 0.0),
+        replication_required_mbit=need.replication,
+        normal_required_mbit=need.far_normal if shared else need.replication,
         far=far,
     )
 
 
-def _far_load(
-    design: Design, links: Sequence[ReplicationLink], luns: Sequence[LunPair], replication_mbit: float
-) -> FarLoad | None:
-    """Replication stops with an array, so it adds to normal operation only."""
+def _far_load(design: Design, links: Sequence[ReplicationLink], luns: Sequence[LunPair], mbit: float) -> FarLoad | None:
     if not design.switches or (rates := far_io_mib_s(design, luns)) is None:
         return None
-    (capacity, is_shared), (normal, lost) = far_bandwidth(design, links), map(_megabits, rates)
-    required = max(_uncompressed(links, normal) + (replication_mbit if is_shared else 0), _uncompressed(links, lost))
-    return FarLoad(normal, lost, required, capacity, is_shared) if capacity else None
-
-
-def _uncompressed(links: Sequence[ReplicationLink], peak_mbit: float) -> float:
-    """Return the bandwidth for host I/O, with the margins of the replication links."""
-    return max(_required(link, peak_mbit) * link.compression for link in links)
+    (capacity, is_shared), (normal, lost) = far_bandwidth(design, links), map(megabits, rates)
+    return FarLoad(normal, lost, mbit, capacity, is_shared) if capacity else None
 
 
 def full_copy_text(design: Design, load: LinkLoad) -> Message:
@@ -340,31 +306,10 @@ def full_copy_text(design: Design, load: LinkLoad) -> Message:
     return sentences(idle, loaded)
 
 
-def _sizing_mib_s(writes: WriteLoad, luns: Sequence[LunPair]) -> float:
-    """Return the write rate to size a link for: the peak if synchronous, the average if asynchronous."""
-    lagging = writes.of_luns(lun for lun in luns if lun.mode is ReplicationMode.ASYNC)
-    mirrored = writes.of_luns(lun for lun in luns if lun.mode is not ReplicationMode.ASYNC)
-    return lagging.average_mib_s + mirrored.peak_mib_s
-
-
-def _required(link: ReplicationLink, peak_mbit: float) -> float:
-    return required_mbit(
-        peak_mbit / 8,
-        growth=link.growth_percent / 100,
-        safety=link.safety_percent / 100,
-        utilisation=link.utilisation_percent / 100,
-        compression=link.compression,
-    )
-
-
-def _megabits(mib_s: float) -> float:
-    return mib_s * BITS_PER_MIB / _BITS_PER_MEGABIT
-
-
 def _changed_gb(lun: LunPair, rate: WriteRate, outage_s: int) -> float:
     """Return the data to resync after an outage: everything written, capped at the LUN's size."""
     mib = min(rate.average_mib_s * outage_s, lun.r1.size_gib * MIB_PER_GIB)
-    return _megabits(mib) / 8000
+    return megabits(mib) / 8000
 
 
 def _carried_mbit(design: Design, link: ReplicationLink) -> int:

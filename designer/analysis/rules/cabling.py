@@ -3,7 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
-from designer.analysis.figures.replication_link import rack_links
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule, eras_before
@@ -17,6 +16,7 @@ from designer.model.reference.limits import Standing
 from designer.model.switch import Port
 from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
+from designer.planning.sizing.link_need import rack_links
 from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.racks import local_roles

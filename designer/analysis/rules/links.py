@@ -11,7 +11,6 @@ from designer.analysis.figures.replication_link import (
     independent_paths,
     link_loads,
     needed_rate_text,
-    rack_links,
     rack_loads,
     round_trip_text,
     write_budget,
@@ -28,6 +27,7 @@ from designer.model.products import family_of, product_for, product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
+from designer.planning.sizing.link_need import rack_links
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_for
 from designer.storage.selection import configured_kind

@@ -3,13 +3,10 @@
 from collections.abc import Iterator, Sequence
 from math import isclose
 
-from designer.analysis.figures.far_paths import READ_PERCENT
 from designer.analysis.figures.replication_link import (
     FarLoad,
     LinkLoad,
     needed_rate_text,
-    rack_links,
-    required_mbit,
     synchronous_links,
     write_budget,
 )
@@ -20,12 +17,15 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.write_load import BURST_FACTOR, WriteLoad, write_load
+from designer.planning.sizing.far_paths import READ_PERCENT
+from designer.planning.sizing.link_need import rack_links, with_margins
+from designer.planning.sizing.links import with_sized_links
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
 from designer.topology.carriers import carried_links, carriers_of
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
 _AMPLE = 3
-"""From this multiple of the need on, the bandwidth is remarked on."""
+"""From this multiple of the need on, a bandwidth above the usual size is remarked on."""
 _Step = tuple[Message, Text, Cell | Text]
 
 
@@ -48,12 +48,6 @@ def bandwidth_table(design: Design, load: LinkLoad) -> Table:
     return Table("", columns, rows, sentences(basis, _remark(design, load, links)))
 
 
-def _margins(link: ReplicationLink) -> float:
-    """Return the bandwidth that 1 Mbit/s of uncompressed traffic needs."""
-    growth, safety, utilisation = link.growth_percent, link.safety_percent, link.utilisation_percent
-    return required_mbit(1 / 8, growth=growth / 100, safety=safety / 100, utilisation=utilisation / 100)
-
-
 def _number(value: float, digits: int = 2) -> Decimal:
     return Decimal(value, digits, keep_zeros=False)
 
@@ -70,10 +64,10 @@ def _need(design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns
         msg("{rate} × {factor} (Mbit in a MiB)", rate=rate, factor=_number(_MBIT_PER_MIB, 3)),
         msg("{value}\u00a0Mbit/s", value=Decimal(mbit, 0)),
     )
-    link = max(links, key=lambda link: _margins(link) / link.compression)
+    link = max(links, key=lambda link: with_margins(design, link) / link.compression)
     factors = msg(
         "× {growth} (growth) × {safety} (margin) ÷ {utilisation} (utilisation)",
-        growth=_number(1 + link.growth_percent / 100),
+        growth=_number(1 + design.cluster.requirements.growth_or(link.growth_percent) / 100),
         safety=_number(1 + link.safety_percent / 100),
         utilisation=_number(link.utilisation_percent / 100),
     )
@@ -81,7 +75,7 @@ def _need(design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns
         factors = msg("{factors} ÷ {ratio} (compression)", factors=factors, ratio=_number(link.compression))
     yield msg("Needed for the writes"), factors, needed_rate_text(load.replication_required_mbit)
     if load.far is not None and load.far.required_mbit > load.replication_required_mbit * load.far.is_shared:
-        yield _host_io(load, load.far, max(map(_margins, links)))
+        yield _host_io(load, load.far, max(with_margins(design, link) for link in links))
 
 
 def _peak_text(load: WriteLoad, luns: Sequence[LunPair], peak_mib_s: float) -> Message:
@@ -163,7 +157,8 @@ def _times(
 def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) -> Message | None:
     if load.is_between_racks or any(carriers_of(design, link) for link in links):
         return msg("Replication shares bandwidth and failures with the cluster traffic.")
-    if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit:
+    usual_mbit = sum(link.rate_mbit for link in with_sized_links(design).replication_links if link.id in load.links)
+    if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit or load.capacity_mbit <= usual_mbit:
         return None
     if load.assumed_mbit:
         return msg("Measure this before choosing a slower link.")

@@ -5,7 +5,6 @@ import pytest
 from designer.analysis.figures.replication_link import (
     independent_paths,
     link_loads,
-    required_mbit,
     resync_s,
     serialization_ms,
     write_budget,
@@ -13,6 +12,7 @@ from designer.analysis.figures.replication_link import (
 from designer.compat.retired import round_trip_ms
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
+from designer.planning.sizing.link_need import required_mbit
 from tests.support.designs import changed, changed_all, sound, with_settings
 
 KIB_HALF, FOUR_GBIT = 0.5, 4000

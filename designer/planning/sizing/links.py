@@ -1,0 +1,104 @@
+"""Give the links between the sites the usual size above their need. The sizes are assumptions (docs/model/links.md)."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import ceil
+
+from designer.base.grouping import group_by
+from designer.model.design import Design
+from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
+from designer.planning.network.host_ports import port_rate_mbit
+from designer.planning.sizing.far_paths import far_bandwidth
+from designer.planning.sizing.link_need import bandwidth_need, rack_links
+from designer.planning.storage_plans import plan_of
+from designer.replica.links import replica_links, site_links
+from designer.replica.sizing import replica_load
+from designer.topology.carriers import carriers_of, is_on_routes
+
+_ETHERNET_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 40_000, 100_000)
+_FIBRE_CHANNEL_MBIT = (1000, 2000, 4000, 8000, 16_000, 32_000, 64_000)
+_LEAST_MIRROR_MBIT, _MOST_MBIT = 1000, 10_000_000
+_FIBRE_CHANNEL_SPAN = 8
+"""A Fibre Channel switch runs down to an eighth of its speed."""
+
+
+def with_sized_links(design: Design) -> Design:
+    """Size replication links, the routes that carry storage traffic, rack links and the WAN of Hyper-V Replica."""
+    if design.replica is not None:
+        return with_link_rate(design, usual_mbit(replica_load(design).needed_mbit))
+    rates = dict(_rack_rates(design))
+    for links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).values():
+        for link_id, mbit in _mirror_rates(design, links):
+            rates[link_id] = max(mbit, rates.get(link_id, 0))
+    return _with_rates(design, rates)
+
+
+def with_link_rate(design: Design, rate_mbit: int) -> Design:
+    """Give replication a stated bandwidth. Where routes carry it, they are what is bought, and each gets that rate."""
+    mirrors = design.replication_links
+    routes = replica_links(design) if design.replica else [ln for link in mirrors for ln in carriers_of(design, link)]
+    return _with_rates(design, {link.id: rate_mbit for links in (mirrors, routes) for link in links})
+
+
+def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int:
+    """Return the lowest size that is enough, or a multiple of the highest."""
+    fitting = (size for size in sizes if size >= needed_mbit)
+    return next(fitting, min(ceil(needed_mbit / sizes[-1]) * sizes[-1], _MOST_MBIT))
+
+
+def _mirror_rates(design: Design, links: Sequence[ReplicationLink]) -> Iterator[tuple[str, int]]:
+    """Normal operation must survive the loss of a path; a lost array may need all of them."""
+    need = bandwidth_need(design, links, [lun for lun in design.luns if lun.arrays == {links[0].a, links[0].b}])
+
+    def share(paths: int, *, has_host_io: bool) -> float:
+        normal, worst = (need.far_normal, need.far_worst) if has_host_io else (0, 0)
+        return max(max(need.replication, normal) / max(paths - 1, 1), worst / paths, _LEAST_MIRROR_MBIT)
+
+    _, is_shared = far_bandwidth(design, links)
+    if need.far_worst and design.uses_iscsi and not is_shared:
+        routes = site_links(design)
+        yield from ((line.id, _route_mbit(design, line, need.far_worst / len(routes))) for line in routes)
+    for link in links:
+        routes = carriers_of(design, link)
+        if is_on_routes(design, link):
+            each = share(len({line.route or line.id for line in routes}), has_host_io=is_shared)
+            total = sum(_route_mbit(design, line, each) for line in routes)
+        else:
+            path_mbit = share(sum(other.paths for other in links), has_host_io=is_shared)
+            each = total = link.paths * usual_mbit(path_mbit, _path_sizes(design, link))
+        yield link.id, total
+        yield from ((line.id, _route_mbit(design, line, each)) for line in routes)
+
+
+def _path_sizes(design: Design, link: ReplicationLink) -> Sequence[int]:
+    if link.protocol is not LinkProtocol.FC:
+        return _ETHERNET_MBIT
+    port = max((node.hba_rate_mbit for node in design.nodes), default=0)
+    return [size for size in _FIBRE_CHANNEL_MBIT if port / _FIBRE_CHANNEL_SPAN <= size <= port] or _FIBRE_CHANNEL_MBIT
+
+
+def _route_mbit(design: Design, route: NetworkLink, needed_mbit: float) -> int:
+    """A route has a node's port speed for live migration. A lower rate is a choice, and stays while it is enough."""
+    port = _port_mbit(design)
+    if needed_mbit > port:
+        return usual_mbit(needed_mbit)
+    return route.rate_mbit if needed_mbit <= route.rate_mbit <= port else port
+
+
+def _rack_rates(design: Design) -> Iterator[tuple[str, int]]:
+    if design.pool is not None and (links := rack_links(design)):
+        nodes = max(len(design.nodes_in(site.id)) for site in design.sites)
+        ports = plan_of(design).lan_mbit(nodes, _port_mbit(design))
+        writes = bandwidth_need(design, links, design.luns_on(design.pool.id), design.pool.copies // 2).replication
+        yield from ((link.id, ports if writes <= ports else usual_mbit(writes)) for link in links)
+
+
+def _port_mbit(design: Design) -> int:
+    return max(map(port_rate_mbit, design.nodes), default=0)
+
+
+def _with_rates(design: Design, rates: Mapping[str, int]) -> Design:
+    changes = {
+        name: tuple(link.evolve(rate_mbit=min(rates.get(link.id, link.rate_mbit), _MOST_MBIT)) for link in links)
+        for name, links in (("replication_links", design.replication_links), ("network_links", design.network_links))
+    }
+    return design.evolve(**changes)
