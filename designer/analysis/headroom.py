@@ -1,23 +1,25 @@
-"""Memory headroom: how much of the surviving nodes' memory stays free after a loss.
+"""Headroom: the free memory and the vCPUs per core of the nodes that survive a loss, today and after growth.
 
-Memory is pooled over the nodes that may host the VMs. The figure therefore does not depend on the node that each VM
+Both are pooled over the nodes that may host the VMs. The figure therefore does not depend on the node that each VM
 happens to restart on, which an administrator can change by live migration.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from itertools import chain
+from math import ceil
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
@@ -34,6 +36,23 @@ class Pool:
     available_mib: int
     needed_mib: int
     wanted_mib: int
+    cores: int = 0
+    vcpus: float = 0
+
+    def grown(self, percent: int) -> "Pool":
+        needed, wanted, vcpus = (
+            size * (100 + percent) / 100 for size in (self.needed_mib, self.wanted_mib, self.vcpus)
+        )
+        return replace(self, needed_mib=ceil(needed), wanted_mib=ceil(wanted), vcpus=vcpus)
+
+    @property
+    def vcpus_per_core(self) -> float:
+        return round(self.vcpus / max(self.cores, 1), 9)
+
+    @property
+    def ratio_text(self) -> Message:
+        """The vCPUs per core, rounded up so that a missed target never reads as met."""
+        return msg("{value}", value=Decimal(ceil(round(100 * self.vcpus_per_core, 6)) / 100, 2, keep_zeros=False))
 
     @property
     def free_percent(self) -> float:
@@ -43,16 +62,32 @@ class Pool:
 
 @record
 class Headroom:
-    """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory."""
+    """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory.
+
+    ``lost`` is empty in normal operation. ``pool`` is today's; the share and the verdict are those after growth.
+    """
 
     lost: str
     pool: Pool
     not_started: tuple[str, ...]
+    growth_percent: int = 0
+
+    @property
+    def grown(self) -> Pool:
+        return self.pool.grown(self.growth_percent)
+
+    @property
+    def today(self) -> "Headroom":
+        return replace(self, growth_percent=0)
+
+    @property
+    def text(self) -> Message:
+        return percent_text(self.percent, 1) if self.percent > 0 else msg_in("headroom", "none")
 
     @property
     def percent(self) -> float:
         """The free share. Memory that is too fragmented for a waiting VM is no headroom."""
-        return min(self.pool.free_percent, 0.0) if self.not_started else self.pool.free_percent
+        return min(self.grown.free_percent, 0.0) if self.not_started else self.grown.free_percent
 
     def meets(self, target_percent: int | None) -> bool:
         """Whether every VM starts and the target is met; without a target, whether the VMs get what they want."""
@@ -62,28 +97,50 @@ class Headroom:
 @memoize(same=is_same_to_rules)
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
-    rooms = _of_two_clusters(design) if design.replica else _of_one_cluster(design)
-    return min(rooms, key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
+    return min(_after_losses(design), key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
 
 
-def _of_two_clusters(design: Design) -> Iterator[Headroom]:
-    """Only losses at the primary count: the standby need not survive a node."""
-    primary = clusters_of(design).primary
+def checked_headroom(design: Design) -> Headroom | None:
+    """The headroom that the target applies to. Where growth is stored, a single host must keep it too."""
+    worst = worst_headroom(design)
+    if design.cluster.requirements.workload_growth_percent is None or len(each_cluster(design)[0].nodes) != 1:
+        return worst
+    return min(filter(None, (worst, *_in_normal_operation(design))), key=lambda room: room.percent, default=None)
+
+
+@memoize(same=is_same_to_rules)
+def worst_cpu_load(design: Design) -> Headroom | None:
+    """The case with the most vCPUs per core; None without VMs."""
+    rooms = (room for room in (*_after_losses(design), *_in_normal_operation(design)) if room.pool.vcpus)
+    return max(rooms, key=lambda room: room.pool.vcpus_per_core, default=None)
+
+
+def after_growth(design: Design, figure: Message) -> Message:
+    """Say that a figure includes the growth, if the design has any."""
+    return msg("{figure} after growth", figure=figure) if _growth(design) else figure
+
+
+def _growth(design: Design) -> int:
+    return design.cluster.requirements.workload_growth_percent or 0
+
+
+def _in_normal_operation(design: Design) -> Iterator[Headroom]:
+    for pool in _pools_of(design, design.node_ids, design.vms):
+        yield Headroom("", pool, _without_memory(design, settled(design)), _growth(design))
+
+
+@memoize(same=is_same_to_rules)
+def _after_losses(design: Design) -> tuple[Headroom, ...]:
+    """Of two clusters, only losses at the primary count: the standby need not survive a node."""
+    everything, rooms = _demands(design, design.vms), list[Headroom]()
     for placement in after_losses(design):
-        vms = chain(*_loads(design, placement))
-        if placement.lost in primary.by_id and (pool := tightest_pool(design, ids(placement.survivors), vms)):
-            yield Headroom(placement.lost, pool, _without_memory(design, placement))
-
-
-def _of_one_cluster(design: Design) -> Iterator[Headroom]:
-    everything = _demands(design, design.vms)
-    for placement in after_losses(design):
-        loads = _loads(design, placement)
-        is_complete = sum(map(len, loads)) == len(design.vms)
-        demands = everything if is_complete else _demands(design, chain(*loads))
-        pool = _tightest(design, ids(placement.survivors), demands)
-        if pool is not None:
-            yield Headroom(placement.lost or "", pool, _without_memory(design, placement))
+        if design.replica and placement.lost not in clusters_of(design).primary.by_id:
+            continue
+        loads, alive, off = _loads(design, placement), ids(placement.survivors), _without_memory(design, placement)
+        is_complete = not design.replica and sum(map(len, loads)) == len(design.vms)
+        pools = _pools(design, alive, everything) if is_complete else _pools_of(design, alive, chain(*loads))
+        rooms += (Headroom(placement.lost or "", pool, off, _growth(design)) for pool in pools)
+    return tuple(rooms)
 
 
 def _loads(design: Design, placement: Placement) -> tuple[tuple[VirtualMachine, ...], ...]:
@@ -99,7 +156,7 @@ def _without_memory(design: Design, placement: Placement) -> tuple[str, ...]:
 def missed_headroom(design: Design) -> Headroom | None:
     """The worst headroom where it misses the design's target; None where the target is met or there is none."""
     target = design.cluster.targets.headroom_percent
-    room = None if target is None else worst_headroom(design)
+    room = None if target is None else checked_headroom(design)
     return None if room is None or room.meets(target) else room
 
 
@@ -108,16 +165,22 @@ def tightest_pool(design: Design, survivors: Iterable[str], vms: Iterable[Virtua
 
     Of two clusters it is the primary while one of its nodes survives, and then the standby with the replicas.
     """
+    return next(iter(_pools_of(design, survivors, vms)), None)
+
+
+def _pools_of(design: Design, survivors: Iterable[str], vms: Iterable[VirtualMachine]) -> list[Pool]:
     if design.replica is not None:
         clusters, survivors = clusters_of(design), frozenset(survivors)
         design = clusters.primary if survivors & clusters.primary.node_ids else clusters.failed_over
         vms = design.vms_by_id(vm.id for vm in vms if vm.id in design.by_id)
-    return _tightest(design, survivors, _demands(design, vms))
+    return _pools(design, survivors, _demands(design, vms))
 
 
 def headroom_text(design: Design, room: Headroom) -> Message:
     """What is free after the loss, or what the VMs lack."""
-    pool = room.pool
+    pool, both = room.pool, msg("Memory headroom: {figures}.", figures=today_and_grown(room))
+    if not room.lost:
+        return both
     lost, nodes, available = design.name_of(room.lost), named(design, pool.nodes), memory_text(pool.available_mib)
     if pool.wanted_mib <= pool.available_mib:
         figures = msg(
@@ -147,7 +210,16 @@ def headroom_text(design: Design, room: Headroom) -> Message:
             available=available,
         )
     off = len(room.not_started)
-    return sentences(figures, msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off) if off else None)
+    return sentences(
+        figures,
+        msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off) if off else None,
+        both if room.growth_percent and room.today.percent > 0 else None,
+    )
+
+
+def today_and_grown(room: Headroom) -> Message:
+    both = msg("{today} today, {grown} after growth", today=room.today.text, grown=room.text)
+    return both if room.growth_percent else room.text
 
 
 def verdict_text(design: Design, room: Headroom) -> Message:
@@ -162,12 +234,12 @@ def verdict_text(design: Design, room: Headroom) -> Message:
     return sentences(verdict, headroom_text(design, room))
 
 
-_Demands = Mapping[frozenset[str], tuple[int, int]]
-"""MiB needed and wanted, summed over the VMs that have the same possible owners."""
+_Demands = Mapping[frozenset[str], tuple[int, int, int]]
+"""MiB needed and wanted, and vCPUs, summed over the VMs that have the same possible owners."""
 
 
 def _demands(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:
-    sums: defaultdict[frozenset[str], tuple[int, int]] = defaultdict(lambda: (0, 0))
+    sums: defaultdict[frozenset[str], tuple[int, int, int]] = defaultdict(lambda: (0, 0, 0))
     everywhere, refusing = design.node_ids, _refusing_nodes(design)
     for vm in vms:
         group, memory = design.group_of(vm.id), vm.memory
@@ -177,11 +249,12 @@ def _demands(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:
             hosts = everywhere if group.hosts is None else group.hosts
         if refusing:
             hosts -= refusing.get(design.classes.vms.of[vm.id], set())
-        needed, wanted = sums[hosts]
+        needed, wanted, vcpus = sums[hosts]
         demand = max(floor_mib(memory, design.node(vm.node).os), demand_mib(memory))
         sums[hosts] = (
             needed + demand + memory.overhead_mib,
             wanted + max(demand, target_mib(memory)) + memory.overhead_mib,
+            vcpus + (vm.vcpus if vm.is_vm else 0),
         )
     return sums
 
@@ -194,16 +267,18 @@ def _refusing_nodes(design: Design) -> dict[str, set[str]]:
     return {first: nodes for first, nodes in by_class.items() if nodes}
 
 
-def _tightest(design: Design, survivors: Iterable[str], demands: _Demands) -> Pool | None:
+def _pools(design: Design, survivors: Iterable[str], demands: _Demands) -> list[Pool]:
+    """Return the pools with the least free memory first."""
     alive = frozenset(survivors)
     confined = [(hosts & alive, sums) for hosts, sums in demands.items() if hosts & alive]
     if not confined:
-        return None
+        return []
     subsets = {hosts for hosts, _ in confined}
     pools = []
     for nodes in subsets | {frozenset().union(*subsets)}:
         inside = [sums for hosts, sums in confined if hosts <= nodes]
         available = sum(design.node(node_id).available_mib for node_id in nodes)
-        needed, wanted = map(sum, zip(*inside, strict=True))
-        pools.append(Pool(tuple(sorted(nodes)), available, needed, wanted))
-    return min(pools, key=lambda pool: (pool.free_percent, -len(pool.nodes), pool.nodes))
+        cores = sum(node.sockets * node.cores_per_socket for node in map(design.node, nodes))
+        needed, wanted, vcpus = map(sum, zip(*inside, strict=True))
+        pools.append(Pool(tuple(sorted(nodes)), available, needed, wanted, cores, vcpus))
+    return sorted(pools, key=lambda pool: (pool.free_percent, -len(pool.nodes), pool.nodes))

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
+from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
@@ -32,7 +33,8 @@ def drawbacks(variant: Assessment) -> tuple[Message, ...]:
     if variant.idle_count:
         return (never_running_text(variant.idle_count),)
     clauses = [clause for case in FailureCase if (clause := _case_clause(variant, case)) is not None]
-    others = (check for check in variant.missed_targets if check.case is None and check.id != "headroom")
+    told = "headroom" if _memory(variant) else None
+    others = (check for check in variant.missed_targets if check.case is None and check.id != told)
     if names := tuple(map(target_name, others)):
         missed = msg_n("the target for {targets}", "the targets for {targets}", len(names), targets=names)
         clauses[-1:] = [
@@ -98,6 +100,7 @@ def _memory(variant: Assessment) -> Message | None:
     room = variant.headroom
     if room is None or room.meets(variant.design.cluster.targets.headroom_percent):
         return None
-    if room.percent < 1:
-        return msg("the VMs run with less memory") if room.percent < 0 else msg("no memory stays free")
-    return msg("only {percent} of memory stays free", percent=percent_text(int(room.percent)))
+    if room.today.percent < 0:
+        return msg("the VMs run with less memory")
+    little = msg("only {percent} of memory stays free", percent=percent_text(int(room.percent)))
+    return after_growth(variant.design, msg("no memory stays free") if room.percent < 1 else little)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.headroom import after_growth
 from designer.assessment.outcome_words import joined
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Decimal, Message, msg, msg_in
@@ -22,6 +23,8 @@ _NAMES = {
     "rpo": msg_in("target for", "RPO"),
     "blackout": msg_in("target for", "migration blackout"),
     "headroom": msg_in("target for", "memory headroom"),
+    "vcpu-ratio": msg_in("target for", "vCPUs per core"),
+    "disk-space": msg_in("target for", "disk space"),
     "availability": msg_in("target for", "availability"),
     "write-latency": msg_in("target for", "write latency"),
     "latency-limit": msg_in("target for", "link latency"),
@@ -33,6 +36,8 @@ _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
         msg("recovers all VMs from a lost rack without an administrator"),
     ),
     ("headroom", None): msg("keeps the required memory headroom"),
+    ("vcpu-ratio", None): msg("has enough cores for the VMs"),
+    ("disk-space", None): msg("has enough disk space for the VMs"),
     ("restart-on-site", FailureCase.COMPONENT): SiteText(
         msg("restarts a failed node's VMs at their own site"), msg("restarts a failed node's VMs in their own rack")
     ),
@@ -101,7 +106,9 @@ def _recovery_text(targets: RecoveryTargets, after: Message) -> Message:
 def _other_parts(design: Design) -> Iterator[Message]:
     targets = design.cluster.targets
     if targets.headroom_percent is not None:
-        yield msg("{percent} of memory free", percent=percent_text(targets.headroom_percent))
+        yield after_growth(design, msg("{percent} of memory free", percent=percent_text(targets.headroom_percent)))
+    if (most := design.cluster.requirements.vcpus_per_core) is not None:
+        yield msg("{ratio} vCPUs per core", ratio=Decimal(most, 2, keep_zeros=False))
     if targets.availability_percent is not None:
         share = msg("{value}\u00a0%", value=Decimal(targets.availability_percent, 6, keep_zeros=False))
         yield msg("{percent} available", percent=share)

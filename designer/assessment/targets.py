@@ -7,8 +7,9 @@ from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import synchronous_links, write_budget
-from designer.analysis.headroom import Headroom, worst_headroom
+from designer.analysis.headroom import Headroom, after_growth, checked_headroom, worst_cpu_load
 from designer.assessment.blackout import Blackout, worst_blackout
+from designer.assessment.demand import demand_of
 from designer.assessment.downtime import annual_minutes
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
@@ -22,6 +23,7 @@ from designer.model.policy import FailureCase, Targets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
+from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, worded_for
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carried_links
@@ -67,7 +69,7 @@ def check_targets(
     return (
         *recovery_checks(design, single_effects(design)),
         *(() if skips_blackout else (_blackout(design, worst_blackout(design)),)),
-        *_headroom(design, worst_headroom(design)),
+        *capacity_checks(design),
         *(() if skips_downtime else _availability(design, annual_minutes(design, reliability))),
         *_write_latency(design),
         *_latency_limits(design),
@@ -87,6 +89,11 @@ def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCh
                 yield from _restart_on_site(design, singles.of(FailureKind.NODE))
             yield _recovery_time(design, case, worst.slowest)
             yield _recovery_point(design, case, worst.lossiest)
+
+
+def capacity_checks(design: Design) -> tuple[TargetCheck, ...]:
+    """Check memory, CPU and disk, each after the stored growth."""
+    return *_headroom(design, checked_headroom(design)), *_vcpu_ratio(design), *_disk_space(design)
 
 
 def exceeds_rto(design: Design, effect: Effect) -> bool:
@@ -202,11 +209,45 @@ def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
             "headroom",
             msg("Memory headroom"),
             None if target is None else msg("at least {share}", share=percent_text(target)),
-            percent_text(room.percent, 1) if room.percent > 0 else msg_in("headroom", "none"),
+            after_growth(design, room.text),
             None if target is None else room.meets(target),
-            worded_for(SiteText(msg("any node or site failure"), msg("any node or rack failure")), design),
+            _any_loss(design, room),
             is_target_assumed=target == Targets().headroom_percent,
         )
+
+
+def _any_loss(design: Design, room: Headroom) -> Message:
+    failure = worded_for(SiteText(msg("any node or site failure"), msg("any node or rack failure")), design)
+    return failure if room.lost else msg("normal operation")
+
+
+def _vcpu_ratio(design: Design) -> Iterator[TargetCheck]:
+    most = design.cluster.requirements.vcpus_per_core
+    if most is not None and (load := worst_cpu_load(design)):
+        yield TargetCheck(
+            "vcpu-ratio",
+            msg("vCPUs per core"),
+            msg("at most {limit}", limit=Decimal(most, 2, keep_zeros=False)),
+            after_growth(design, load.grown.ratio_text),
+            load.grown.vcpus_per_core <= most,
+            _any_loss(design, load),
+        )
+
+
+def _disk_space(design: Design) -> Iterator[TargetCheck]:
+    """The volumes must also fit their stores. That checks the standby, whose volumes follow the grown disks."""
+    growth = design.cluster.requirements.workload_growth_percent
+    if growth is None:
+        return
+    if short := tuple(design.name_of(demand.store) for demand in demand_of(design).storage if demand.is_short):
+        result, is_met = msg("the volumes do not fit on {stores}", stores=short), False
+    elif usage := fullest_volume(design):
+        usage = usage.grown(growth)
+        result, is_met = after_growth(design, percent_text(usage.whole_percent)), not usage.is_overfull
+    else:
+        return
+    limit = msg("at most {limit}", limit=percent_text(100))
+    yield TargetCheck("disk-space", msg("Disk space used"), limit, result, is_met, msg("the fullest volume"))
 
 
 def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCheck]:

@@ -8,7 +8,7 @@ from designer.analysis.availability.texts import minutes_reason, patching_warnin
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.figures.memory import use_text
-from designer.analysis.headroom import verdict_text
+from designer.analysis.headroom import today_and_grown, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.blackout import worst_blackout
 from designer.assessment.downtime import SHIPPED, downtime_of
@@ -19,8 +19,8 @@ from designer.assessment.memory_left import Fit, fullest, shortage, squeezed
 from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
 from designer.assessment.survivors import Survivors
 from designer.assessment.targets import exceeds_rto
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
 from designer.help.role_texts import has_only_vms
@@ -163,17 +163,17 @@ def highest_pressure(design: Design, losses: Sequence[Survivors]) -> CriterionVa
 
 
 def headroom(variant: Assessment) -> CriterionValue:
-    """Return the free memory in per cent after the worst failure; weights consider only the target."""
+    """Return today's free memory in per cent after the worst failure; weights consider only the target."""
     design, room = variant.design, variant.headroom
     if room is None:
         return CriterionValue(None, msg("No VM runs after a node or site failure."))
     target = design.cluster.targets.headroom_percent
     is_met = room.meets(target)
     return CriterionValue(
-        room.percent,
+        room.today.percent,
         verdict_text(design, room),
         target=target,
-        told=percent_text(room.percent, 1) if room.percent > 0 else msg_in("headroom", "none"),
+        told=today_and_grown(room),
         counted=int(is_met),
         judged=None if is_met else Judgement.DOUBTFUL,
         met=is_met,

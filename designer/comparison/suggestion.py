@@ -162,14 +162,17 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
     """Size each site's nodes for all VMs, and for the site's own VMs without one node."""
     yield draft
     design, targets = draft.design, draft.design.cluster.targets
+    growth = design.cluster.requirements.workload_growth_percent or 0
     grown: dict[str, int] = {}
     for nodes in filter(None, (design.nodes_in(site.id) for site in design.sites)):
         vms = clusters_of(design).failed_over.vms if _is_standby(design, nodes[0].site) else design.vms
-        needed = memory_for_vms_mib(list(map(memory_need_mib, vms)), len(nodes), targets.headroom_percent or 0)
+        needed = memory_for_vms_mib(list(map(memory_need_mib, vms)), len(nodes), targets.headroom_percent or 0, growth)
         if targets.restart_on_site and len(nodes) > 1:
             own = [memory_need_mib(vm) for node in nodes for vm in design.vms_on(node.id)]
             headroom = 0 if design.is_stretched else targets.headroom_percent or 0
-            needed = max(needed, memory_for_vms_mib(own, len(nodes) - 1, headroom))
+            needed = max(
+                needed, memory_for_vms_mib(own, len(nodes) - 1, headroom, 0 if design.is_stretched else growth)
+            )
         mib, short = memory_step_mib(needed), (node for node in nodes if node.available_mib < needed)
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:

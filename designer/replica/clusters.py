@@ -95,8 +95,9 @@ class Clusters:
         if not standby.arrays:
             return {}
         disks, used = disks_gib(self.design), defaultdict[str, Counter[float]](Counter)
+        growth = self.design.cluster.requirements.workload_growth_percent or 0
         for vm in self.replicated:
-            factor = (1 + history_share(self.design, vm)) * 100 / VOLUME_FILL_PERCENT
+            factor = (1 + history_share(self.design, vm)) * (100 + growth) / VOLUME_FILL_PERCENT
             for key in vm.luns or ("",):
                 used[key][factor] += ceil(disks[vm.id] / max(len(vm.luns), 1))
         volumes, taken = {}, set(self.design.by_id)

@@ -161,7 +161,8 @@ def own_disks_gib(design: Design) -> dict[str, int]:
             disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0)) for vm in local
         )
         if used:
-            sizes_gib[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
+            growth = design.cluster.requirements.workload_growth_percent or 0
+            sizes_gib[host.nodes[0].id] = ceil(used * (100 + growth) / VOLUME_FILL_PERCENT / 10) * 10
     return sizes_gib
 
 

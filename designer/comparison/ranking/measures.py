@@ -6,6 +6,7 @@ from math import floor, inf
 from operator import attrgetter
 
 from designer.analysis.availability.outages import Minutes
+from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
@@ -230,7 +231,7 @@ OUTCOMES: tuple[Measure, ...] = (
     Measure(
         OverviewTopic.HEADROOM,
         lambda variant: -free_percent(variant),
-        lambda _: msg("has more memory headroom"),
+        lambda variant: after_growth(variant.design, msg("has more memory headroom")),
         lambda used: percent_text(-used),
     ),
 )

@@ -6,7 +6,7 @@ from math import inf
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.bom.costs import cost_reason, money_text
-from designer.analysis.headroom import verdict_text
+from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
@@ -200,11 +200,11 @@ def headroom(variant: Assessment) -> OverviewAnswer:
         return _blank(msg("No VM runs after a node or site failure."))
     free = free_percent(variant)
     text = msg("{percent} free", percent=percent_text(free)) if free else msg("No free memory")
-    reason = verdict_text(variant.design, room)
+    text, reason = after_growth(variant.design, text), verdict_text(variant.design, room)
     if room.meets(target):
         return OverviewAnswer(text, reason)
     note = None if target is None else msg("target of {target} missed", target=percent_text(target))
-    if target is None and memory_fit(variant) is Fit.ENOUGH:
+    if target is None and memory_fit(variant) is Fit.ENOUGH and not room.today.meets(None):
         note = msg("the VMs run with less memory")
     if memory_fit(variant) in {Fit.SQUEEZED, Fit.STARVED}:
         note = msg("VMs get less than they demand")

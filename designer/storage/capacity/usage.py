@@ -1,6 +1,7 @@
 """How full each volume is, from the disk sizes of its VMs, and which serve as replication logs."""
 
 from collections import Counter
+from math import ceil
 
 from designer.base.record import record
 from designer.model.design import Design
@@ -24,6 +25,14 @@ class VolumeUsage:
     def is_overfull(self) -> bool:
         return self.used_gib > self.size_gib
 
+    @property
+    def whole_percent(self) -> int:
+        """Rounded up, so that an overfull volume never reads as full."""
+        return ceil(self.percent)
+
+    def grown(self, percent: int) -> "VolumeUsage":
+        return VolumeUsage(self.size_gib, ceil(self.used_gib * (100 + percent) / 100), self.unsized)
+
 
 def volume_usage(design: Design) -> dict[str, VolumeUsage]:
     """Return the usage by LUN id, for the volumes that hold a VM with a disk size.
@@ -41,6 +50,10 @@ def volume_usage(design: Design) -> dict[str, VolumeUsage]:
             else:
                 used[lun_id] = used.get(lun_id, 0.0) + vm.disk_gib * sizes[lun_id] / total
     return {key: VolumeUsage(size, round(used[key]), unsized[key]) for key, size in sizes.items() if key in used}
+
+
+def fullest_volume(design: Design) -> VolumeUsage | None:
+    return max(volume_usage(design).values(), key=lambda usage: usage.percent, default=None)
 
 
 def log_volumes(design: Design) -> dict[str, tuple[int, int]]:

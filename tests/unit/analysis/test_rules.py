@@ -464,6 +464,27 @@ CASES: dict[str, Case] = {
         lambda: changed(single_site(1, vms=9), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
         lambda: changed(single_site(1, vms=8), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
     ),
+    # Two VMs of 4 vCPUs on the 24 cores of a site: one per core after 200 % growth.
+    "ME14": (
+        lambda: with_settings(
+            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=201, vcpus_per_core=1
+        ),
+        lambda: with_settings(
+            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=200, vcpus_per_core=1
+        ),
+    ),
+    "ST55": (
+        lambda: with_settings(
+            changed_all(sound(), "vms", disk_gib=sound().luns[0].r1.size_gib // 2),
+            "requirements",
+            workload_growth_percent=101,
+        ),
+        lambda: with_settings(
+            changed_all(sound(), "vms", disk_gib=sound().luns[0].r1.size_gib // 2),
+            "requirements",
+            workload_growth_percent=100,
+        ),
+    ),
     # Two VMs of 4 GiB take 8,304 MiB with overhead: 90 % of two nodes of 4,613.3 MiB.
     "ME11": (
         lambda: changed_all(sound(), "nodes", memory_mib=4613 + 2048, reserve_mib=2048),
@@ -545,13 +566,13 @@ def test_dependencies_that_lead_nowhere_are_refused_by_the_design_itself(clauses
 
 
 def test_every_rule_of_the_rule_book_is_kept():
-    """docs/rules.md: 30 on storage, 20 on the cluster, 15 on quorum, 13 on memory, 13 on migration, 2 on networks."""
-    counts = {"ST": 30, "CL": 20, "QU": 15, "ME": 13, "MG": 13, "NE": 2}
+    """docs/rules.md: 30 on storage, 20 on the cluster, 15 on quorum, 14 on memory, 13 on migration, 2 on networks."""
+    counts = {"ST": 30, "CL": 20, "QU": 15, "ME": 14, "MG": 13, "NE": 2}
     book = {f"{family}{number:02d}" for family, count in counts.items() for number in range(1, count + 1)}
 
     further = {"CL21", "CL22", "CL23", "CL24", "ST31", "ST32", "ST33", "ST34", "ST35", "NE03", "NE04"}
     further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES) | set(NETWORK_CASES)
-    further |= {"QU16", "QU17", "QU18", "QU19", "ST51", "ST52", "ST53", "ST54"}
+    further |= {"QU16", "QU17", "QU18", "QU19", "ST51", "ST52", "ST53", "ST54", "ST55"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
 
     assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 18)}

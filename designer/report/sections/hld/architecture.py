@@ -71,7 +71,7 @@ def _has_room_at_each_site(assessment: Assessment) -> bool:
     losses, room = assessment.after_site_losses, assessment.headroom
     if not is_stretched(assessment.design) or not losses or room is None or assessment.idle_count:
         return False
-    return room.meets(0) and all(not after.effect.left_off and after.memory.fit is Fit.ENOUGH for after in losses)
+    return room.today.meets(0) and all(not after.effect.left_off and after.memory.fit is Fit.ENOUGH for after in losses)
 
 
 def _protection(variant: AnalysedDesign) -> Iterator[Message]:

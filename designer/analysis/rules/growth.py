@@ -1,0 +1,54 @@
+"""Rules for the CPU and disk capacity that the client requires; memory headroom is ME11."""
+
+from collections.abc import Iterator
+
+from designer.analysis.finding import Severity
+from designer.analysis.headroom import after_growth, worst_cpu_load
+from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
+from designer.base.texts import Decimal, msg
+from designer.base.units import percent_text
+from designer.model.design import Design
+from designer.model.reference.limits import Standing
+from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.usage import volume_usage
+
+
+def too_few_cores(design: Design) -> Iterator[Observation]:
+    """ME14: after growth and the worst loss, a core carries more vCPUs than the target allows."""
+    most = design.cluster.requirements.vcpus_per_core
+    if most is not None and (load := worst_cpu_load(design)) and load.grown.vcpus_per_core > most:
+        yield Observation(
+            load.pool.nodes,
+            msg(
+                "In the worst case the VMs run on {nodes}, where the vCPUs per core reach {ratio}. The target is at "
+                "most {most}.",
+                nodes=named(design, load.pool.nodes),
+                ratio=after_growth(design, load.grown.ratio_text),
+                most=Decimal(most, 2, keep_zeros=False),
+            ),
+            msg("Resize the variant, add a node, or allow more vCPUs per core."),
+        )
+
+
+def no_space_for_growth(design: Design) -> Iterator[Observation]:
+    """ST55: the VMs' disks must fit on their volume after growth; one that is too small today is left to ST46."""
+    if growth := design.cluster.requirements.workload_growth_percent:
+        grown = {key: usage.grown(growth) for key, usage in volume_usage(design).items() if not usage.is_overfull}
+        if short := {key: usage.whole_percent for key, usage in grown.items() if usage.is_overfull}:
+            yield Observation(
+                tuple(short),
+                msg(
+                    "After {growth} growth, the VMs' disks need up to {share} of the space on {luns}.",
+                    growth=percent_text(growth),
+                    share=percent_text(max(short.values())),
+                    luns=named(design, short),
+                ),
+                msg("Resize the variant, or move VMs to another volume."),
+            )
+
+
+_W, _ASSUMED = Severity.WARNING, Standing.JUDGEMENT
+RULES: tuple[Rule, ...] = (
+    Rule("ME14", _W, msg("Too many vCPUs per core"), too_few_cores, (), _ASSUMED, heeds=VOTES | CAPACITY),
+    Rule("ST55", _W, msg("Volume too small for growth"), no_space_for_growth, (), _ASSUMED),
+)
