@@ -38,6 +38,7 @@ class ImportHandlers(WindowPart):
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("file.import", self.ask_file)
+        actions.bind("file.update", self.ask_file)
         actions.bind("file.collector", self.ask_collector)
 
     def ask_file(self) -> None:

@@ -97,7 +97,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         (
             "file.blank file.blueprint",
             "file.open recent samples",
-            "file.import file.collector",
+            "file.import file.update file.collector",
             "file.save file.save_as file.save_copy",
             "file.versions file.recovered file.discarded",
             "export file.print",

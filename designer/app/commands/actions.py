@@ -195,6 +195,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec(
         "file.import", msg("Import…"), ("Ctrl+I",), "file-import", also=msg("inventory, RVTools, Hyper-V, NetBox")
     ),
+    ActionSpec("file.update", msg("Update from inventory…"), (), None, needs_design),
     ActionSpec("file.collector", msg("Hyper-V inventory script…"), (), None, also=msg("inventory, PowerShell")),
     ActionSpec("file.save", msg_in("action", "Save"), ("Ctrl+S",), "device-floppy", needs_project),
     ActionSpec("file.save_as", msg("Save as…"), ("Ctrl+Shift+S",), None, needs_project),

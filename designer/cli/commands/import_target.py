@@ -126,7 +126,7 @@ def sizing_document(draft: Draft) -> dict[str, object]:
             }
             for design, sized in zip(draft.designs, draft.sizes, strict=False)
         ],
-        "estate": None if draft.estate is None else draft.estate.model_dump(mode="json"),
+        "estate": None if draft.estate is None else draft.estate.model_dump(mode="json", exclude={"last_import"}),
     }
 
 

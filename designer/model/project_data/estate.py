@@ -5,6 +5,7 @@ from enum import StrEnum
 from pydantic import Field
 
 from designer.base.frozen import Frozen
+from designer.model.project_data.last_import import LastImport
 
 
 class LeftOutReason(StrEnum):
@@ -64,6 +65,8 @@ class EstateSummary(Frozen):
     hosts: tuple[HostSummary, ...] = Field(default=(), fail_fast=True)
     systems: tuple[Count, ...] = Field(default=(), fail_fast=True)
     left_out: tuple[LeftOut, ...] = Field(default=(), fail_fast=True)
+    last_import: LastImport | None = None
+    """None in files of older versions, and where the names were replaced, which also leaves ``file`` empty."""
 
     @property
     def running(self) -> int:

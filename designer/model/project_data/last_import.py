@@ -1,0 +1,44 @@
+"""What an update from a newer inventory needs to know of the last import."""
+
+from pydantic import Field
+
+from designer.base.frozen import Frozen
+
+
+class ImportAnswers(Frozen):
+    """How the inventory was read and what was taken, in the values of ``geocluster import``'s options.
+
+    ``columns`` and ``units`` go by heading, and ``rows`` by name, because a newer file may have another order.
+    The VMs of ``skipped_hosts`` were left out.
+    """
+
+    kind: str = ""
+    encoding: str = ""
+    columns: tuple[tuple[str, str], ...] = ()
+    units: tuple[tuple[str, str], ...] = ()
+    sheets: tuple[str, ...] = ()
+    rows: tuple[tuple[str, str], ...] = ()
+    states: tuple[tuple[str, bool], ...] = ()
+    clusters: tuple[str, ...] = ()
+    excluded: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    skipped_hosts: tuple[str, ...] = ()
+    switched_off: bool = False
+
+
+class ListedVm(Frozen):
+    """A VM's name in the inventory, and the sizes last read. ``vm`` is its id in the designs; empty once deleted."""
+
+    name: str
+    vm: str = ""
+    vcpus: int | None = None
+    memory_mib: int | None = None
+    disk_mib: float | None = None
+
+
+class LastImport(Frozen):
+    """``counts`` are the VMs that an update added, removed and changed."""
+
+    answers: ImportAnswers = ImportAnswers()
+    vms: tuple[ListedVm, ...] = Field(default=(), fail_fast=True)
+    counts: tuple[int, int, int] | None = None
