@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from designer.app.dialogs.manual.viewer import ManualViewer
 
 _PAGES = {
+    Mode.REQUIREMENTS: "requirements.md",
     Mode.DESIGN: "window.md",
     Mode.COMPARE: "compare.md",
     Mode.SIMULATE: "animation.md",

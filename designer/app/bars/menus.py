@@ -117,7 +117,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
     (
         msg_in("menu", "View"),
         (
-            "mode.design mode.compare mode.simulate mode.document",
+            "mode.requirements mode.design mode.compare mode.simulate mode.document",
             "panels diagram zoom layers canvas window",
             "theme text_size language",
             "view.full_screen view.present",

@@ -1,4 +1,4 @@
-"""The four modes as one segmented control."""
+"""The modes as one segmented control."""
 
 from PySide6.QtWidgets import QWidget
 
@@ -8,10 +8,8 @@ from designer.app.document.document_controller import Mode
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
 
-ORDER = (Mode.DESIGN, Mode.COMPARE, Mode.SIMULATE, Mode.DOCUMENT)
-
 
 class ModeSwitch(ActionSegments):
     def __init__(self, context: AppContext, actions: ActionSet, parent: QWidget | None = None) -> None:
-        super().__init__({f"mode:{mode.value}": actions.action(f"mode.{mode.value}") for mode in ORDER}, parent)
+        super().__init__({f"mode:{mode.value}": actions.action(f"mode.{mode.value}") for mode in Mode}, parent)
         self.setAccessibleName(context.text(msg("Mode")))

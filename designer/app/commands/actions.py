@@ -319,6 +319,9 @@ _TABLE: tuple[ActionSpec, ...] = (
         needs_design,
         also=msg("slide show, presentation"),
     ),
+    ActionSpec(
+        "mode.requirements", msg("Requirements"), ("Ctrl+Shift+I",), "checklist", needs_project, is_checkable=True
+    ),
     ActionSpec("mode.design", msg("Design"), ("Ctrl+Shift+D",), "sitemap", needs_project, is_checkable=True),
     ActionSpec("mode.compare", msg("Compare"), ("Ctrl+Shift+K",), "git-compare", needs_project, is_checkable=True),
     ActionSpec("mode.simulate", msg("Simulate"), ("Ctrl+Shift+R",), "player-play", needs_project, is_checkable=True),

@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 
 
 class Mode(StrEnum):
+    REQUIREMENTS = "requirements"
     DESIGN = "design"
     COMPARE = "compare"
     SIMULATE = "simulate"

@@ -30,7 +30,7 @@ class SlideShow(QObject):
             self._strip.hide()
             self._canvas.use_select()
             return
-        if self._controller.mode is Mode.DOCUMENT:
+        if self._controller.mode in {Mode.REQUIREMENTS, Mode.DOCUMENT}:
             self._show(View.OVERVIEW)
         self._canvas.use_pan()
         self._canvas.view.fit()
