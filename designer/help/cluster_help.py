@@ -22,6 +22,10 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         ("S49",),
         JUDGEMENT,
     ),
+    "ClusterSettings.spreads_vms": Meaning(
+        msg("Sizing balances the VMs over both sites, where the storage allows it.")
+    ),
+    "ClusterSettings.automatic_csvs": Meaning(msg("Sizing adds and removes CSVs to suit the amount of data.")),
     "ClusterSettings.name_services_outside": Meaning(
         msg("A domain controller and a DNS server run outside this cluster, so that it can cold-start."),
         standing=JUDGEMENT,

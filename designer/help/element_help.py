@@ -311,6 +311,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Whether the cluster depends on this VM to start, as a domain controller or DNS server."),
         standing=JUDGEMENT,
     ),
+    "VirtualMachine.home_site": Meaning(
+        msg("The site of a stretched cluster at which sizing places the VM. Empty: either.")
+    ),
     "VirtualMachine.time_sensitive": Meaning(
         msg("Even a short pause is an outage, as for a member of a guest cluster."), ("S18",), JUDGEMENT
     ),

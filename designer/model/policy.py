@@ -317,6 +317,9 @@ class ClusterSettings(Frozen):
     host_peak_mib_s: float | None = Field(default=None, gt=0, le=1_000_000)
     """The sum of the peak disk throughputs of the hosts on which the VMs were measured."""
     requirements: Requirements = Requirements()
+    spreads_vms: bool = False
+    automatic_csvs: bool = False
+    """For sizing: whether VMs run at both sites where they can, and whether the CSVs' number follows the data."""
 
     @property
     def has_default_targets(self) -> bool:

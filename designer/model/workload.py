@@ -17,6 +17,7 @@ from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy
 from designer.model.replica import Interval
+from designer.model.site import SiteRole
 
 VOLUME_FILL_PERCENT = 80
 """How full a new volume is."""
@@ -141,6 +142,8 @@ class VirtualMachine(Frozen):
     measured_write_mib_s: Annotated[float | None, INDIVIDUAL] = Field(default=None, ge=0, le=1_000_000)
     measured_peak_mib_s: Annotated[float | None, INDIVIDUAL] = Field(default=None, ge=0, le=1_000_000)
     """The same from an inventory. Different VMs reach these peaks at different times."""
+    home_site: SiteRole | None = None
+    """The site of a stretched cluster at which sizing places it; None for either."""
 
     @property
     def is_vm(self) -> bool:
@@ -162,7 +165,7 @@ class VirtualMachine(Frozen):
         """Equivalence key that ignores names, LUNs, size, load and guest settings."""
         load = {"disk_gib", "vcpus", "memory", "dirty_mib_s", "hot_set_mib"}
         load |= {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
-        guest = {"guest_os", "address", "service", "service_role", "time_sensitive"}
+        guest = {"guest_os", "address", "service", "service_role", "time_sensitive", "home_site"}
         names = {"id", "name", "network_name", "service_name"}
         addresses = "" if self.is_vm else str(len(self.addresses))
         return intern(self.model_dump_json(exclude={"luns", *names, *load, *guest}) + addresses)

@@ -2,6 +2,7 @@
 
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
+from designer.model.note import remaining_waivers
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
@@ -51,3 +52,12 @@ def _with_room(design: Design, layout: Layout, place: Place) -> Place:
         return place.evolve(x=last.x + NODE_WIDTH + COLUMN_GAP, y=last.y)
     bottom = max(other.y + (NODE_HEIGHT if other.element in design.node_ids else ARRAY_HEIGHT) for other in members)
     return place.evolve(x=min(other.x for other in members), y=bottom + STORAGE_GAP)
+
+
+def with_parts(design: Design, **parts: object) -> Design:
+    """Replace these parts; notes, waivers and the layout forget the elements that go."""
+    changed = design.evolve(**parts, notes=(), layout=Layout())
+    notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
+    present = changed.by_id.keys() | {note.id for note in notes}
+    layout = design.layout.without(frozenset(design.by_id.keys() - present))
+    return changed.evolve(notes=notes, waivers=remaining_waivers(design.waivers, present), layout=layout)

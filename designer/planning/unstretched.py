@@ -11,9 +11,7 @@ from designer.base.ids import next_id
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.layout import Layout
 from designer.model.link import NetworkLink, WitnessPath
-from designer.model.note import remaining_waivers
 from designer.model.policy import ClusterSettings, QuorumMode, Targets
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
@@ -22,6 +20,7 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.model.write_load import entered_change_percent
 from designer.planning.carried_writes import with_writes_of
+from designer.planning.layout_update import with_parts
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
@@ -61,7 +60,7 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
     ]
     others = (link for link in design.network_links if link not in links)
     networks = tuple(network.evolve(stretched=False) for network in design.networks)
-    return with_fitting_wan(None, _evolved(changed, networks=networks, network_links=(*wan, *others)))
+    return with_fitting_wan(None, with_parts(changed, networks=networks, network_links=(*wan, *others)))
 
 
 def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
@@ -116,7 +115,7 @@ def at_one_site(design: Design) -> Design:
         design = design.evolve(witness=witness.evolve(site=home.id, address=""))
     primary = clusters_of(design).primary
     parts = {name: getattr(primary, name) for name in _OF_A_SITE}
-    return with_writes_of(_evolved(design, **parts, network_links=(), groups=primary.groups or design.groups), design)
+    return with_writes_of(with_parts(design, **parts, network_links=(), groups=primary.groups or design.groups), design)
 
 
 _OF_A_SITE = (
@@ -145,7 +144,7 @@ def with_own_disks(design: Design, keeping: frozenset[str] = frozenset()) -> Des
     elif design.witness is not None and design.witness.array in arrays:
         left = (array.id for array in design.arrays if array.id not in arrays)
         parts["witness"] = design.witness.evolve(array=next(left, None))
-    return with_writes_of(_without_idle_sites(_evolved(design, **parts)), design)
+    return with_writes_of(_without_idle_sites(with_parts(design, **parts)), design)
 
 
 def with_second_site(design: Design, words: DefaultNames) -> Design:
@@ -231,13 +230,4 @@ def _without_idle_sites(design: Design) -> Design:
     used |= {end for link in design.network_links for end in (link.a, link.b)}
     sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or site.id in used)
     is_outside = witness is not None and witness.kind is not WitnessKind.DISK
-    return _evolved(design, sites=sites, witness_paths=design.witness_paths if is_outside else ())
-
-
-def _evolved(design: Design, **parts: object) -> Design:
-    """Replace these parts; notes, waivers and the layout forget the elements that go."""
-    changed = design.evolve(**parts, notes=(), layout=Layout())
-    notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
-    present = changed.by_id.keys() | {note.id for note in notes}
-    layout = design.layout.without(frozenset(design.by_id.keys() - present))
-    return changed.evolve(notes=notes, waivers=remaining_waivers(design.waivers, present), layout=layout)
+    return with_parts(design, sites=sites, witness_paths=design.witness_paths if is_outside else ())

@@ -5,13 +5,15 @@ margins are assumptions (docs/new-cluster.md).
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from math import ceil
 
+from designer.base.ids import natural_key
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.sizing.hardware import GIB, THREADS_PER_CORE, NodeSize, cpus_for, hardware_of
+from designer.planning.sizing.vm_mix import is_mix
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""
@@ -47,6 +49,16 @@ def deal(homes: Sequence[str], places: Mapping[str, Sequence[str]]) -> tuple[str
         dealt.append(places[home][turns[home] % len(places[home])])
         turns[home] += 1
     return tuple(dealt)
+
+
+def weights(vms: Sequence[VirtualMachine], load: Callable[[VirtualMachine], int]) -> dict[str, int]:
+    """Return the VMs' loads in the order in which they are placed, which does not depend on the order given.
+
+    The largest come first. The VMs of a mix all weigh 1 and start with the smallest, so they are dealt round.
+    """
+    sign = 1 if is_mix(vms) else -1
+    keys = {vm.id: (sign * load(vm), sign * (vm.disk_gib or 0), natural_key(vm.name)) for vm in vms}
+    return {vm.id: 1 if sign > 0 else load(vm) for vm in sorted(vms, key=lambda vm: keys[vm.id])}
 
 
 def balance(loads: Mapping[str, int], capacities: Mapping[str, int], used: Mapping[str, int]) -> dict[str, str]:
@@ -113,10 +125,10 @@ def memory_for_vms_mib(needs: Sequence[int], survivors: int, headroom_percent: i
     return ceil(max(share * (100 + growth_percent) / (100 - headroom_percent), share + unevenness))
 
 
-def memory_step_mib(needed: int) -> int:
+def memory_step_mib(needed: int, reserve_mib: int | None = None) -> int:
     """Return the smallest usual memory size that leaves ``needed`` MiB after the host reserve."""
     for size in (gib * GIB for gib in _MEMORY_GIB):
-        if size - root_reserve_mib(size) >= needed:
+        if size - (root_reserve_mib(size) if reserve_mib is None else reserve_mib) >= needed:
             return size
     step = 1024 * GIB
     return ceil(needed / (step - root_reserve_mib(step))) * step

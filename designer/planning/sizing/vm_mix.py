@@ -1,7 +1,10 @@
 """Named mixes of small, medium and large VMs, for a design that has no inventory yet. The sizes are assumptions."""
 
+from collections.abc import Iterable
+
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.model.workload import VirtualMachine
 
 
 @record
@@ -46,3 +49,9 @@ VM_MIXES: tuple[VmMix, ...] = (
     VmMix("light", msg("Mostly small VMs"), 90, 10),
     VmMix("heavy", msg("Databases and applications"), 20, 40),
 )
+
+
+def is_mix(vms: Iterable[VirtualMachine]) -> bool:
+    """Whether the VMs are all of one size, or only of the three sizes of a mix."""
+    sizes = {(vm.memory.startup_mib, vm.memory.demand_mib, vm.disk_gib) for vm in vms}
+    return len(sizes) == 1 or sizes <= {(size.memory_mib, None, size.disk_gib) for size in (SMALL, MEDIUM, LARGE)}

@@ -230,6 +230,7 @@ NO_SETTING: dict[str, str] = {
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
+    "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "

@@ -52,7 +52,7 @@ from designer.model.policy import (
 )
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
-from designer.model.site import Site
+from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import (
@@ -570,6 +570,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
                 _text("service"),
                 _choice("service_role", ServiceRole),
                 _flag("time_sensitive"),
+                _choice("home_site", SiteRole, optional=True),
             ),
         ),
     ),
@@ -693,7 +694,14 @@ _TIMES = (
 _CLUSTER: tuple[SectionSpec, ...] = (
     SectionSpec(
         _IDENTITY,
-        (_text("name"), _flag("auto_start"), _choice("validation", Validation), _flag("name_services_outside")),
+        (
+            _text("name"),
+            _flag("auto_start"),
+            _flag("spreads_vms"),
+            _flag("automatic_csvs"),
+            _choice("validation", Validation),
+            _flag("name_services_outside"),
+        ),
     ),
     SectionSpec(
         msg("Targets"),

@@ -1,0 +1,148 @@
+"""Pack the VMs onto CSVs, and size volumes, pools and arrays for their disks after growth."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from math import ceil
+
+from designer.base.grouping import multimap
+from designer.model.array import LunPair, PairState
+from designer.model.design import Design
+from designer.model.workload import VOLUME_FILL_PERCENT
+from designer.planning.layout_update import with_parts
+from designer.planning.sizing.packing import USUAL_CSV_GIB, apportion, balance, volume_size_gib, weights
+from designer.planning.storage_change import with_enough_drives
+from designer.planning.storage_choice import USUAL_VOLUMES
+from designer.planning.storage_plans import free_ids, plan_of
+from designer.planning.volumes import resized
+from designer.replica.clusters import each_cluster
+from designer.storage.capacity.logs import log_volumes, logs_by_volume
+from designer.storage.capacity.usage import volume_usage
+from designer.storage.lookup import kind_of
+
+_MOST_USUAL_VOLUMES = 64
+_MAX_GIB = 1 << 30
+
+
+def with_sized_volumes(design: Design) -> Design:
+    """An array's capacity, where one is entered, only grows."""
+    design = _with_sizes(_packed(design))
+    needed = Counter[str]()
+    for copy in (copy for cluster in each_cluster(design) for lun in cluster.luns for copy in lun.copies):
+        needed[copy.array] += copy.size_gib
+    arrays = tuple(
+        array if array.usable_gib is None else array.evolve(usable_gib=max(array.usable_gib, needed[array.id]))
+        for array in design.arrays
+    )
+    nodes = tuple(node.evolve(drives=0) if design.pools else node for node in design.nodes)
+    return with_enough_drives(design.evolve(arrays=arrays, nodes=nodes))
+
+
+def movable_volumes(design: Design) -> frozenset[str]:
+    """Return the ids of the volumes whose VMs get storage at whichever site they run."""
+    csvs = _equal_csvs(design)
+    return _own_luns(design) | {lun.id for lun in csvs if len(csvs) > 1 or design.cluster.automatic_csvs}
+
+
+def _own_luns(design: Design) -> frozenset[str]:
+    users = Counter(key for vm in design.vms for key in vm.luns)
+    return frozenset(lun.id for lun in design.luns if not lun.csv and users[lun.id] == 1 and _is_independent(lun))
+
+
+def _is_independent(lun: LunPair) -> bool:
+    return lun.consistency_group is None and lun.state in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
+
+
+def _of_unknown_use(design: Design) -> set[str]:
+    return {key for vm in design.vms if vm.disk_gib is None or len(vm.luns) > 1 for key in vm.luns}
+
+
+def _equal_csvs(design: Design) -> Sequence[LunPair]:
+    """Return the CSVs among which VMs may move. One with a name, a write rate or settings of its own keeps its VMs."""
+    unknown = _of_unknown_use(design)
+    alike = multimap(
+        ((lun.arrays, lun.technology, lun.mode, lun.domino), lun)
+        for lun in design.luns
+        if lun.csv and lun.id not in unknown and re.fullmatch(r"CSV-\d+", lun.name) and _is_independent(lun)
+        if lun.write_mib_s is None and lun.peak_write_mib_s is None
+    )
+    return next(iter(alike.values()), ())
+
+
+def _packed(design: Design) -> Design:
+    """Fill the CSVs evenly by disk size. One that only one site can write holds only VMs of that site."""
+    csvs = _equal_csvs(design)
+    old = {lun.id for lun in csvs}
+    vms = [vm for vm in design.vms if old.intersection(vm.luns)]
+    if not vms:
+        return design
+    count, is_automatic = len(csvs), design.cluster.automatic_csvs
+    if is_automatic:
+        size_gib = _grown(design, sum(vm.disk_gib or 0 for vm in vms)) * 100 / VOLUME_FILL_PERCENT
+        others = sum(lun.csv for lun in design.luns) - count
+        count = min(max(ceil(size_gib / USUAL_CSV_GIB / 2) * 2, USUAL_VOLUMES - others), _MOST_USUAL_VOLUMES)
+    homes: dict[str, dict[str, int]] = {key: {} for key in ("", *(site.id for site in design.sites))}
+    is_one_sided = kind_of(design, csvs[0]).has_one_source
+    for key, load in weights(vms, lambda vm: vm.disk_gib or 1).items():
+        homes[design.node(design.vm(key).node).site if is_one_sided else ""][key] = load
+    if count < sum(map(bool, homes.values())):
+        return design
+    sites = apportion({site: sum(loads.values()) for site, loads in homes.items()}, count)
+    if is_automatic:
+        sites = tuple(site for index, site in enumerate(sites) if sites[:index].count(site) < len(homes[site]))
+    luns = [_written_at(design, lun, site) for lun, site in zip(_counted(design, csvs, len(sites)), sites, strict=True)]
+    placed: dict[str, str] = {}
+    for home, loads in homes.items():
+        placed |= balance(loads, {lun.id: 1 for lun, site in zip(luns, sites, strict=True) if site == home}, {})
+    moved = tuple(vm.evolve(luns=(placed[vm.id],)) if vm.id in placed else vm for vm in design.vms)
+    first = design.luns.index(csvs[0])
+    rest = (lun for lun in design.luns[first:] if lun.id not in old)
+    design = with_parts(design, luns=(*design.luns[:first], *luns, *rest), vms=moved)
+    return design if len(luns) == len(csvs) else _with_logs(design)
+
+
+def _counted(design: Design, csvs: Sequence[LunPair], count: int) -> list[LunPair]:
+    """Return the first ``count`` CSVs, padded with copies."""
+    model, luns = csvs[0], list(csvs[:count])
+    ids, names = free_ids("lun-", set(design.by_id)), free_ids("CSV-", {lun.name for lun in design.luns})
+    model = model.evolve(r1=model.r1.evolve(device=""), r2=model.r2 and model.r2.evolve(device=""))
+    return luns + [model.evolve(id=next(ids), name=next(names)) for _ in range(count - len(luns))]
+
+
+def _with_logs(design: Design) -> Design:
+    logs = {key for key in log_volumes(design) if key.startswith("log-")}
+    spare = logs.difference(*logs_by_volume(design).values())
+    luns = tuple(lun for lun in design.luns if lun.id not in spare)
+    luns += plan_of(design).missing_logs(luns, design.vms, design.by_id)
+    return with_parts(
+        design, luns=tuple(sorted(luns, key=lambda lun: lun.r1.array if lun.id.startswith("log-") else ""))
+    )
+
+
+def _written_at(design: Design, lun: LunPair, site_id: str) -> LunPair:
+    if lun.r2 is None or design.store(lun.other_store(lun.writable_array)).site != site_id:
+        return lun
+    r1, r2 = sorted(lun.copies, key=lambda copy: copy.array == lun.writable_array)
+    return lun.evolve(r1=r1, r2=r2, writable=None) if kind_of(design, lun).has_one_source else lun
+
+
+def _with_sizes(design: Design) -> Design:
+    """A volume whose use is not fully known only grows. Its share of a VM on several follows its size, so repeat."""
+    unknown, own, equal = _of_unknown_use(design), _own_luns(design), {lun.id for lun in _equal_csvs(design)}
+    sites = {key: design.node(vm.node).site for vm in design.vms for key in vm.luns if key in own}
+
+    def fitted(lun: LunPair) -> LunPair:
+        if lun.id in usage or lun.id in equal:
+            size_gib = volume_size_gib(_grown(design, usage[lun.id].used_gib if lun.id in usage else 0), shared=lun.csv)
+            lun = resized(lun, min(max(size_gib, lun.r1.size_gib if lun.id in unknown else 0), _MAX_GIB))
+        return _written_at(design, lun, sites.get(lun.id, ""))
+
+    while True:
+        usage = volume_usage(design)
+        if (luns := tuple(map(fitted, design.luns))) == design.luns:
+            return design
+        design = design.evolve(luns=luns)
+
+
+def _grown(design: Design, disks_gib: int) -> float:
+    return disks_gib * (100 + (design.cluster.requirements.workload_growth_percent or 0)) / 100

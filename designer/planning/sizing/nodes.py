@@ -1,0 +1,100 @@
+"""The memory and CPUs with which the nodes run their VMs after growth and the worst failure."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from designer.base.grouping import multimap
+from designer.base.record import record
+from designer.model.design import Design
+from designer.model.era import Era, facts
+from designer.model.node import Node
+from designer.model.requirements import USUAL_VCPUS_PER_CORE
+from designer.model.workload import VirtualMachine
+from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
+from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.replica.clusters import clusters_of
+
+
+@record
+class NodeNeed:
+    """What one node must offer to VMs; ``widest`` is the most vCPUs of one VM."""
+
+    memory_mib: int
+    shared_cores: float
+    widest: int
+
+    def cores(self, threads: int = THREADS_PER_CORE) -> float:
+        return max(self.shared_cores, self.widest / threads)
+
+    def size(self, era: Era, reserve_mib: int | None = None, threads: int = THREADS_PER_CORE) -> NodeSize:
+        """Return the smallest usual size that does, or else the largest that the Windows version supports."""
+        memory = max(memory_step_mib(self.memory_mib, reserve_mib), node_sizes(era)[0].memory_mib)
+        return NodeSize(*cpus_for(self.cores(threads), era), min(memory, facts(era).max_host_memory_mib))
+
+
+@record
+class Margins:
+    growth_percent: int
+    headroom_percent: int
+    vcpus_per_core: float
+
+    def need(self, vms: Sequence[VirtualMachine], survivors: int) -> NodeNeed:
+        """Return the share of each of the equal nodes that run these VMs."""
+        needs, vcpus = [memory_need_mib(vm) for vm in vms], sum(vm.vcpus for vm in vms)
+        return NodeNeed(
+            memory_for_vms_mib(needs, survivors, self.headroom_percent, self.growth_percent),
+            vcpus * (100 + self.growth_percent) / (100 * survivors * self.vcpus_per_core),
+            max((vm.vcpus for vm in vms if vm.is_vm), default=0),
+        )
+
+
+def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
+    """Give all nodes of a cluster one size. A standby need not survive the loss of a node."""
+    wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
+    margins = Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
+    cluster = clusters_of(design).primary if design.replica else design
+    each = list(_needs(cluster, margins))
+    needs = {
+        node.id: NodeNeed(max(it.memory_mib for it in each), max(it.shared_cores for it in each), each[0].widest)
+        for node in cluster.nodes
+    }
+    if standby := design.node_ids - cluster.node_ids:
+        needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
+
+    def fitted(node: Node) -> Node:
+        size = needs[node.id].size(node.os, node.reserve_mib, node.threads_per_core)
+        node = with_cpus(node, size) if cpu else node
+        return node.evolve(memory_mib=size.memory_mib) if memory else node
+
+    return design.evolve(nodes=tuple(map(fitted, design.nodes)))
+
+
+def size_of(node: Node) -> NodeSize:
+    return NodeSize(node.sockets, node.cores_per_socket, node.memory_mib)
+
+
+def with_cpus(node: Node, size: NodeSize) -> Node:
+    """The CPU family follows the number of cores, unless it was entered."""
+    families, is_large = cpu_families(node.os), size.cores > node_sizes(node.os)[-1].cores
+    family = families[is_large] if node.cpu_family in families else node.cpu_family
+    return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
+
+
+def _needs(cluster: Design, margins: Margins) -> Iterator[NodeNeed]:
+    """Yield the need of all VMs, of those that are confined to some nodes, and of those that restart at their site."""
+    yield margins.need(cluster.vms, _survivors(cluster, cluster.node_ids))
+    confined = multimap((group.hosts, cluster.vm(group.vm)) for group in cluster.groups if group.hosts)
+    for hosts in confined.keys() - {cluster.node_ids}:
+        vms = [vm for others, members in confined.items() if others <= hosts for vm in members]
+        yield margins.need(vms, _survivors(cluster, hosts))
+    for site in cluster.sites if cluster.cluster.targets.restart_on_site else ():
+        if len(nodes := cluster.nodes_in(site.id)) > 1:
+            vms = [vm for node in nodes for vm in cluster.vms_on(node.id)]
+            yield replace(replace(margins, headroom_percent=0).need(vms, len(nodes) - 1), shared_cores=0)
+
+
+def _survivors(cluster: Design, node_ids: frozenset[str]) -> int:
+    """Count those left by the loss of their largest site or, if all are at one, of a node."""
+    sites = Counter(cluster.node(key).site for key in node_ids)
+    return max(len(node_ids) - (max(sites.values()) if len(sites) > 1 else 1), 1)

@@ -1,0 +1,89 @@
+"""Balance the VMs over the nodes, and order their preferred owners so that a failure keeps the balance."""
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.sizing.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
+from designer.planning.sizing.vm_mix import is_mix
+from designer.storage.lookup import kind_of, kinds_of
+
+
+def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
+    """Give each VM, largest first, the emptiest possible owner that holds no VM of its anti-affinity classes.
+
+    A VM changes its site only if both can write to its volumes, or these are ``movable``. With ``on_equal_nodes`` the
+    nodes' present sizes do not count.
+    """
+    loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
+    if is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
+        sites = dict(zip(loads, apportion(Counter(node.site for node in design.nodes), len(loads)), strict=True))
+    present: dict[str, set[str]] = {node.id: set() for node in design.nodes}
+    held, used, hosts = Counter[str](), Counter[str](), {}
+    for vm in sorted(map(design.vm, loads), key=lambda vm: (len(_owners(design, vm)), vm.home_site is None)):
+        group, need = design.group_of(vm.id), memory_need_mib(vm)
+        classes, owners = set(group.anti_affinity if group else ()), _owners(design, vm)
+        nodes = [node for node in design.nodes if node.id in owners and sites.get(vm.id, node.site) == node.site]
+        ranks = [
+            (
+                not on_equal_nodes and not _holds(node, vm, used[node.id] + need),
+                not classes.isdisjoint(present[node.id]),
+                (held[node.id] + loads[vm.id]) / (1 if on_equal_nodes else max(node.available_mib, 1)),
+                held[node.site],
+            )
+            for node in nodes
+        ]
+        best = nodes[ranks.index(min(ranks))] if nodes else design.node(vm.node)
+        hosts[vm.id] = best.id
+        held.update(dict.fromkeys((best.id, best.site), loads[vm.id]))
+        used[best.id] += need
+        present[best.id] |= classes
+    vms = {vm.id: vm if vm.node == hosts[vm.id] else vm.evolve(node=hosts[vm.id]) for vm in design.vms}
+    groups = _groups(design, vms, loads, {} if is_mix(design.vms) else held)
+    return design.evolve(vms=tuple(vms.values()), groups=groups)
+
+
+def _holds(node: Node, vm: VirtualMachine, memory_mib: int) -> bool:
+    return memory_mib <= node.available_mib and vm.vcpus <= node.logical_processors
+
+
+def _owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
+    group = design.group_of(vm.id)
+    if group is None:
+        return frozenset((vm.node,))
+    return design.node_ids if group.hosts is None else group.hosts
+
+
+def _sites(design: Design, movable: Collection[str]) -> dict[str, str]:
+    """Return the site of each VM that has no choice."""
+    sites = {vm.id: design.node(vm.node).site for vm in design.vms}
+    mirrored = {lun.id: kind for lun in design.luns if (kind := kind_of(design, lun)).is_protected}
+    anywhere = {key for key, kind in mirrored.items() if key in movable or not kind.has_one_source}
+    uses_both = len(set(sites.values())) > 1 and not any(kind.has_one_source for kind in kinds_of(design))
+    for vm in (vm for vm in design.vms if vm.luns and anywhere.issuperset(vm.luns)):
+        if home := vm.home_site and design.site_with_role(vm.home_site):
+            sites[vm.id] = home.id
+        elif design.cluster.spreads_vms or uses_both:
+            del sites[vm.id]
+    return sites
+
+
+def _groups(
+    design: Design, vms: Mapping[str, VirtualMachine], loads: Mapping[str, int], held: Mapping[str, int]
+) -> tuple[ResourceGroup, ...]:
+    """Prefer the VM's node, then its site, then the remote node that keeps the other site balanced."""
+    at = [[node.id for node in design.nodes_in(site.id)] for site in design.sites]
+    owners = local_owners((vms[key] for key in loads), at)
+    for local in at if design.is_stretched else ():
+        away = [node.id for node in design.nodes if node.id not in local]
+        moving = {key: load for key, load in loads.items() if away and vms[key].node in local}
+        for key, refuge in balance(moving, dict.fromkeys(away, 1), held).items():
+            owners[key] += starting_at(away, refuge)
+    return tuple(
+        group
+        if (order := group.hosts_among(owners[group.vm])) == group.preferred_owners
+        else group.evolve(preferred_owners=order)
+        for group in design.groups
+    )

@@ -1,0 +1,41 @@
+"""The one function that sizes a design (docs/new-cluster.md)."""
+
+from collections.abc import Collection
+from enum import StrEnum
+
+from designer.model.design import Design
+from designer.planning.sizing.capacity import movable_volumes, with_sized_volumes
+from designer.planning.sizing.links import with_sized_links
+from designer.planning.sizing.nodes import with_sized_nodes
+from designer.planning.sizing.placement import with_balanced_vms
+
+
+class SizedPart(StrEnum):
+    """``VOLUMES`` includes the drives of pools and the capacity of arrays. ``PLACEMENT`` changes no hardware."""
+
+    MEMORY = "memory"
+    CPU = "cpu"
+    VOLUMES = "volumes"
+    LINKS = "links"
+    PLACEMENT = "placement"
+
+
+ALL_PARTS = frozenset(SizedPart)
+
+
+def sized(design: Design, parts: Collection[SizedPart] = ALL_PARTS) -> Design:
+    """Grow or shrink these parts to what the design's facts and choices need, whatever their sizes were before.
+
+    Names, ids, addresses, positions and prices stay.
+    """
+    memory, cpu, volumes = (part in parts for part in (SizedPart.MEMORY, SizedPart.CPU, SizedPart.VOLUMES))
+    start = design
+    if SizedPart.PLACEMENT in parts:
+        design = with_balanced_vms(design, movable_volumes(design) if volumes else (), on_equal_nodes=memory)
+    if volumes:
+        design = with_sized_volumes(design)
+    if memory or cpu:
+        design = with_sized_nodes(design, memory=memory, cpu=cpu)
+    if SizedPart.LINKS in parts:
+        design = with_sized_links(design)
+    return start if design == start else design
