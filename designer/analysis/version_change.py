@@ -12,7 +12,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.reference.limits import ENABLER_RELEASES, EnablerRelease, enabler_release
-from designer.planning.era_change import in_era
+from designer.planning.structure.era_change import in_era
 
 
 @record

@@ -25,8 +25,8 @@ from designer.model.era import facts
 from designer.model.products import mediator_of
 from designer.model.project import Project
 from designer.model.witness import WitnessKind
+from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
-from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import is_replicated, kind_for

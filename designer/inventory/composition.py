@@ -26,8 +26,9 @@ from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice, with_storage
+from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.structure.storage_change import with_storage
 
 _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512

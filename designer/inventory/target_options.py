@@ -38,6 +38,8 @@ class Target:
     volumes: int | None = None
     network: NetworkLayout | None = None
     san: SanProtocol = SanProtocol.FC
+    confirmed: tuple[str, ...] = ()
+    """The ids of the facts that the user gave: ``growth``, ``vcpu-ratio``, ``headroom``."""
 
 
 @record

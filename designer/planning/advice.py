@@ -16,9 +16,9 @@ from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import replication_mbit
 from designer.planning.sizing.vm_mix import GENERAL
-from designer.planning.storage_change import port_mbit
 from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
+from designer.planning.structure.storage_change import port_mbit
 from designer.topology.fibre import usual_rtt_us
 
 __all__ = [

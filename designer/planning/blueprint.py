@@ -36,9 +36,10 @@ from designer.planning.network.traffic import default_networks
 from designer.planning.sizing.hardware import NodeSize, hardware_of, node_sizes
 from designer.planning.sizing.packing import apportion, local_owners, node_size_for, surviving_nodes, volume_size_gib
 from designer.planning.sizing.vm_mix import VmMix
-from designer.planning.storage_change import StorageChoice, with_storage
+from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.storage_change import with_storage
+from designer.planning.structure.unconfigured import unconfigured
 
 PRIMARY, SECONDARY, THIRD = "site-p", "site-s", "site-w"
 ARRAY_P, ARRAY_S = "array-p", "array-s"

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
-from designer.planning.storage_change import node_counts
+from designer.planning.extent import node_counts
 from designer.planning.storage_choice import is_unstretched, storage_choice_of
-from designer.planning.unstretched import with_reachable_targets
+from designer.planning.structure.unstretched import with_reachable_targets
 
 
 def label_of(primary: int, secondary: int, *, is_replica: bool, words: DefaultNames = ENGLISH_NAMES) -> str:

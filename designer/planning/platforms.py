@@ -13,7 +13,7 @@ from designer.model.storage.catalogue import CHOICES, PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
-from designer.planning.storage_change import oldest_era
+from designer.planning.extent import oldest_era
 from designer.planning.storage_choice import runs_on, usual_choice
 
 

@@ -31,16 +31,10 @@ from designer.planning.blueprint import (
     design_id_of,
     site_misfit,
 )
+from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_following_network
 from designer.planning.sizing.packing import local_owners
-from designer.planning.storage_change import (
-    main_sites,
-    node_counts,
-    oldest_era,
-    with_fitting_pools,
-    with_storage,
-)
 from designer.planning.storage_choice import (
     StorageChoice,
     host_paths,
@@ -50,7 +44,8 @@ from designer.planning.storage_choice import (
     usual_choice,
 )
 from designer.planning.storage_plans import plan_for, plan_of
-from designer.planning.unstretched import with_own_disks, with_roles
+from designer.planning.structure.storage_change import with_fitting_pools, with_storage
+from designer.planning.structure.unstretched import with_own_disks, with_roles
 from designer.storage.lookup import kinds_of
 
 

@@ -8,6 +8,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
+from designer.planning.extent import node_counts, oldest_era
 from designer.planning.reshape import Shape, groups_for, reshape
 from designer.planning.sizing.hardware import NodeSize
 from designer.planning.sizing.packing import (
@@ -17,7 +18,6 @@ from designer.planning.sizing.packing import (
     node_size_for,
     surviving_nodes,
 )
-from designer.planning.storage_change import node_counts, oldest_era
 from designer.replica.clusters import clusters_of
 from designer.storage.lookup import kind_of, kinds_of
 

@@ -15,7 +15,7 @@ from designer.planning.platforms import platform_of
 from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
-from designer.planning.volumes import resized
+from designer.planning.structure.volumes import resized
 from designer.storage.lookup import kind_for, kind_of
 
 

@@ -9,7 +9,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, S2D_STRE
 from designer.model.switch import NetworkLayout
 from designer.model.workload import MemoryKind, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.builders import full_project
 from tests.support.unstretched import replicated
 

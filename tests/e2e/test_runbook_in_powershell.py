@@ -21,7 +21,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, StartPriority, VmMemory, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import has_replicas
 from tests.support.designs import changed, changed_all, with_settings

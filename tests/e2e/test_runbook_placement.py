@@ -13,7 +13,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.workload import WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 

@@ -37,7 +37,7 @@ from designer.model.storage.catalogue import (
     STORAGE_REPLICA,
 )
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.unstretched import replicated, single_site
 
 TODAY = pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from designer.assessment.site_link import link_need
 from designer.model.storage.catalogue import CHOICES
 from designer.model.write_load import write_load
 from designer.planning.advice import usual_choice
-from designer.planning.storage_change import with_storage
+from designer.planning.structure.storage_change import with_storage
 from tests.support.write_loads import designed, with_settings
 
 _TWO_SITES = [product for product in CHOICES if not product.is_for_one_site]

@@ -14,7 +14,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.shipped import sample_project
 

@@ -8,8 +8,7 @@ from designer.model.pool import PoolPlatform
 from designer.model.products import product_named
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_change import StorageChoice
-from designer.planning.storage_choice import usual_choice
+from designer.planning.storage_choice import StorageChoice, usual_choice
 from tests.support.blueprints import built
 
 AZURE = PoolPlatform.AZURE_LOCAL

@@ -6,7 +6,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 
 
 def replicated(*shape: int, vms: int = 2, volumes: int = 1, product: str = "storage-replica") -> Design:

@@ -8,7 +8,7 @@ from designer.model.era import Era
 from designer.model.link import LinkProtocol, SanLink
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_change import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
 

@@ -21,7 +21,7 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.planning.era_change import in_era
+from designer.planning.structure.era_change import in_era
 
 CHANNEL = "another era"
 _WIDTHS = (92, 72, 0)

@@ -34,10 +34,16 @@ from designer.planning.blueprint import (
 )
 from designer.planning.labels import distinguished, joined_labels
 from designer.planning.sizing.vm_mix import VM_MIXES
-from designer.planning.storage_change import MAX_VOLUMES, MediatorPlace, StorageChoice
-from designer.planning.storage_choice import Variant, host_paths, mediator_places
+from designer.planning.storage_choice import (
+    MAX_VOLUMES,
+    MediatorPlace,
+    StorageChoice,
+    Variant,
+    host_paths,
+    mediator_places,
+)
 from designer.planning.storage_plans import plan_for
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from designer.storage.lookup import kind_for
 
 FORMAT = "geocluster/new/1"

@@ -6,7 +6,7 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
-from designer.planning.storage_change import main_sites
+from designer.planning.extent import main_sites
 from designer.topology.carriers import sites_of
 
 

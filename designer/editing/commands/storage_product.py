@@ -8,8 +8,9 @@ from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.project import Project
-from designer.planning.storage_change import oldest_era, with_storage
+from designer.planning.extent import oldest_era
 from designer.planning.storage_choice import StorageChoice, misfit
+from designer.planning.structure.storage_change import with_storage
 
 
 @record

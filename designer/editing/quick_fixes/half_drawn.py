@@ -14,8 +14,8 @@ from designer.model.array import Array, LunCopy, LunPair
 from designer.model.node import Node
 from designer.model.pool import PoolPlatform
 from designer.model.workload import VirtualMachine
+from designer.planning.extent import node_counts, oldest_era
 from designer.planning.platforms import platform_of
-from designer.planning.storage_change import node_counts, oldest_era
 from designer.planning.storage_plans import plan_of
 from designer.storage.lookup import is_replicated
 

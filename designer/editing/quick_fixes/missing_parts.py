@@ -7,8 +7,8 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
+from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
-from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import kind_for

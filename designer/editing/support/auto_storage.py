@@ -18,16 +18,9 @@ from designer.model.pool import StoragePool
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+from designer.planning.extent import main_sites, node_counts
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.packing import volume_size_gib
-from designer.planning.storage_change import (
-    main_sites,
-    node_counts,
-    remote_paths,
-    with_enough_drives,
-    with_fitting_pools,
-    with_storage,
-)
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,
@@ -37,7 +30,13 @@ from designer.planning.storage_choice import (
     usual_choice,
 )
 from designer.planning.storage_plans import plan_for
-from designer.planning.volumes import resized
+from designer.planning.structure.storage_change import (
+    remote_paths,
+    with_enough_drives,
+    with_fitting_pools,
+    with_storage,
+)
+from designer.planning.structure.volumes import resized
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.follow_vms import with_storage_following
 from designer.storage.lookup import is_replicated, kind_for

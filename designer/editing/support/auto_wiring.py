@@ -25,9 +25,9 @@ from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+from designer.planning.extent import main_sites
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
-from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
 from designer.replica.clusters import voting_clusters
 from designer.storage.lookup import kind_for

@@ -12,11 +12,11 @@ from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
-from designer.planning import unstretched
-from designer.planning.era_change import in_era
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_choice import is_unstretched, mediator_places
+from designer.planning.structure import unstretched
+from designer.planning.structure.era_change import in_era
 
 _Value = TypeVar("_Value", bound=Frozen)
 

@@ -31,10 +31,10 @@ from designer.planning.sizing.packing import (
     starting_at,
     volume_size_gib,
 )
-from designer.planning.storage_change import port_mbit, with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
-from designer.planning.unstretched import with_fitting_wan
-from designer.planning.volumes import Stores
+from designer.planning.structure.storage_change import port_mbit, with_enough_drives
+from designer.planning.structure.unstretched import with_fitting_wan
+from designer.planning.structure.volumes import Stores
 
 _MOST_USUAL_VOLUMES = 64
 _MAX_GIB = 1 << 30

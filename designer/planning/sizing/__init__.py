@@ -1,1 +1,1 @@
-"""Sizing: hardware by Windows version, VM mixes, and the arithmetic of packing."""
+"""``sized`` and its parts (placement, capacity, nodes, links), with the usual hardware and the arithmetic."""

@@ -11,10 +11,10 @@ from designer.model.design import Design
 from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.layout_update import with_parts
 from designer.planning.sizing.packing import USUAL_CSV_GIB, apportion, balance, volume_size_gib, weights
-from designer.planning.storage_change import with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
 from designer.planning.storage_plans import free_ids, plan_of
-from designer.planning.volumes import resized
+from designer.planning.structure.storage_change import with_enough_drives
+from designer.planning.structure.volumes import resized
 from designer.replica.clusters import each_cluster
 from designer.storage.capacity.logs import log_volumes, logs_by_volume
 from designer.storage.capacity.usage import volume_usage

@@ -19,7 +19,7 @@ from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.cables import CableUse, ethernet_cables
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 
 pytestmark = pytest.mark.mostly_slow
 LEFT = Qt.MouseButton.LeftButton

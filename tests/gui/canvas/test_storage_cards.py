@@ -7,7 +7,7 @@ from designer.drawing.graphics.geometry import Point
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from tests.gui.canvas.test_holding import Hand
 from tests.support.product_designs import design_on
 

@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.scripts import changes, moves, ran, running_on
 from tests.support.shipped import sample_project

@@ -28,7 +28,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 
 
 def _project(product="storage-replica", network=NetworkLayout.CONVERGED, era=Era.W2022) -> Project:

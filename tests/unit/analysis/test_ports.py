@@ -9,7 +9,7 @@ from designer.model.link import PortUse
 from designer.model.products import product_named
 from designer.model.reference.limits import PORTS
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.resilience.network.ports import PURPOSES, needed_ports
 from designer.runbook.assemble import assemble

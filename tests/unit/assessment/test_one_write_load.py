@@ -12,8 +12,8 @@ from designer.comparison.summary.key_rows import unequal_vms_note
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.write_load import WriteOrigin, write_load
 from designer.planning.reshape import shape_of
-from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import StorageChoice
+from designer.planning.structure.storage_change import with_storage
 from designer.planning.variants import variant_of
 from designer.replica.sizing import replica_load
 from designer.requirements.vms import with_workload_of

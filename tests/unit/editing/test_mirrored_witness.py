@@ -3,7 +3,7 @@
 import pytest
 
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.evaluation.matrix import row
 from tests.unit.editing.test_fixes import fixed, found
 from tests.unit.engine.test_mediator import metro

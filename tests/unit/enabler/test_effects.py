@@ -6,7 +6,7 @@ from designer.enabler.configure import configured
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import evaluate

@@ -7,7 +7,7 @@ from designer.enabler.obstacles import EnablerStage
 from designer.enabler.remedies import SplitLuns
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from tests.support.builders import project_of
 
 

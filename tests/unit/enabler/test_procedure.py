@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.designs import changed, changed_all, with_settings
 

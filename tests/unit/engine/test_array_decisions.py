@@ -12,7 +12,7 @@ from designer.analysis.caveats import caveats
 from designer.analysis.rules.active_active import preferences_differ
 from designer.model.design import Design
 from designer.model.storage.catalogue import OFFERED
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.cluster.array_race import favoured_arrays
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.evaluation.matrix import events_of, row

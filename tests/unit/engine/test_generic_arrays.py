@@ -8,7 +8,7 @@ from designer.analysis.rules.products import metro_without_witness
 from designer.engine.verify.explore import explore
 from designer.model.design import Design
 from designer.model.policy import WithoutMediator
-from designer.planning.storage_change import MediatorPlace, storage_choice_of
+from designer.planning.storage_choice import MediatorPlace, storage_choice_of
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.network.link_quality import mirror_rtt_limit_us
 from tests.support.agreement import differences

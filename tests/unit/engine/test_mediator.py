@@ -11,7 +11,7 @@ from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings

@@ -7,8 +7,8 @@ from designer.base.errors import IntegrityBroken
 from designer.engine.verify.explore import explore, with_first_vms
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.storage.catalogue import OFFERED, S2D_STRETCH
-from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import usual_choice
+from designer.planning.structure.storage_change import with_storage
 from designer.resilience.evaluation.matrix import events_of, row
 from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.agreement import differences

@@ -7,7 +7,7 @@ from designer.model.era import Era
 from designer.model.products import product_named
 from designer.persistence.migrations.v007_to_v008 import upgrade
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 
 
 @pytest.mark.parametrize(

@@ -15,10 +15,10 @@ from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout, Teaming
 from designer.planning.advice import usual_choice
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.era_change import in_era
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network, without_network
 from designer.planning.reshape import Shape, reshape
-from designer.planning.storage_change import with_storage
+from designer.planning.structure.era_change import in_era
+from designer.planning.structure.storage_change import with_storage
 from tests.support.networked import cabling, networked, ports_by_network
 
 CONVERGED, SEPARATE_STORAGE, SEPARATE_ALL = NetworkLayout

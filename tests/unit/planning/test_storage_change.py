@@ -21,9 +21,9 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape, reshape, shapes
 from designer.planning.sizing.packing import apportion, drives_for, node_memory_mib, volume_size_gib
 from designer.planning.sizing.vm_mix import GENERAL, LARGE, MEDIUM, SMALL
-from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
 from designer.planning.storage_plans import plan_for
+from designer.planning.structure.storage_change import with_storage
 
 each_product = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 

@@ -15,7 +15,7 @@ from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Figure, Paragraph, Table
 from designer.report.evidence import Evidence, analysed, gather
 from designer.report.sections.assumptions import assumptions_section

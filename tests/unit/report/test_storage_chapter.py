@@ -10,7 +10,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.report.assemble import assemble
 from designer.report.content import Facts, Storyboard, walk
 from designer.report.evidence import gather

@@ -8,7 +8,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
 from designer.runbook.steps import RunbookStep, StaffRole

@@ -10,7 +10,7 @@ from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings, StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook import cmdlets
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect, dialect_of

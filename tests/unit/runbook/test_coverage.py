@@ -21,7 +21,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
 from designer.planning import blueprint
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook.dialect import dialect_of
 from designer.runbook.unstretched import building_procedures
 from tests.support.added_roles import project_with_roles

@@ -3,7 +3,7 @@
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import RunbookStep
 

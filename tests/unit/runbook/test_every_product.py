@@ -15,7 +15,7 @@ from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED, PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.matrix import matrix, row
 from designer.runbook.assemble import assemble

@@ -7,7 +7,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.provisioning.generations import vm_generation
 from designer.runbook.writers.markdown import markdown

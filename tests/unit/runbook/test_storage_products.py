@@ -7,7 +7,7 @@ import pytest
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import filled
 from designer.runbook.steps import RunbookCommand, RunbookStep

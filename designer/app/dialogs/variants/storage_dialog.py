@@ -19,7 +19,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import products_of
 from designer.model.site import SiteRole
-from designer.planning.storage_change import storage_choice_of
+from designer.planning.storage_choice import storage_choice_of
 
 _NONE = msg("none")
 _Values = tuple[Message | str, ...]

@@ -19,8 +19,14 @@ from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.advice import products_for, usual_choice
 from designer.planning.platforms import product_label
-from designer.planning.storage_change import MediatorPlace, StorageChoice
-from designer.planning.storage_choice import USUAL_INTERVAL_S, host_paths, mediator_places, runs_on
+from designer.planning.storage_choice import (
+    USUAL_INTERVAL_S,
+    MediatorPlace,
+    StorageChoice,
+    host_paths,
+    mediator_places,
+    runs_on,
+)
 from designer.planning.storage_plans import plan_for
 
 MEDIATOR_PLACES = {

@@ -7,7 +7,7 @@ import pytest
 from designer.cli.main import main
 from designer.model.policy import EnablerProduct
 from designer.persistence.files import load, save
-from designer.planning.unconfigured import unconfigured
+from designer.planning.structure.unconfigured import unconfigured
 from tests.support.builders import project_of, two_plus_one
 from tests.support.designs import with_settings
 

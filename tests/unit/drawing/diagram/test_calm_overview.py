@@ -13,7 +13,7 @@ from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, exported_view
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed
 from tests.support.pictures import RULER, drawn, texts_in
 from tests.support.product_designs import design_on

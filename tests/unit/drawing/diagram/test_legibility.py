@@ -13,7 +13,7 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.designs import changed
 
 RULER = BundledRuler()

@@ -20,7 +20,7 @@ from designer.inventory.parsing.contents import Contents
 from designer.model.layout import Layout
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from tests.support.product_designs import design_on
 

@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.workload import WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import StorageChoice
 
 SHARING = [product for product in OFFERED if product.uses_csv]
 

@@ -15,7 +15,7 @@ from designer.model.policy import WithoutMediator
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_change import MediatorPlace
+from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import campus, stretch
 from tests.support.storage_findings import on

@@ -29,8 +29,8 @@ from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.model.write_load import write_load
-from designer.planning import unstretched
 from designer.planning.carried_writes import with_writes_of
+from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
@@ -45,23 +45,10 @@ from designer.planning.storage_choice import (
     storage_choice_of,
 )
 from designer.planning.storage_plans import plan_for, plan_of
-from designer.planning.volumes import Stores, Volumes, volumes_on
+from designer.planning.structure import unstretched
+from designer.planning.structure.volumes import Stores, Volumes, volumes_on
 from designer.storage.lookup import kind_for
 from designer.storage.racks import spans_racks
-
-__all__ = [
-    "MAX_VOLUMES",
-    "MediatorPlace",
-    "StorageChoice",
-    "oldest_era",
-    "port_mbit",
-    "remaining_waivers",
-    "remote_paths",
-    "storage_choice_of",
-    "with_enough_drives",
-    "with_fitting_pools",
-    "with_storage",
-]
 
 
 def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
@@ -152,26 +139,10 @@ def remote_paths(
     ]
 
 
-def main_sites(design: Design) -> tuple[Site, ...]:
-    """Return the primary and the secondary site, as far as they exist."""
-    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    return tuple(site for site in sites if site is not None)
-
-
-def node_counts(design: Design) -> tuple[int, ...]:
-    return tuple(len(design.nodes_in(site.id)) for site in main_sites(design))
-
-
 def port_mbit(product: StorageProduct | None, era: Era) -> int:
     """Return the speed of one replication port: a network adapter's for replication over IP, else Fibre Channel's."""
     hardware = hardware_of(era)
     return hardware.nic_mbit if product is not None and product.protocol in IP_PROTOCOLS else hardware.hba_mbit
-
-
-def oldest_era(design: Design) -> Era:
-    """Return the oldest Windows version among the nodes; the newest of all for a design without nodes."""
-    order = list(Era)
-    return min((node.os for node in design.nodes), key=order.index, default=order[-1])
 
 
 class _Change:
