@@ -49,6 +49,8 @@ class Console:
         self.translator = translator
         self._answer: list[str] = []
         self._outputs: list[Output] = []
+        self.closing_note: Message | None = None
+        """Goes to standard error after the result, so that a failed command still prints one sentence."""
         self._progress = ProgressLine()
 
     def text(self, text: Message | str) -> str:
@@ -128,6 +130,8 @@ class Console:
         except OSError as error:
             raise AnswerLost("answer-lost", answer_lost()) from error
         self._put_in_place()
+        if self.closing_note is not None:
+            self.note(self.closing_note)
 
     def discard(self) -> None:
         """Delete the pending output files."""

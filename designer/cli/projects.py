@@ -7,6 +7,7 @@ from typing import TypeVar
 
 from designer.base.errors import DesignerError, ProjectUnwritable, UnknownElement
 from designer.base.texts import Message, msg
+from designer.cli.console import Console
 from designer.cli.usage import Options
 from designer.model.array import LunPair
 from designer.model.design import Design, Element
@@ -27,7 +28,7 @@ def add_project_options(options: Options, *, design: bool = True) -> None:
         )
 
 
-def open_design(path: str, design_id: str | None) -> tuple[Project, Design]:
+def open_design(path: str, design_id: str | None, console: Console | None = None) -> tuple[Project, Design]:
     """Load the project and select a design; by default the recommended one, otherwise the first."""
     project = load(path, name=path)
     if design_id is not None:
@@ -35,7 +36,19 @@ def open_design(path: str, design_id: str | None) -> tuple[Project, Design]:
     design = project.main_design()
     if design is None:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=path))
+    if console is not None and project.recommended is None:
+        console.closing_note = other_variants_note(project, design)
     return project, design
+
+
+def other_variants_note(project: Project, design: Design) -> Message | None:
+    others = _listed([other for other in project.designs if other.id != design.id])
+    note = msg(
+        "This is the variant “{label}”. The project also has {ids}; choose with --design.",
+        label=design.label,
+        ids=others,
+    )
+    return note if others else None
 
 
 def find_design(project: Project, text: str) -> Design:

@@ -71,7 +71,7 @@ class Recommendation:
 
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``close_call`` holds the ids of the equals that cost about the same, or that missing prices could put first;
-    ``price_request`` names those prices.
+    ``price_request`` names those prices, and ``price_warning`` says why a cost that decides may not hold.
     """
 
     design: str
@@ -82,6 +82,7 @@ class Recommendation:
     close_call: tuple[str, ...] = ()
     risks: tuple[Risk, ...] = ()
     price_request: Message | None = None
+    price_warning: Message | None = None
 
     @property
     def reasons(self) -> tuple[Message, ...]:
@@ -140,6 +141,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         close_call=tuple(rival.design.id for rival in rivals if _is_close(first, rival)),
         risks=as_stated[0].risks,
         price_request=wording.price_request(first, rivals),
+        price_warning=wording.price_warning(first, rivals),
     )
 
 

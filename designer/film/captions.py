@@ -41,7 +41,10 @@ def opening_caption(design: Design, timeline: Timeline) -> Caption:
         if vm.condition is VmCondition.RUNNING and timeline.steps[0].subject == vm.id:
             target = design.node(movement.target)
             return msg("{vm} is running on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node)), msg(
-                "It is to move to {node} ({site}).", node=target.name, site=design.name_of(target.site)
+                "It is to move to {node} ({site}). Variant: {design}.",
+                design=design.label,
+                node=target.name,
+                site=design.name_of(target.site),
             )
     return _running(timeline.start, roles=not has_only_vms(design)), msg(
         "The starting point: {design}.", design=design.label

@@ -82,7 +82,7 @@ def report(  # noqa: PLR0913 - the document's options
         chosen = next(variant for variant in subject.variants if variant.design.id == subject.design.id)
         tables = worksheets(project, analysed(chosen, translator, ruler, on=project.document.date or today), without)
         writing = _scaled_progress(progress, _SHARE_OF_EVIDENCE, 1.0)
-        return workbook(tables, project, translator, reproducible=reproducible, progress=writing)
+        return workbook(tables, project, translator, design=subject.design, reproducible=reproducible, progress=writing)
     evidence = evidence_for(subject, translator, ruler, today=today, progress=early)
     evidence = replace(evidence, collected=collected, sheet=sheet)
     middle = _scaled_progress(progress, _SHARE_OF_EVIDENCE, 1 - _SHARE_OF_TYPESETTING)

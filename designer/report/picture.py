@@ -4,10 +4,14 @@ import io
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Literal, get_args
 
+from designer.base.texts import Translator, msg
 from designer.drawing.export.svg import svg
-from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.geometry import Curve, Point, Rect
 from designer.drawing.graphics.ink import Face, Palette, Role
-from designer.drawing.graphics.scene import Scene
+from designer.drawing.graphics.marks import Text
+from designer.drawing.graphics.scene import Scene, SceneItem
+from designer.model.design import Design
+from designer.model.project import Project
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -15,6 +19,7 @@ if TYPE_CHECKING:
 PictureKind = Literal["svg", "png", "pdf"]
 KINDS: tuple[PictureKind, ...] = get_args(PictureKind)
 MARGIN = 24.0
+_CAPTION_SIZE = 15.0
 
 
 def picture(  # noqa: PLR0913 - the export options
@@ -26,18 +31,26 @@ def picture(  # noqa: PLR0913 - the export options
     margin: float = MARGIN,
     view: Rect | None = None,
     title: str = "",
+    caption: str = "",
     reproducible: bool = True,
 ) -> bytes:
-    """Render the scene with a ``margin`` in points, or crop it to ``view``.
+    """Render the scene with a ``margin`` in points, or crop it to ``view``. The ``caption`` stands in the margin.
 
     ``scale`` is pixels per point and applies to PNG only. ``reproducible`` omits the date and the random id from a PDF;
     SVG and PNG are always reproducible.
     """
     view = (scene.bounds.grown(margin) if view is None else view).whole()
+    scene = _captioned(scene, caption, view) if caption else scene
     if kind == "svg":
         return svg(scene.marks, palette, view, title=title).encode("utf-8")
     page = _pdf([(scene, view)], palette, title=title, reproducible=reproducible or kind == "png")
     return page if kind == "pdf" else _png(page, scale)
+
+
+def variant_caption(project: Project, design: Design, translator: Translator) -> str:
+    """Name the variant, if the project has others."""
+    caption = msg("{title}: {value}", title=msg("Variant"), value=design.label)
+    return translator.render(caption) if len(project.designs) > 1 else ""
 
 
 def images(pages: Sequence[tuple[Scene, Rect]], palette: Palette, scale: float) -> "list[Image]":
@@ -80,3 +93,12 @@ def _png(page: bytes, scale: float) -> bytes:
         image = document[0].render(scale=scale).to_pil()
         image.convert("RGB").save(target, format="PNG", optimize=False)
     return target.getvalue()
+
+
+def _captioned(scene: Scene, caption: str, view: Rect) -> Scene:
+    from designer.report.fonts.ruler import FallbackRuler  # noqa: PLC0415 - keeps start-up fast
+
+    width = FallbackRuler().width(caption, 1.0, Face.SEMIBOLD)
+    size = min(_CAPTION_SIZE, (view.width - MARGIN) / width)
+    text = Text(Point(view.x + MARGIN, view.y + _CAPTION_SIZE + 2), caption, width * size, size, Face.SEMIBOLD)
+    return Scene((*scene.items, SceneItem("variant-caption", "", 0, (text,), Curve("", ()), view)))

@@ -48,6 +48,11 @@ def find_subject(
     return DocumentSubject(project, design, variants, comparison, unexplained_choice(project, first))
 
 
+def documented_design(project: Project) -> Design:
+    """Return the variant that the document describes, and so the runbook builds."""
+    return find_subject(project, project.recommended, with_comparison=False).design
+
+
 def first_ranked(variants: Sequence[Assessment]) -> Design | None:
     """Rank the variants that have VMs, without the rest of a comparison; None if there is no such variant."""
     built = [variant for variant in variants if can_be_ranked(variant)]

@@ -11,8 +11,9 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.prices import MOST_PRICE, NO_PRICE, ListedPrice, Price, PriceList, StoredPrice
 
-_NOT_BOUGHT = {"label", "description", "vms", "groups", "notes", "waivers", "layout"}
-_equipment = attrgetter(*(name for name in Design.model_fields if name not in _NOT_BOUGHT))
+_NOT_BOUGHT = {"label", "description", "vms", "groups", "notes", "waivers", "layout", "networks", "cluster"}
+_SETTINGS = ("cluster.enabler", "cluster.costs", "replica")
+_equipment = attrgetter(*_SETTINGS, *(name for name in Design.model_fields if name not in _NOT_BOUGHT))
 _parts = memoize(same=is_)(parts_of)
 
 
@@ -42,7 +43,12 @@ def with_kept_prices(before: Project, after: Project) -> Project:
             if price.is_entered and origin != part.kind:
                 price = NO_PRICE if is_stored else price
                 carried.append(ListedPrice(kind=part.kind, price=price, carried_from=origin or former.kind))
-    for item in sorted(carried, key=lambda item: -item.price.over(cost_terms(changed[0], after.prices)[1])):
+    return _with_listed(after, listed, carried)
+
+
+def _with_listed(after: Project, listed: dict[str, ListedPrice], carried: Sequence[ListedPrice]) -> Project:
+    """Where several kinds become one, it takes the highest of their prices."""
+    for item in sorted(carried, key=lambda item: -item.price.over(cost_terms(after.designs[0], after.prices)[1])):
         if item.kind not in listed or not listed[item.kind].price.is_entered:
             listed[item.kind] = item
     used = _kinds(after.designs) if any(item.carried_from for item in listed.values()) else set()
@@ -61,7 +67,8 @@ def _may_differ(old: Design | None, design: Design, prices: PriceList) -> bool:
     """Of all parts, only a single host's own disks follow the VMs."""
     if old is None or _equipment(old) != _equipment(design):
         return True
-    return any(item.kind.startswith(OWN_DISKS) for item in prices.items) and old.vms != design.vms
+    has_own_disks = any(item.kind.startswith(OWN_DISKS) for item in prices.items)
+    return has_own_disks and (old.vms, old.cluster) != (design.vms, design.cluster)
 
 
 def _successions(before: Project, old: Design | None, design: Design) -> Iterator[tuple[BomItem, BomItem]]:

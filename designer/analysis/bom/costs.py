@@ -34,6 +34,7 @@ class PricedPart:
     part: BomItem
     price: Price
     amount: float
+    is_to_check: bool = False
 
 
 @record
@@ -78,7 +79,7 @@ def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
     for part in parts_of(design):
         price = unit_price(part, prices)
         if price.is_entered:
-            priced.append(PricedPart(part, price, part.count * price.over(years)))
+            priced.append(PricedPart(part, price, part.count * price.over(years), is_to_check(part, prices)))
         elif part.needs_price:
             unpriced += part.subjects
     if not priced:
@@ -96,6 +97,21 @@ def unit_price(part: BomItem, prices: PriceList) -> Price:
     return part.own_price if part.own_price.is_entered else prices.price_of(part.kind)
 
 
+def is_to_check(part: BomItem, prices: PriceList) -> bool:
+    """Whether the part's price was entered for another specification, and has not been confirmed since."""
+    return prices.carried_from(part.kind) is not None and unit_price(part, prices).is_entered
+
+
+def marked_to_check(item: Message | str) -> Message:
+    return msg("{item} (price to be checked)", item=item)
+
+
+def unchecked_prices(figure: CostFigure | None) -> Message | None:
+    if figure is None or not any(item.is_to_check for item in figure.parts):
+        return None
+    return msg("The total includes prices to be checked: they were entered before the part changed.")
+
+
 def money_text(amount: float, currency: str, digits: int = 0) -> Message:
     number = Decimal(amount, digits)
     return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
@@ -107,7 +123,7 @@ def cost_reason(design: Design, figure: CostFigure | None) -> Message:
         return msg("The design is not priced.")
     lines = tuple(msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
-    return sentences(breakdown, missing_prices(design, figure))
+    return sentences(breakdown, missing_prices(design, figure), unchecked_prices(figure))
 
 
 def missing_prices(design: Design, figure: CostFigure) -> Message | None:

@@ -155,28 +155,32 @@ def recovery_rights_text(design: Design) -> Message | None:
     )
 
 
-def _licensed_hosts(design: Design) -> dict[str, tuple[Design, Node]]:
-    """Return each node that needs a licence, with the cluster whose VMs or replicas it may have to run."""
+def _licensed_hosts(design: Design) -> tuple[Node, ...]:
     if design.replica is None:
-        return {node.id: (design, node) for node in design.nodes}
+        return design.nodes
+    clusters, has_rights = clusters_of(design), design.replica.has_recovery_rights
+    standby = (node for node in clusters.standby.nodes if design.vms_on(node.id) or not has_rights)
+    return *clusters.primary.nodes, *standby
+
+
+def _served_cluster(design: Design, node: Node) -> Design:
+    """Return the cluster whose VMs or replicas the node may have to run."""
+    if design.replica is None:
+        return design
     clusters = clusters_of(design)
-    standby = clusters.standby if design.replica.has_recovery_rights else clusters.failed_over
-    return {node.id: (clusters.primary, node) for node in clusters.primary.nodes} | {
-        node.id: (standby, node)
-        for node in standby.nodes
-        if standby.vms_on(node.id) or not design.replica.has_recovery_rights
-    }
+    takes_replicas = node.id in clusters.standby.node_ids and not design.replica.has_recovery_rights
+    return clusters.failed_over if takes_replicas else clusters.cluster_of(node.id)
 
 
 def _windows(design: Design) -> Iterator[LicenceCount]:
     hosts = _licensed_hosts(design)
-    sold = {node_id: (node.os, edition_in(node.os, node.edition)) for node_id, (_, node) in hosts.items()}
+    sold = {node.id: (node.os, edition_in(node.os, node.edition)) for node in hosts}
     for era, edition in dict.fromkeys(kind for kind in sold.values() if kind[1] is not Edition.HYPERV):
         nodes = [node for node in design.nodes if sold.get(node.id) == (era, edition)]
         metric = _windows_metric(era, edition)
         units, reason = [_units(metric, node) for node in nodes], _count_reason(metric, len(nodes))
         if (covered := _covered_guests(era, edition)) is not None:
-            guests = [_most_guests(*hosts[node.id]) for node in nodes]
+            guests = [_most_guests(_served_cluster(design, node), node) for node in nodes]
             units = [once * max(1, -(-count // covered)) for once, count in zip(units, guests, strict=True)]
             if max(guests) > covered:
                 reason = sentences(reason, _stacking_reason(covered, max(guests)), unknown_guests_text(design.vms))

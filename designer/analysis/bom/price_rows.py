@@ -1,6 +1,7 @@
 """The kinds of parts in a project, each with its price and its quantity in every design."""
 
-from designer.analysis.bom.costs import unit_price
+from designer.analysis.bom.costs import is_to_check, unit_price
+from designer.analysis.bom.kind_texts import former_text
 from designer.analysis.bom.parts import BomItem, PartGroup, parts_of
 from designer.base.record import record
 from designer.base.texts import Message
@@ -13,6 +14,7 @@ class PriceRow:
     """One kind of part. ``counts`` are in design order.
 
     ``prices`` holds the different unit prices in use: one, unless designs store their own, as ``stored`` lists.
+    ``to_check`` says what a price that is to be checked was entered for.
     """
 
     kind: str
@@ -21,6 +23,7 @@ class PriceRow:
     counts: tuple[int, ...]
     prices: frozenset[Price]
     stored: tuple[StoredPrice, ...]
+    to_check: Message | None = None
 
     @property
     def price(self) -> Price:
@@ -49,6 +52,7 @@ def price_rows(project: Project) -> tuple[PriceRow, ...]:
 
 def _row(project: Project, uses: list[tuple[str, BomItem]]) -> PriceRow:
     _, first = uses[0]
+    former = any(is_to_check(part, project.prices) for _, part in uses) and project.prices.carried_from(first.kind)
     return PriceRow(
         first.kind,
         first.title,
@@ -56,4 +60,5 @@ def _row(project: Project, uses: list[tuple[str, BomItem]]) -> PriceRow:
         tuple(sum(part.count for user, part in uses if user == design.id) for design in project.designs),
         frozenset(unit_price(part, project.prices) for _, part in uses),
         tuple(StoredPrice(user, part.subjects, part.setting) for user, part in uses if part.own_price.is_entered),
+        former_text(former, first.kind) if former else None,
     )

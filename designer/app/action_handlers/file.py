@@ -84,10 +84,12 @@ class FileHandlers(WindowPart):
         self._simulate().animation.ask()
 
     def show_runbook(self) -> None:
-        """Show the runbook of the current variant: deployment, failover and failback."""
+        """Show the runbook of the documented variant: deployment, failover and failback."""
         from designer.app.modes.document.runbook_dialog import RunbookDialog  # noqa: PLC0415 - loads the engine
 
-        if (design := self._controller.design) is not None:
+        if (project := self._controller.project).designs:
+            chosen = self._document().settings.designs.currentData() if self._controller.mode is Mode.DOCUMENT else None
+            design = project.design(chosen) if chosen else None
             RunbookDialog(self._controller, self._context, design, self._window).open_once()
 
     def document_variant(self) -> None:

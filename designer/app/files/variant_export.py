@@ -79,22 +79,23 @@ class VariantExport(WindowPart):
     def _job(self, design: Design, extension: str) -> Callable[[], _Export] | None:
         from designer.report.diagram.files import DIAGRAM_KINDS, diagram  # noqa: PLC0415 - loads the report
         from designer.report.fonts.ruler import FallbackRuler, screen_warnings  # noqa: PLC0415 - as above
-        from designer.report.picture import KINDS, MARGIN, picture  # noqa: PLC0415 - loads what writes PDF and PNG
+        from designer.report.picture import KINDS, MARGIN, picture, variant_caption  # noqa: PLC0415 - as above
 
         if extension in DIAGRAM_KINDS:
             return lambda: (diagram(design, extension), ())
         kind = next((known for known in KINDS if known == extension), None)
         if kind is None:
             return None
+        caption = variant_caption(self._controller.project, design, self._context.lettering.translator)
         if (still := self._still()) is not None:
             frame, area = still
             return lambda: (
-                picture(frame, PRINT, kind, view=area.grown(MARGIN), title=design.label),
+                picture(frame, PRINT, kind, view=area.grown(MARGIN), title=design.label, caption=caption),
                 screen_warnings(frame, design),
             )
         ruler, translator = FallbackRuler(), self._context.lettering.translator
         draw = partial(exported_view, design, self._view(), ruler, translator)
-        return lambda: (picture(draw(), PRINT, kind, title=design.label), ruler.warnings())
+        return lambda: (picture(draw(), PRINT, kind, title=design.label, caption=caption), ruler.warnings())
 
     def _ask(self, title: Message, filters: Sequence[str], extension: str) -> None:
         design = self._controller.design

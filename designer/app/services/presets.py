@@ -9,6 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import memory_text
 from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -18,16 +19,7 @@ from designer.model.node import Node
 from designer.model.reference.limits import Standing
 from designer.persistence.user_presets import Plain, UserPreset, load_user_presets, save_user_presets
 
-NODE_FIELDS = (
-    "sockets",
-    "cores_per_socket",
-    "threads_per_core",
-    "memory_mib",
-    "cpu_vendor",
-    "cpu_family",
-    "cpu_year",
-    "hbas",
-)
+NODE_FIELDS = (*MODEL_FIELDS, "hbas")
 ARRAY_FIELDS = ("family", "model", "storage_processors", "licences")
 GRADES: dict[Standing, Message] = {
     Standing.PUBLISHED: msg_in("grade of a figure", "published"),

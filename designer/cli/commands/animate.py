@@ -35,7 +35,7 @@ def run(arguments: Namespace, console: Console) -> int:
         raise unknown_format(arguments.output, KINDS)
     if kind == "mp4":
         find_ffmpeg()
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     scenario = scenario_from(arguments, project, design)
     PreparedOutput(b"", arguments.output).discard()  # an unwritable destination is reported before the long part
     working = msg("Generating the animation")

@@ -47,7 +47,7 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.open_psa, arguments.file)
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     counting = msg("Calculating availability:")
     console.progress(counting, 0.0)
     availability = assess_downtime(design, reliability(project.reliability))

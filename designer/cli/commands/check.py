@@ -38,7 +38,7 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     """Print the findings. Return 1 if any error has no waiver; ``--if-era`` does not affect the exit code."""
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     today = datetime.now().astimezone().date().isoformat()
     findings = analyse(design, today)
     other = None if arguments.if_era is None else version_change_effects(design, Era(arguments.if_era), today)

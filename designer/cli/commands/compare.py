@@ -22,6 +22,7 @@ from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.model.project import Project
 from designer.persistence.files import load
+from designer.requirements.differences import differences
 from designer.resilience.cluster.outcome import Outcome
 
 FORMAT = "geocluster/comparison/1"
@@ -82,6 +83,14 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
             }
             for column in comparison.columns
         ],
+        "differences": [
+            {
+                "fact": difference.fact,
+                "title": console.text(difference.title),
+                "values": {design_id: console.text(value) for design_id, value in difference.values.items()},
+            }
+            for difference in differences([column.design for column in comparison.columns])
+        ],
         "overview": [_key_row(row, ids, console) for row in key_rows(comparison)],
         "criteria": [_criterion(criterion, ids, console) for criterion in comparison.criteria],
         "failures": {
@@ -104,6 +113,7 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
             "not_accepted": [question.value for question in recommended.dismissed],
             "paragraph": console.text(recommended.paragraph),
             "price_request": recommended.price_request and console.text(recommended.price_request),
+            "price_warning": recommended.price_warning and console.text(recommended.price_warning),
             "close_call": list(recommended.close_call),
             "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
@@ -194,7 +204,8 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
         console.section(msg("No variant has a primary site and VMs yet."))
         return
     title = msg("{label} ranks first:", label=project.design(recommendation.design).label)
-    _print_section(title, sentences(recommendation.deciding, recommendation.price_request), (), console)
+    reason = sentences(recommendation.deciding, recommendation.price_warning, recommendation.price_request)
+    _print_section(title, reason, (), console)
     if recommendation.gives_up:
         _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
     if improvement := comparison.suggestion or recommendation.takeover:

@@ -36,7 +36,7 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     named_place(arguments.output)
     refuse_onto_input(arguments.output, arguments.file)
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     choices = default_choices(design, FailoverPolicy(arguments.policy) if arguments.policy else None)
     discovery = discover(design, choices)
     needless = next((obstacle for obstacle in discovery.obstacles if obstacle.code == "not-needed"), None)

@@ -18,9 +18,11 @@ from designer.drawing.overlays.overlay import moment_scene
 from designer.drawing.views.view import View, exported_view, for_slide
 from designer.engine.run import run as run_scenario
 from designer.film.film import Film
+from designer.model.design import Design
+from designer.model.project import Project
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from designer.report.fonts.ruler import FallbackRuler
-from designer.report.picture import KINDS, MARGIN, PictureKind, picture
+from designer.report.picture import KINDS, MARGIN, PictureKind, picture, variant_caption
 
 _LATEST_S = 31_536_000
 _LAST_STEP = 10_000_000
@@ -68,20 +70,22 @@ def _content(arguments: Namespace, console: Console, ruler: TextRuler) -> bytes:
             raise UsageError(
                 "moment-as-diagram", msg("A simulation snapshot can only be exported as .svg, .png or .pdf.")
             )
-        return diagram(open_design(arguments.file, arguments.design)[1], ending)
+        return diagram(open_design(arguments.file, arguments.design, console)[1], ending)
     kind = next((suffix for suffix in KINDS if suffix == ending), None)
     if kind is None:
         raise unknown_format(arguments.output, (*KINDS, *DIAGRAM_KINDS))
     if arguments.step is not None:
         return _frame(arguments, console, ruler, kind)
-    scene, title = _scene(arguments, console, ruler)
-    return picture(scene, PALETTES[arguments.theme], kind, title=title)
+    project, design = open_design(arguments.file, arguments.design, console)
+    scene = _scene(arguments, project, design, console, ruler=ruler)
+    caption = variant_caption(project, design, console.translator)
+    return picture(scene, PALETTES[arguments.theme], kind, title=design.label, caption=caption)
 
 
 def _frame(arguments: Namespace, console: Console, ruler: TextRuler, kind: PictureKind) -> bytes:
     if arguments.at is not None:
         raise UsageError("step-and-at", msg("--step and --at cannot be combined; use one of them."))
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     timeline = run_scenario(design, scenario_from(arguments, project, design))
     if arguments.step > len(timeline.steps):
         message = msg_n(
@@ -93,11 +97,11 @@ def _frame(arguments: Namespace, console: Console, ruler: TextRuler, kind: Pictu
         raise UsageError("step-unknown", message)
     film = Film(design, timeline, ruler, console.translator)
     scene = film.frame(film.step_cue(arguments.step - 1))
-    return picture(scene, PALETTES[arguments.theme], kind, view=film.bounds.grown(MARGIN), title=design.label)
+    view, caption = film.bounds.grown(MARGIN), variant_caption(project, design, console.translator)
+    return picture(scene, PALETTES[arguments.theme], kind, view=view, title=design.label, caption=caption)
 
 
-def _scene(arguments: Namespace, console: Console, ruler: TextRuler) -> tuple[Scene, str]:
-    project, design = open_design(arguments.file, arguments.design)
+def _scene(arguments: Namespace, project: Project, design: Design, console: Console, *, ruler: TextRuler) -> Scene:
     wanted = has_scenario_options(arguments)
     if wanted != (arguments.at is not None):
         raise UsageError(
@@ -105,8 +109,8 @@ def _scene(arguments: Namespace, console: Console, ruler: TextRuler) -> tuple[Sc
             msg("A snapshot requires both --at SECONDS (or --step N) and a scenario, such as --migrate VM --to NODE."),
         )
     if not wanted:
-        return exported_view(design, View(arguments.view), ruler, console.translator), design.label
+        return exported_view(design, View(arguments.view), ruler, console.translator)
     timeline = run_scenario(design, scenario_from(arguments, project, design))
     time_us = microseconds(arguments.at)
     draw = partial(moment_scene, design, timeline, time_us, ruler=ruler, translator=console.translator)
-    return for_slide(lambda options: draw(options=options)), design.label
+    return for_slide(lambda options: draw(options=options))

@@ -25,7 +25,7 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     """Explore the state space. Return 1 if an invariant is violated or a run reaches a dead end."""
-    _, design = open_design(arguments.file, arguments.design)
+    _, design = open_design(arguments.file, arguments.design, console)
     clusters = tuple(map(with_first_vms, each_cluster(design)))
     vm_ids = tuple(vm.id for cluster in clusters for vm in cluster.vms)
     left_out = len(design.vms) - len(vm_ids)

@@ -31,7 +31,7 @@ def add_options(options: Options) -> None:
 
 
 def run(arguments: Namespace, console: Console) -> int:
-    _, design = open_design(arguments.file, arguments.design)
+    _, design = open_design(arguments.file, arguments.design, console)
     evaluating = msg("Evaluating failures:")
     rows = matrix(design, lambda share: console.progress(evaluating, share))
     if arguments.json:

@@ -34,7 +34,7 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     """Run the scenario. Return 1 if the outcome is unfavourable."""
     refuse_onto_input(arguments.trace, arguments.file)
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     scenario = scenario_from(arguments, project, design)
     timeline = run_scenario(design, scenario)
     if arguments.trace is not None:

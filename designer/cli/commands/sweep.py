@@ -43,7 +43,7 @@ def add_options(options: Options) -> None:
 
 
 def run(arguments: Namespace, console: Console) -> int:
-    project, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design, console)
     primary, secondary = arguments.max
     wanted = shapes(design, primary, secondary, arguments.storage)
     points: list[SweepPoint] = []

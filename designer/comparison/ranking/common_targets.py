@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from copy import copy
+from operator import attrgetter
 from typing import TypeVar
 
 from designer.assessment.assess import Assessment
@@ -9,11 +10,14 @@ from designer.model.design import Design
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets, Targets
 
 _Limit = TypeVar("_Limit", int, float)
+_demands = attrgetter(
+    "targets", "quorum.automatic_failover_wanted", "requirements.workload_growth_percent", "requirements.vcpus_per_core"
+)
 
 
 def have_different_targets(designs: Iterable[Design]) -> bool:
     clusters = (design.cluster for design in designs if design.vms)
-    return len({(cluster.targets, cluster.quorum.automatic_failover_wanted) for cluster in clusters}) > 1
+    return len({*map(_demands, clusters)}) > 1
 
 
 def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
@@ -44,7 +48,11 @@ def _with_strictest(own: ClusterSettings, clusters: Sequence[ClusterSettings]) -
         covers_site_loss=any(targets.covers_site_loss for targets in stated),
     )
     component, site = (_recovery([cluster.recovery_targets(case) for cluster in clusters]) for case in FailureCase)
-    return own.evolve(targets=strictest).with_recovery_targets(component, site)
+    requirements = own.requirements.evolve(
+        workload_growth_percent=_pick(max, (cluster.requirements.workload_growth_percent for cluster in clusters)),
+        vcpus_per_core=_pick(min, (cluster.requirements.vcpus_per_core for cluster in clusters)),
+    )
+    return own.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
 
 
 def _recovery(stated: Sequence[RecoveryTargets]) -> RecoveryTargets:

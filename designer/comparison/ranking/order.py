@@ -6,6 +6,7 @@ from functools import cmp_to_key, partial
 
 from designer.analysis.bom.materials import own_disks_gib
 from designer.analysis.bom.parts import OWN_DISKS, PartGroup
+from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
@@ -13,6 +14,10 @@ from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, OverviewTopic, licence_measure
 from designer.model.policy import FailureCase
 from designer.resilience.evaluation.matrix import events_of
+
+_GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", None)
+"""Targets by their id, or else their case."""
+_DISTANCE_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"ST14", "ST15"})
 
 
 def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
@@ -42,18 +47,32 @@ def can_be_ranked(variant: Assessment) -> bool:
 
 def standing(variant: Assessment) -> tuple[int, ...]:
     """Sort key for the first step of the rule. A variant with VMs that cannot run comes last, since nothing fails."""
-    return not variant.design.vms, variant.idle_count, *missed_counts(variant), len(variant.errors)
+    unusable = not variant.design.vms, variant.idle_count, is_too_far(variant)
+    return *unusable, *missed_counts(variant), lacks_local_node(variant), len(variant.errors)
 
 
-def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, int, int]:
-    """Count the missed targets of a component, those of a site, and the others."""
-    missed = Counter({check.key: check.case for check in variant.missed_targets if check is not but}.values())
-    return missed[FailureCase.COMPONENT], missed[FailureCase.SITE], missed[None]
+def is_too_far(variant: Assessment) -> bool:
+    """Whether the link is beyond the limits of synchronous replication, on which all the variant's results rest."""
+    return _misses(variant, "latency-limit") or any(title in variant.errors for title in _DISTANCE_ERRORS)
+
+
+def lacks_local_node(variant: Assessment) -> bool:
+    """Whether restart on site is missed for want of a second node, which is worse than for want of memory."""
+    design = variant.design
+    alone = (node for node in design.nodes if len(design.nodes_in(node.site)) == 1)
+    return _misses(variant, "restart-on-site") and any(design.vms_on(node.id) for node in alone)
+
+
+def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, ...]:
+    """Count the missed targets of each gravity, the gravest first."""
+    missed = Counter({check.key: _gravity(check) for check in variant.missed_targets if check is not but}.values())
+    return tuple(missed[place] for place in range(len(_GRAVEST_FIRST)))
 
 
 def missed_only_by(rival: Assessment, variant: Assessment) -> list[TargetCheck]:
+    """Return the gravest first."""
     also_missed = {check.key for check in variant.missed_targets}
-    return [check for check in rival.missed_targets if check.key not in also_missed]
+    return sorted((check for check in rival.missed_targets if check.key not in also_missed), key=_gravity)
 
 
 def has_better_outcomes(variant: Assessment, rival: Assessment) -> bool:
@@ -84,6 +103,13 @@ def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
     return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.total > theirs.total else set()
 
 
+def deciding_unchecked(first: Assessment, rival: Assessment) -> set[PartGroup]:
+    """Return the groups whose prices to be checked could put an equal rival first. Such a price could be anything."""
+    mine, theirs = _to_check(first) - _to_check(rival), _to_check(rival) - _to_check(first)
+    could_turn = mine or rival.purchase.total - theirs.total() <= first.purchase.total
+    return {group for group, _ in mine + theirs} if could_turn and standing(first) == standing(rival) else set()
+
+
 def row_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[tuple[float, ...]]:
     """Return each variant's sort key for one row of outcomes."""
     keys = [measure.sort_keys(variants) for measure in OUTCOMES if measure.topic is topic]
@@ -97,6 +123,23 @@ def better_outcomes(variant: Assessment, rival: Assessment) -> tuple[Measure, ..
         if measure.figure(variant) != measure.figure(rival):
             deciding.setdefault(measure.topic, measure)
     return tuple(measure for measure in deciding.values() if measure.is_ahead(variant, rival))
+
+
+def _misses(variant: Assessment, target_id: str) -> bool:
+    return any(check.id == target_id for check in variant.missed_targets)
+
+
+def _gravity(check: TargetCheck) -> int:
+    return _GRAVEST_FIRST.index(check.id if check.id in _GRAVEST_FIRST else check.case)
+
+
+def _to_check(variant: Assessment) -> Counter[tuple[PartGroup, str]]:
+    """Total the amounts that are to be checked by kind of part; a price of 0 counts as 1."""
+    amounts = Counter[tuple[PartGroup, str]]()
+    for item in variant.cost.parts if variant.cost else ():
+        if item.is_to_check:
+            amounts[item.part.group, item.part.kind] += round(item.amount) or item.part.count
+    return amounts
 
 
 def _goes_with_servers(part: UnpricedPart) -> bool:

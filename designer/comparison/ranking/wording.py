@@ -11,7 +11,7 @@ from designer.assessment.drawbacks import drawbacks
 from designer.assessment.outcome_words import joined
 from designer.assessment.target_texts import target_claim, target_name
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentences
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import (
     MEMORY,
@@ -25,6 +25,9 @@ from designer.comparison.ranking.measures import (
 from designer.comparison.ranking.order import (
     better_outcomes,
     deciding_measure,
+    deciding_unchecked,
+    is_too_far,
+    lacks_local_node,
     missed_counts,
     missed_only_by,
     missing_prices,
@@ -33,6 +36,7 @@ from designer.comparison.ranking.order import (
 from designer.storage.racks import SiteText, worded_for
 
 _MOST_SENTENCES = 2
+_OF_CAPACITY = {"headroom", "vcpu-ratio", "disk-space"}
 _FAILURES = {OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK, OverviewTopic.SITE_THEN_NODE}
 _PRICED = {
     PartGroup.SERVERS: msg_in("prices of", "servers"),
@@ -50,6 +54,15 @@ _OTHER_PARTS = {
 
 def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
     """Say why the first variant is ahead of the second, and in which row. They must be on common targets."""
+    far = tuple(variant.design.label for variant in order if is_too_far(variant))
+    if not far or is_too_far(order[0]):
+        return _deciding(order)
+    topic, reason = _deciding([variant for variant in order if not is_too_far(variant)])
+    excluded = msg("The distance or latency between the sites rules out {labels}.", labels=far)
+    return topic, sentences(excluded, reason)
+
+
+def _deciding(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
     first, *rivals = order
     label = first.design.label
     if not rivals:
@@ -68,7 +81,7 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
     if missed_counts(first) < missed_counts(rival):
         return OverviewTopic.TARGETS, _by_targets(first, rivals)
     topic, claim = _claim_among_equals(first, rival, order)
-    equals = tuple(variant.design.label for variant in order if standing(variant)[:-1] == standing(first)[:-1])
+    equals = tuple(variant.design.label for variant in order if standing(variant)[:-2] == standing(first)[:-2])
     is_pair = equals == (label, rival.design.label)
     tie = msg("No variant meets every target; {labels} miss the same number", labels=equals)
     if first.meets_targets:
@@ -87,7 +100,7 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
     if not is_pair:
         names: dict[str, Message | str] = {"tie": tie, "label": label, "rival": rival.design.label, "claim": claim}
         return topic, msg("{tie}, but {label} is ahead of {rival}: it {claim}.", **names)
-    if topic not in {OverviewTopic.WARNINGS, OverviewTopic.COST, OverviewTopic.HARDWARE}:
+    if standing(first) == standing(rival) and topic not in {OverviewTopic.COST, OverviewTopic.HARDWARE}:
         is_priced = first.purchase.is_comparable(rival.purchase)
         tie = (
             msg("{tie} at the same cost", tie=tie)
@@ -115,6 +128,7 @@ def trade_offs(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Messa
     if not variant.design.vms:
         return ()
     own = drawbacks(variant)
+    rivals = [rival for rival in rivals if is_too_far(rival) <= is_too_far(variant)]
     clauses = list(_losses(variant, [rival for rival in rivals if rival.idle_count <= variant.idle_count]))
     groups = [clauses[:1]] if own else [clauses[:1], clauses[1:3]]
     relative = (msg("{title}.", title=capitalised(text)) for group in groups if (text := joined(*group)))
@@ -175,6 +189,23 @@ def price_request(first: Assessment, rivals: Sequence[Assessment]) -> Message | 
         "{labels} may cost less; that depends on the prices of the {parts}.",
         labels=rival.design.label,
         parts=tuple(names),
+    )
+
+
+def price_warning(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
+    """Say why the cost by which the first is ahead of its equals may not hold; None if it does."""
+    is_undersized = any(check.id in _OF_CAPACITY for check in first.missed_targets)
+    if is_undersized and any(standing(rival) == standing(first) for rival in rivals):
+        return msg(
+            "{label} is too small for the workload; resizing could change the ranking.", label=first.design.label
+        )
+    groups = {group for rival in rivals for group in deciding_unchecked(first, rival)}
+    names = _PRICED | {PartGroup.LICENCES: msg_in("prices of", "licences"), PartGroup.OTHER: _OTHER_PARTS["witness"]}
+    parts = tuple(name for group, name in names.items() if group in groups)
+    return (
+        msg("The prices of the {parts} are to be checked, and could change the ranking.", parts=parts)
+        if parts
+        else None
     )
 
 
@@ -240,6 +271,8 @@ def _target_claim(variant: Assessment, missed: TargetCheck) -> Message:
 def _claim_among_equals(
     first: Assessment, rival: Assessment, order: Sequence[Assessment]
 ) -> tuple[OverviewTopic, Message]:
+    if lacks_local_node(first) < lacks_local_node(rival):
+        return OverviewTopic.NODE, msg("has a second local node for the VMs of a failed one")
     if len(first.errors) < len(rival.errors):
         return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
     if first.purchase.is_cheaper(rival.purchase):

@@ -5,7 +5,7 @@ from math import inf
 
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
-from designer.analysis.bom.costs import cost_reason, money_text
+from designer.analysis.bom.costs import cost_reason, money_text, unchecked_prices
 from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
@@ -148,7 +148,8 @@ def cost(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
     if variant.purchase.lacks_prices_of(purchases):
         return OverviewAnswer(msg("Not fully priced"), reason)
     total, period = money_text(figure.total, figure.currency), msg_n("over {n} year", "over {n} years", figure.years)
-    note = joined(period, msg("example prices") if figure.is_example else None)
+    to_check = unchecked_prices(figure) and msg("to be checked")
+    note = joined(period, msg("example prices") if figure.is_example else None, to_check)
     return OverviewAnswer(total if figure.is_complete else msg("at least {share}", share=total), reason, note)
 
 

@@ -10,8 +10,8 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
-from designer.base.texts import Message, msg
-from designer.base.units import memory_text, rounded_s, two_digits
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import rounded_s, two_digits
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
@@ -20,7 +20,8 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
 from designer.model.project_data.prices import PriceList
-from designer.model.write_load import throughput_text, write_load
+from designer.requirements.differences import differences
+from designer.requirements.table import FACT_BY_ID
 from designer.storage.racks import SiteText, worded_for
 
 __all__ = [
@@ -33,9 +34,6 @@ __all__ = [
     "key_rows",
     "rows_before_downtime",
 ]
-
-_SAME_WRITES = 1.02
-"""Write rates within this ratio differ only by rounding."""
 
 
 _BETWEEN_SITES = frozenset(
@@ -99,35 +97,23 @@ def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
 
 def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
     """Return those of :func:`key_caveats` that are known before anything is evaluated."""
-    unequal = msg("The variants have different targets. The table checks their own; the ranking uses the strictest.")
+    unequal = msg("The table checks each variant's own targets; the ranking uses the strictest.")
     targets = unequal if have_different_targets(designs) else None
-    notes = (unequal_vms_note(designs), targets, *map(figures_note, designs))
+    notes = (differences_note(designs), targets, *map(figures_note, designs))
     return tuple(dict.fromkeys(note for note in notes if note is not None))
 
 
-def unequal_vms_note(designs: Sequence[Design]) -> Message | None:
-    """Say that the variants differ in the number, the startup memory or the writes of their VMs; else None."""
-
-    def by_variant(amounts: Sequence[Message | int]) -> tuple[Message, ...]:
-        pairs = zip(designs, amounts, strict=True)
-        return tuple(msg("{amount} in variant {label}", amount=amount, label=design.label) for design, amount in pairs)
-
-    counts = [len(design.vms) for design in designs]
-    if len(set(counts)) > 1:
-        return msg("The variants run different numbers of VMs: {amounts}.", amounts=by_variant(counts))
-    sizes = [sum(vm.memory.startup_mib for vm in design.vms) for design in designs]
-    if len(set(sizes)) > 1:
-        amounts = by_variant([memory_text(mib) for mib in sizes])
-        return msg("The VMs differ in their total startup memory: {amounts}.", amounts=amounts)
-    writes = [write_load(design).whole for design in designs]
-    averages, peaks = [rate.average_mib_s for rate in writes], [rate.peak_mib_s for rate in writes]
-    if writes and max(averages) > min(averages) * _SAME_WRITES:
-        amounts = by_variant([*map(throughput_text, averages)])
-        return msg("The VMs differ in their average writes: {amounts}.", amounts=amounts)
-    if writes and max(peaks) > min(peaks) * _SAME_WRITES:
-        amounts = by_variant([*map(throughput_text, peaks)])
-        return msg("The VMs differ in their peak writes: {amounts}.", amounts=amounts)
-    return None
+def differences_note(designs: Sequence[Design], *, with_values: int = 3) -> Message | None:
+    """Name every fact on which the variants differ, the first few with their values; None if they agree."""
+    if not (found := differences(designs)):
+        return None
+    titles = (FACT_BY_ID.get(difference.fact, difference).title for difference in found[with_values:])
+    rest = tuple(dict.fromkeys(titles))
+    return sentences(
+        msg("The variants' requirements differ."),
+        *(difference.text for difference in found[:with_values]),
+        msg("Other differences: {facts}.", facts=rest) if rest else None,
+    )
 
 
 def _rows(variants: Sequence[Assessment], pending: Collection[OverviewTopic] = ()) -> tuple[KeyRow, ...]:

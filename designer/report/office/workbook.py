@@ -16,6 +16,7 @@ from openpyxl.xml.functions import tostring
 from designer.base.texts import Translator, msg
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.drawing.graphics.xml_text import xml_safe
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.report.content import (
@@ -49,12 +50,16 @@ def workbook(
     project: Project,
     translator: Translator,
     *,
+    design: Design | None = None,
     reproducible: bool = False,
     progress: Callable[[float], None] | None = None,
 ) -> bytes:
     """Return the .xlsx file, with a sheet named by each table's caption; a single empty sheet without tables."""
     tell = progress or (lambda _share: None)
     book = Workbook()
+    title = translator.render(title_of(project, design))
+    if design is not None and len(project.designs) > 1:
+        title = f"{translator.render(design.label)} · {title}"
     if tables:
         book.remove(book.active)
     results = {}
@@ -62,29 +67,24 @@ def workbook(
         tell(done / len(tables))
         sheet = book.create_sheet(translator.render(table.caption))
         results[sheet] = _fill(sheet, table, translator)
-        _set_up_page(sheet, project, translator)
+        _set_up_page(sheet, project, title, translator)
     target = io.BytesIO()
     book.save(target)
     parts = _calculated(target, results)
-    parts["docProps/core.xml"] = _properties(book, project, translator, reproducible=reproducible)
+    parts["docProps/core.xml"] = _properties(book, project, title, translator, reproducible=reproducible)
     data = repacked(target.getvalue(), parts)
     tell(1.0)
     return data
 
 
-def _set_up_page(sheet: Worksheet, project: Project, translator: Translator) -> None:
+def _set_up_page(sheet: Worksheet, project: Project, title: str, translator: Translator) -> None:
     details = project.document
     sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
     sheet.page_setup.paperSize = sheet.PAPERSIZE_A4 if details.template.paper is Paper.A4 else sheet.PAPERSIZE_LETTER
     sheet.sheet_properties.pageSetUpPr.fitToPage = True
     sheet.print_title_rows = "1:1"
     version = msg("version {version}", version=details.version) if details.version else ""
-    marks: tuple[Text, ...] = (
-        details.classification,
-        watermark(details),
-        version,
-        title_of(project, project.main_design()),
-    )
+    marks: tuple[Text, ...] = (details.classification, watermark(details), version, title)
     footer = xml_safe(" · ".join(filter(None, map(translator.render, marks))))
     sheet.oddFooter.left.text = footer[:_LONGEST_FOOTER].replace("&", "&&")
 
@@ -166,10 +166,10 @@ def _put_text(target: Worksheet, text: str) -> Worksheet:
     return target
 
 
-def _properties(book: Workbook, project: Project, translator: Translator, *, reproducible: bool) -> bytes:
+def _properties(book: Workbook, project: Project, title: str, translator: Translator, *, reproducible: bool) -> bytes:
     """Serialise the properties after saving, because openpyxl stamps them with the current time."""
     properties = book.properties
-    properties.title = xml_safe(translator.render(title_of(project, project.main_design())))
+    properties.title = xml_safe(title)
     properties.creator = xml_safe(project.document.author) or None
     properties.language = translator.language
     properties.created = properties.modified = time_stamp(project.document.date, reproducible=reproducible).replace(

@@ -19,7 +19,7 @@ from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.ranking.wording import status_sentence
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
-from designer.comparison.summary.key_rows import unequal_vms_note
+from designer.comparison.summary.key_rows import differences_note
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.era import facts
@@ -251,12 +251,14 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     )
     rows = [_variant_row(variant, variants) for variant in variants]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
+    recommendation = evidence.compared.recommendation if evidence.is_comparison else None
     is_safe = not any(effect.rpo_s for effect in chosen.singles.of())
     note = sentences(
         times_note(chosen.design),
         msg("The prices are examples.") if cost is not None and cost.is_example else None,
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
-        unequal_vms_note([variant.design for variant in variants]),
+        differences_note([variant.design for variant in variants], with_values=1),
+        None if recommendation is None else recommendation.price_warning,
         errors_note(chosen),
         _support_note(chosen.design, evidence.project.document.date),
     )

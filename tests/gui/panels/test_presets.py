@@ -12,7 +12,9 @@ from designer.app.commands.actions import ActionSet
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.presets import PresetLibrary
 from designer.editing.support.new_elements import ElementKind
+from designer.model.project import Project
 from designer.persistence.user_presets import load_user_presets
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture
@@ -154,3 +156,19 @@ def test_several_elements_go_back_to_their_preset_in_one_step(inspector, control
     assert [controller.design.node(key).memory_mib for key in ("p1", "p2")] == [256 * 1024] * 2
     controller.undo()
     assert controller.project is typed
+
+
+@pytest.mark.parametrize(("entry", "count"), [(0, 2), (1, 3), (2, 5)])
+def test_a_server_model_reaches_a_site_a_variant_or_all_in_one_step(inspector, controller, entry, count) -> None:
+    controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
+    controller.select(("p1",))
+    _use(inspector, "4 × 8 cores, 256 GiB")
+    before = controller.project
+
+    inspector.form.preset_bar.spread.menu().actions()[entry].trigger()
+
+    old, new = ([node for design in each.designs for node in design.nodes] for each in (before, controller.project))
+    assert sum((node.sockets, node.memory_mib) == (4, 256 * 1024) for node in new) == count
+    assert [(node.name, node.nics) for node in new] == [(node.name, node.nics) for node in old]
+    controller.undo()
+    assert controller.project is before

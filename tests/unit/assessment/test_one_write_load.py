@@ -8,7 +8,7 @@ import pytest
 from designer.analysis.rules.write_load import RULES
 from designer.assessment.demand import demand_of
 from designer.assessment.site_link import link_need
-from designer.comparison.summary.key_rows import unequal_vms_note
+from designer.comparison.summary.key_rows import differences_note
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.write_load import WriteOrigin, write_load
 from designer.planning.reshape import shape_of
@@ -118,8 +118,8 @@ def test_variants_with_different_writes_are_named_and_can_be_aligned():
     source, other = _design(ACTIVECLUSTER, {}, {"write_mib_s": 10.0}), _plain(HYPER_V_REPLICA)
     aligned = with_workload_of(other, source)
 
-    assert "average writes" in str(unequal_vms_note([source, other]))
-    assert unequal_vms_note([source, aligned]) is None
+    assert "Average writes" in str(differences_note([source, other]))
+    assert differences_note([source, aligned]) is None
     assert aligned.network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 × 1.3 ÷ 0.8 = 1,636
     assert with_workload_of(aligned, source) == aligned
 

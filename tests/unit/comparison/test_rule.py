@@ -55,7 +55,7 @@ def plain(*texts):
     return " ".join(map(str, texts)).replace("\u00a0", " ")
 
 
-def test_a_missed_target_of_a_component_is_worse_than_a_sites_and_that_is_worse_than_headroom():
+def test_a_missed_recovery_target_is_worse_than_restart_on_site_and_that_is_worse_than_headroom():
     """1+1 restarts at the other site, 2+1 loses quorum with its primary site, and no design keeps 90 % free."""
     component = build(Blueprint(1, 1, witness=THIRD))
     site = build(Blueprint(2, 1, witness=THIRD))
@@ -64,8 +64,8 @@ def test_a_missed_target_of_a_component_is_worse_than_a_sites_and_that_is_worse_
 
     assert [[check.id for check in variant.missed_targets] for variant in order] == [
         ["headroom"],
-        ["automatic-recovery"],
         ["restart-on-site"],
+        ["automatic-recovery"],
     ]
 
 
@@ -233,3 +233,29 @@ def test_stored_dismissals_are_reported_and_change_nothing():
     dismissed = with_priorities(found, Priorities(dismissed=("targets", "node-loss"))).recommendation
 
     assert (dismissed.design, dismissed.dismissed) == (found.recommendation.design, ("targets", "node-loss"))
+
+
+def test_too_little_memory_to_restart_on_site_is_better_than_no_second_node():
+    """Six VMs of 16 GiB do not fit into one node of 80 GiB."""
+    single, tight = (
+        changed_all(
+            build(Blueprint(nodes, nodes, witness=THIRD, vm_memory_mib=16 * GIB)), "nodes", memory_mib=gib * GIB
+        )
+        for nodes, gib in ((1, 128), (2, 80))
+    )
+
+    assert "but 2+2 has a second local node" in plain(recommended(single, tight).deciding)
+
+
+@pytest.mark.parametrize("product", ["activecluster", "srdf-ce"])
+def test_synchronous_replication_over_1500_km_loses_even_to_a_manual_failover(product):
+    stretched, replica = (
+        built(Blueprint(2, 2, witness=THIRD, vms=2, era=Era.W2022, storage=StorageChoice(product_named(name))))
+        for name in (product, "hyper-v-replica")
+    )
+    far = changed_all(stretched, "replication_links", distance_km=1500, rtt_us=15_000).evolve(id="far", label="Far")
+
+    recommendation = recommended(far, replica)
+
+    assert recommendation.design == replica.id
+    assert "rules out Far." in plain(recommendation.deciding)

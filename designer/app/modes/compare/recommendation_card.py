@@ -18,13 +18,13 @@ from designer.base.texts import LANGUAGES, Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
-from designer.comparison.summary.key_rows import unequal_vms_note
 from designer.comparison.weights import weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
 from designer.requirements.commands import ApplyWorkloadToAll
+from designer.requirements.differences import differences
 
 _POINTS, _PRESENTED_POINTS = 9.75, 12.0
 _SHORT_LABEL = 16
@@ -121,8 +121,8 @@ class RecommendationCard(QWidget):
 
     def _show_case(self, comparison: Comparison, recommendation: Recommendation) -> None:
         designs = [column.design for column in comparison.columns]
-        if unequal_vms_note(designs) is not None:
-            self._add(msg("The variants do not run the same VMs, so this ranking is not fair."), Role.FAILED)
+        if differences(designs):
+            self._add(msg("The variants' requirements differ."), Role.PENDING)
             source = self._controller.design
             if source is not None and source.vms:
                 apply = self._link(
@@ -131,6 +131,8 @@ class RecommendationCard(QWidget):
                 apply.clicked.connect(lambda _checked: self._controller.run(ApplyWorkloadToAll(source.id)))
                 self._texts.addWidget(apply, 0, Qt.AlignmentFlag.AlignLeft)
         self._add(recommendation.deciding)
+        if recommendation.price_warning is not None:
+            self._add(recommendation.price_warning, Role.PENDING)
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))

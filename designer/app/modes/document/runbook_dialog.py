@@ -3,7 +3,7 @@
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtGui import (
     QColor,
     QTextBlockFormat,
@@ -27,13 +27,14 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
 from designer.app.services.notices import Notice, NoticeSeverity, write_failure
-from designer.app.widgets.choice_box import set_choices
+from designer.app.widgets.choice_box import ChoiceBox, choose, set_choices
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.persistence.files import write_atomically
+from designer.report.subject import documented_design
 from designer.runbook.dialect import Dialect, dialect_of
 
 CHANNEL = "runbook"
@@ -45,24 +46,34 @@ _FILTERS = {"md": "Markdown (*.md)", "ps1": "PowerShell (*.ps1)"}
 
 
 class RunbookDialog(Dialog):
-    """Saves exactly the previewed text and does not change the project."""
+    """Saves exactly the previewed text and does not change the project.
+
+    Without a ``design``, it starts with the variant that the document describes.
+    """
 
     def __init__(
-        self, controller: DocumentController, context: AppContext, design: Design, parent: QWidget | None = None
+        self, controller: DocumentController, context: AppContext, design: Design | None, parent: QWidget | None = None
     ) -> None:
-        super().__init__(
-            parent, "runbookDialog", context.text(msg("Runbook for {variant}", variant=design.label)), size=(900, 680)
-        )
+        super().__init__(parent, "runbookDialog", context.text(msg("Runbook")), size=(900, 680))
         self._controller = controller
         self._context = context
-        self._design = design
+        project = controller.project
+        self._design = design or project.designs[0]
+        self._designs = {each.id: each for each in (*project.designs, self._design)}
+        self.variant = ChoiceBox()
         self._data = b""
         self.kind, self.dialect, self.language = QComboBox(), QComboBox(), QComboBox()
         self._fill_choices()
         self._build()
         for box in (self.kind, self.dialect, self.language):
             box.currentIndexChanged.connect(self._regenerate)
-        self._regenerate()
+        self.variant.activated.connect(lambda: self._show_design(self._designs[self.variant.currentData()]))
+        if design is None:
+            self._wait()
+            job, name = partial(documented_design, project), msg("Generating the runbook")
+            context.tasks.submit(f"{CHANNEL} variant", job, self._on_ranked, name=name, heavy=True)
+        else:
+            self._show_design(design)
 
     @property
     def order(self) -> RunbookOrder:
@@ -92,7 +103,8 @@ class RunbookDialog(Dialog):
     def _fill_choices(self) -> None:
         set_choices(self.kind, self._context, _KINDS)
         set_choices(self.dialect, self._context, {dialect: dialect.label for dialect in Dialect})
-        self.dialect.setCurrentIndex(list(Dialect).index(dialect_of(self._design)))
+        set_choices(self.variant, self._context, {key: design.label for key, design in self._designs.items()})
+        self.variant.setCurrentIndex(-1)
         set_choices(self.language, self._context, LANGUAGE_NAMES, self._context.preferences.language)
 
     def _build(self) -> None:
@@ -118,6 +130,7 @@ class RunbookDialog(Dialog):
     def _build_head(self) -> QHBoxLayout:
         head = row(spacing=8)
         named: tuple[tuple[Message, QComboBox], ...] = (
+            (msg("Variant"), self.variant),
             (msg("Format"), self.kind),
             (msg("Commands for"), self.dialect),
             (msg("Language"), self.language),
@@ -137,9 +150,26 @@ class RunbookDialog(Dialog):
 
     # Preview
 
-    def _regenerate(self) -> None:
+    def _on_ranked(self, outcome: JobOutcome[Design]) -> None:
+        if outcome.value is not None and self.variant.currentIndex() < 0:
+            self._show_design(outcome.value)
+
+    def _show_design(self, design: Design) -> None:
+        self._design = design
+        self.setWindowTitle(self._context.text(msg("Runbook for {variant}", variant=design.label)))
+        choose(self.variant, design.id)
+        with QSignalBlocker(self.dialect):
+            self.dialect.setCurrentIndex(list(Dialect).index(dialect_of(design)))
+        self._regenerate()
+
+    def _wait(self) -> None:
         self.keep.setEnabled(False)
         self._stack.setCurrentWidget(self._waiting)
+
+    def _regenerate(self) -> None:
+        if self.variant.currentIndex() < 0:
+            return
+        self._wait()
         job = partial(generate_runbook, self._design, self.order, self._controller.project.document.date)
         self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Generating the runbook"), heavy=True)
 

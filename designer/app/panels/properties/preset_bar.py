@@ -1,9 +1,11 @@
 """The inspector's preset bar for nodes and arrays: apply, save and delete presets."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QMenu, QToolButton, QWidget
+from PySide6.QtWidgets import QMenu, QPushButton, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, grows, row
@@ -14,10 +16,18 @@ from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import icon_button, label_for, styled_label
 from designer.base.texts import msg
 from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.server_model import ServerScope, UseServerModel
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
 from designer.model.design import Element
+from designer.model.link import SanProtocol
 from designer.model.node import Node
+
+_SCOPES = {
+    ServerScope.SITE: msg("All nodes of this site"),
+    ServerScope.VARIANT: msg("All nodes of this variant"),
+    ServerScope.PROJECT: msg("All nodes of all variants"),
+}
 
 
 class PresetBar(QWidget):
@@ -49,7 +59,11 @@ class PresetBar(QWidget):
         self.more.setMenu(self._menu())
         self._description = styled_label(role="faint", wrap=True)
         choice = row(grows(self.choice), self.more, spacing=8)
-        self.setLayout(column(name, choice, self._description, margins=(0, 0, 0, 2), spacing=2))
+        self.spread = QPushButton(context.text(msg("Use this server for")))
+        self.spread.setMenu(scopes := QMenu(self))
+        for scope, title in _SCOPES.items():
+            scopes.addAction(context.text(title), partial(self._use_for, scope))
+        self.setLayout(column(name, choice, self._description, self.spread, margins=(0, 0, 0, 2), spacing=2))
         self.choice.activated.connect(self._apply_preset)
         self.show_elements(elements)
 
@@ -77,6 +91,7 @@ class PresetBar(QWidget):
                 self.choice.addItem(common, common)
             self.choice.setCurrentIndex(self.choice.findData(common))
         preset = self._context.presets.preset_of(shown[0]) if common else None
+        self.spread.setVisible(len(shown) == 1 and isinstance(shown[0], Node))
         self.more.setVisible(len(shown) == 1)
         self._description.setText("" if preset is None else self._context.text(preset.source_text))
         self._description.setVisible(preset is not None)
@@ -126,12 +141,18 @@ class PresetBar(QWidget):
         preset = next((candidate for candidate in self._context.presets.of(kind) if candidate.name == wanted), None)
         design_id, element_ids = self._controller.design_id, [element.id for element in self._elements]
         if preset is not None:
+            design = self._controller.project.design(design_id)
+            if design.pools or design.san is SanProtocol.ISCSI:  # HBAs would be bought, and never cabled
+                preset = replace(preset, facts=tuple(fact for fact in preset.facts if fact[0] != "hbas"))
             self._controller.run(preset.command(design_id, *element_ids))
         elif not wanted and len({element.preset for element in self._elements}) == 1:
             commands = tuple(SetProperty(design_id, element_id, "preset", "") for element_id in element_ids)
             self._controller.run(MacroCommand(commands, msg("Clear preset")))
         self._listed = None  # refill: the combo box shows the user's choice even if it was rejected
         self.show_elements(self._elements)
+
+    def _use_for(self, scope: ServerScope) -> None:
+        self._controller.run(UseServerModel(self._controller.design_id, self._elements[0].id, scope))
 
     def _ask_name(self) -> None:
         self.name_asked.emit(self._elements[0].name)

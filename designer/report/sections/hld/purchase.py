@@ -3,7 +3,14 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.bom.costs import CostFigure, marked_as_example, money_text, unit_price
+from designer.analysis.bom.costs import (
+    CostFigure,
+    is_to_check,
+    marked_as_example,
+    marked_to_check,
+    money_text,
+    unit_price,
+)
 from designer.analysis.bom.licences import licence_counts, unit_name
 from designer.analysis.bom.materials import local_cables, needed_gib
 from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, parts_of
@@ -48,7 +55,9 @@ def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
     parts = parts_of(design)
     for part in parts:
         if part.kind != OTHER:
-            yield _title(design, part), unit_price(part, assessment.prices), part.count
+            title = _title(design, part)
+            title = marked_to_check(title) if is_to_check(part, assessment.prices) else title
+            yield title, unit_price(part, assessment.prices), part.count
         if part.setting == "licences":
             for licence in licence_counts(design):
                 title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))

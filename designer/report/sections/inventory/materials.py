@@ -3,7 +3,15 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from designer.analysis.bom.costs import CostFigure, costs, marked_as_example, missing_prices, money_text
+from designer.analysis.bom.costs import (
+    CostFigure,
+    costs,
+    marked_as_example,
+    marked_to_check,
+    missing_prices,
+    money_text,
+    unchecked_prices,
+)
 from designer.analysis.bom.licences import Metric, licence_counts, recovery_rights_text, unit_name
 from designer.analysis.bom.materials import (
     arrays,
@@ -104,7 +112,7 @@ def bill_list(design: Design, prices: PriceList) -> Table:
             amount = (priced or 0) * item.share
             each = "" if priced is None else money_text(amount / count, currency)
             product = Cell(money_text(amount, currency), formula=Formula.PRODUCT)
-            rows.append((title, item.what, item.where, str(count), each, product))
+            rows.append((title, _what(item, cost), item.where, str(count), each, product))
             total += amount
     if rows:
         added = Cell(money_text(total, currency), strong=True, formula=Formula.SUM)
@@ -113,7 +121,8 @@ def bill_list(design: Design, prices: PriceList) -> Table:
         *map(Column, (msg("Category"), msg("Item"), msg("Location"))),
         *(Column(title, Align.RIGHT) for title in (msg("Quantity"), msg("Unit cost"), heading)),
     )
-    return Table("", columns, tuple(rows), bill_note(design, cost))
+    variant = msg("{title}: {values}.", title=msg("Variant"), values=design.label)
+    return Table("", columns, tuple(rows), sentences(variant, bill_note(design, cost)))
 
 
 def _groups(design: Design, cost: CostFigure | None) -> tuple[tuple[Message, tuple[_Item, ...]], ...]:
@@ -156,15 +165,21 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message:
         else None,
         None if cost is None else msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", cost.years),
         None if cost is None else missing_prices(design, cost),
+        unchecked_prices(cost),
     )
 
 
 def _row(item: _Item, cost: CostFigure | None) -> Row:
-    cells: tuple[Cell | Text, ...] = (str(item.count) if item.count else "", item.what, item.where)
+    cells: tuple[Cell | Text, ...] = (str(item.count) if item.count else "", _what(item, cost), item.where)
     if cost is None:
         return cells
     amount = _amount(cost, item.subject)
     return (*cells, Cell("–") if amount is None else money_text(amount * item.share, cost.currency))
+
+
+def _what(item: _Item, cost: CostFigure | None) -> Text:
+    parts = (priced.part for priced in (() if cost is None else cost.parts) if priced.is_to_check)
+    return marked_to_check(item.what) if any(item.subject in (*p.subjects, p.kind) for p in parts) else item.what
 
 
 def _amount(cost: CostFigure | None, subject: str | None) -> float | None:

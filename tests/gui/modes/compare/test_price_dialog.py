@@ -9,6 +9,7 @@ from designer.app.modes.compare.prices.price_entry import parse_amount
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
 from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RenameElement
+from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.keys import type_ahead
@@ -178,3 +179,16 @@ def test_the_mark_of_example_prices_shows_at_the_totals_and_can_be_cleared(dialo
 
     dialog.example.click()
     assert title() == "Total over 5 years"
+
+
+def test_kept_prices_are_marked_and_confirmed_one_or_all(dialog, controller):
+    dialog.table.enter(0, FIRST_PRICE, [["100"]])
+    assert not dialog.confirm_all.isVisible()
+    for design, sockets in zip(controller.project.designs, (1, 4, 8), strict=True):
+        controller.run(SetProperty(design.id, "p1", "sockets", sockets))
+
+    assert "To be checked" in dialog.table.item(0, 0).text()
+    dialog.confirm.click()
+    assert len(dialog.table.kinds_to_check()) == 2
+    dialog.confirm_all.click()
+    assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["200", "400", "300"])

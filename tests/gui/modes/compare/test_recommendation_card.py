@@ -84,6 +84,6 @@ def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_makes_them_eq
     qtbot.addWidget(card)
     card.show_comparison(compare(project))
 
-    assert "not fair" in card.texts()[0]
+    assert "requirements differ" in card.texts()[0]
     card.findChild(QPushButton, "applyWorkload").click()
     assert [len(design.vms) for design in controller.project.designs] == [3, 3]

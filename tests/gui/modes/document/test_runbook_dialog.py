@@ -93,3 +93,14 @@ def test_a_variant_without_nodes_says_why_there_is_nothing_to_read(qtbot, contro
 
     assert "Bare has no node" in dialog._refused.text()
     assert not dialog.keep.isEnabled()
+
+
+def test_it_starts_with_the_documented_variant_and_offers_the_others(qtbot, context):
+    project = Project(designs=tuple(build(Blueprint(nodes, nodes, vms=1)) for nodes in (1, 2)))
+    dialog = RunbookDialog(DocumentController(project), context, None)
+    qtbot.addWidget(dialog)
+    assert "2+2" in dialog.checklist.toPlainText()
+
+    dialog.variant.setCurrentIndex(0)
+    dialog.variant.activated.emit(0)
+    assert "1+1" in dialog.checklist.toPlainText()

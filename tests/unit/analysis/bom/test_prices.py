@@ -2,19 +2,18 @@
 
 from designer.analysis.bom.costs import costs
 from designer.analysis.bom.parts import PartGroup, parts_of
-from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.analysis.bom.price_rows import price_rows
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
 from designer.editing.commands.network import SetNetworkLayout
-from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.model.era import Era
 from designer.model.project import Project
-from designer.model.project_data.prices import Price
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.requirements.revision import revise
 from tests.support.designs import changed_all, with_settings
+from tests.support.prices import enter, row, totals
 from tests.support.switched import on_iscsi, replicating_over_route_a, switched
 
 
@@ -22,20 +21,6 @@ def variants() -> Project:
     """2+2 and 3+3 with equal servers of 2 × 12 cores, which need 12 core packs each."""
     designs = (build(Blueprint(nodes, nodes, era=Era.W2022)) for nodes in (2, 3))
     return Project(designs=tuple(changed_all(design, "nodes", sockets=2, cores_per_socket=12) for design in designs))
-
-
-def row(project: Project, kind: str) -> PriceRow:
-    return next(found for found in price_rows(project) if found.kind.startswith(kind))
-
-
-def enter(project: Project, kind: str, once: float | None, yearly: float | None = None) -> Project:
-    found = row(project, kind)
-    change = PriceChange(found.kind, Price(once=once, yearly=yearly), found.stored, found.is_licence_sum)
-    return SetPrices((change,)).apply(project)
-
-
-def totals(project: Project) -> list[float]:
-    return [costs(design, project.prices).total for design in project.designs]
 
 
 def complete() -> Project:

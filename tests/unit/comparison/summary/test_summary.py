@@ -105,15 +105,18 @@ def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
 def test_variants_with_different_targets_are_pointed_out():
     strict = with_settings(build(Blueprint(2, 2)), "targets", recovery_s=60)
 
-    assert ["different targets" in str(note) for note in design_caveats([build(Blueprint(2, 1)), strict])] == [True]
+    named, rule = map(str, design_caveats([build(Blueprint(2, 1)), strict]))
+
+    assert "RTO" in named
+    assert "the ranking uses the strictest" in rule
 
 
 @pytest.mark.parametrize(
     ("vms", "mib", "said"),
     [
         (3, 4096, []),
-        (43, 4096, ["The variants run different numbers of VMs: 3 in variant 2+1 and 43 in variant 2+2."]),
-        (3, 8192, ["The VMs differ in their total startup memory: 12 GiB in variant 2+1 and 24 GiB in variant 2+2."]),
+        (43, 4096, ["3 VMs in “2+1”; 43 VMs in “2+2”."]),
+        (3, 8192, ["4 GiB in “2+1”; 8 GiB in “2+2”."]),
     ],
 )
 def test_variants_with_different_vms_are_pointed_out(vms, mib, said):
@@ -121,4 +124,5 @@ def test_variants_with_different_vms_are_pointed_out(vms, mib, said):
 
     notes = [str(note).replace("\u00a0", " ") for note in design_caveats(designs)]
 
-    assert [note for note in notes if "in variant" in note] == said
+    assert len(notes) == len(said)
+    assert all(values in notes[0] for values in said)

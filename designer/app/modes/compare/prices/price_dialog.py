@@ -15,7 +15,7 @@ from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plai
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.prices import MarkExamplePrices, SetCostPeriod, SetCurrency
+from designer.editing.commands.prices import ConfirmPrices, MarkExamplePrices, SetCostPeriod, SetCurrency
 from designer.editing.undo.command import Command
 from designer.model.project_data.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
 
@@ -46,6 +46,9 @@ class PriceDialog(Dialog):
         self.example = QCheckBox(context.text(msg("Example prices")))
         self.error_label = plain_label(context, "", role=Role.FAILED, wrap=True)
         self.undo_button = secondary_button(context, msg("Undo"), self._history.undo, icon="arrow-back-up")
+        self.confirm = secondary_button(context, msg("Confirm price"), lambda: self._confirm(only_current=True))
+        self.confirm_all = secondary_button(context, msg("Confirm all"), lambda: self._confirm(only_current=False))
+        acting = [self.undo_button, self.confirm, self.confirm_all]
         close = secondary_button(context, msg_in("action", "Close"), self.reject)
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
@@ -55,7 +58,7 @@ class PriceDialog(Dialog):
         note = hint_label(context, hint)
         for label in (self.error_label, note):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        self.lay_out(self._terms(), self.table, self.error_label, note, acting=[self.undo_button], ending=[close])
+        self.lay_out(self._terms(), self.table, self.error_label, note, acting=acting, ending=[close])
         self._connect()
 
     def refresh(self) -> None:
@@ -72,6 +75,16 @@ class PriceDialog(Dialog):
             with QSignalBlocker(self.years):
                 self.years.setValue(years)
         self.undo_button.setEnabled(self._history.can_undo)
+        self._offer_confirming()
+
+    def _offer_confirming(self) -> None:
+        self.confirm.setEnabled(bool(self.table.kinds_to_check(only_current=True)))
+        for button in (self.confirm, self.confirm_all):
+            button.setVisible(bool(self.table.kinds_to_check()))
+
+    def _confirm(self, *, only_current: bool) -> None:
+        self.table.setFocus()
+        self._run_alone(ConfirmPrices(self.table.kinds_to_check(only_current=only_current)))
 
     def _terms(self) -> QWidget:
         currency = label_for(self.currency, plain_label(self._context, msg("Currency")))
@@ -81,6 +94,7 @@ class PriceDialog(Dialog):
     def _connect(self) -> None:
         controller = self._controller
         self.table.edited.connect(self._run_alone)
+        self.table.currentCellChanged.connect(self._offer_confirming)
         self.table.refused.connect(self._show_error)
         self.currency.textEdited.connect(lambda text: self._run(SetCurrency(text.strip())))
         self.years.valueChanged.connect(lambda years: self._run(SetCostPeriod(years)))

@@ -69,7 +69,11 @@ class PriceTable(QTableWidget):
             self._show_row(at, row)
         self._show_totals(project)
         if self.currentRow() < 0:
-            self.setCurrentCell(0, FIRST_PRICE)
+            self.setCurrentCell(next((at for at, row in enumerate(self._rows) if row.to_check), 0), FIRST_PRICE)
+
+    def kinds_to_check(self, *, only_current: bool = False) -> tuple[str, ...]:
+        rows = (row for at, row in enumerate(self._rows) if at == self.currentRow() or not only_current)
+        return tuple(row.kind for row in rows if row.to_check)
 
     def amount_text(self, row: int, column: int) -> str:
         """Return the text with which editing a price starts."""
@@ -127,7 +131,8 @@ class PriceTable(QTableWidget):
 
     def _show_row(self, at: int, row: PriceRow) -> None:
         hint = msg("Delete this sum to price the licences by unit.") if row.is_licence_sum else row.title
-        self._put(at, 0, row.title, Role.TEXT, hint=hint)
+        title = "\n".join(map(self._context.text, filter(None, (row.title, row.to_check))))
+        self._put(at, 0, title, Role.PENDING if row.to_check else Role.TEXT, hint=hint)
         for column, field in enumerate(FIELDS, start=FIRST_PRICE):
             text, role, tooltip = self._price_cell(row, field)
             item = self._put(at, column, text, role, hint=tooltip)
@@ -144,7 +149,7 @@ class PriceTable(QTableWidget):
             hint = msg("The parts of this kind have different prices, or some have none. A new price applies to all.")
             return msg("{price} (varies)", price=span), Role.PENDING, hint
         if row.price.is_entered or field != "once":
-            return self._number(amounts.pop()), Role.TEXT, ""
+            return self._number(amounts.pop()), Role.PENDING if row.to_check else Role.TEXT, row.to_check or ""
         return (msg("missing"), Role.PENDING, "") if row.needs_price else (msg("optional"), Role.DIM, "")
 
     def _show_totals(self, project: Project) -> None:

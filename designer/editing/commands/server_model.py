@@ -1,0 +1,47 @@
+"""The command that gives many nodes the server model of one."""
+
+from enum import Enum, auto
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.undo.command import BaseCommand, refusing
+from designer.model.node import Node
+from designer.model.project import Project
+
+MODEL_FIELDS = ("sockets", "cores_per_socket", "threads_per_core", "memory_mib", "cpu_vendor", "cpu_family", "cpu_year")
+
+
+class ServerScope(Enum):
+    """The nodes that take a server model."""
+
+    SITE = auto()
+    VARIANT = auto()
+    PROJECT = auto()
+
+
+@record
+class UseServerModel(BaseCommand):
+    """Copy a node's CPUs, memory, HBAs and preset. Ports and drives belong to a variant's cabling and storage."""
+
+    design_id: str
+    node_id: str
+    scope: ServerScope
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set the server model")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        own = project.design(self.design_id)
+        model = own.node(self.node_id)
+        for design in project.designs if self.scope is ServerScope.PROJECT else (own,):
+            if (nodes := tuple(self._like(model, node) for node in design.nodes)) != design.nodes:
+                project = project.with_design(design.evolve(nodes=nodes))
+        return project
+
+    def _like(self, model: Node, node: Node) -> Node:
+        if self.scope is ServerScope.SITE and node.site != model.site:
+            return node
+        of_hbas = ("hbas", "hba_rate_mbit") if model.hbas and node.hbas else ()
+        stored_price = () if model.cost is None else ("cost",)
+        return node.with_fields_of(model, (*MODEL_FIELDS, "preset", *of_hbas, *stored_price))

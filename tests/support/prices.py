@@ -1,0 +1,21 @@
+"""Enter and read prices as the price table does."""
+
+from designer.analysis.bom.costs import costs
+from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.model.project import Project
+from designer.model.project_data.prices import Price
+
+
+def row(project: Project, kind: str) -> PriceRow:
+    return next(found for found in price_rows(project) if found.kind.startswith(kind))
+
+
+def enter(project: Project, kind: str, once: float | None, yearly: float | None = None) -> Project:
+    found = row(project, kind)
+    change = PriceChange(found.kind, Price(once=once, yearly=yearly), found.stored, found.is_licence_sum)
+    return SetPrices((change,)).apply(project)
+
+
+def totals(project: Project) -> list[float]:
+    return [costs(design, project.prices).total for design in project.designs]
