@@ -10,7 +10,7 @@ from designer.model.design import Design
 from designer.replica.clusters import clusters_of, is_single_host
 
 _OF_WHOLE_DESIGN = (
-    "HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "ME14", "NE03", "NE05",
+    "HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "ME14", "NE03", "NE05", "NE27", "NE28",
     "ST51", "ST52", "ST53", "ST54", "ST55",
 )  # fmt: skip
 """Rule ids or their beginnings: what is compared across both sites, or depends on a failover between them."""

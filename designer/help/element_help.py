@@ -437,6 +437,12 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "Network.gateway": Meaning(
         msg("Whether the network has a default gateway. Live migrations prefer networks without one."), ("S14",)
     ),
+    "Network.gateway_address": Meaning(
+        msg(
+            "The router's address, if the network is routed or has a gateway. With a subnet at each site, enter both, "
+            "the primary site's first. If empty, the first free address is proposed."
+        )
+    ),
     "Network.stretched": Meaning(
         msg(
             "One subnet spans both sites. Otherwise a VM's addresses and DNS records change when it moves between "

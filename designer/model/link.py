@@ -7,7 +7,7 @@ from pydantic import Field
 
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
-from designer.model.addresses import AddressText, Subnet, subnets_in
+from designer.model.addresses import Address, AddressText, Subnet, addresses_in, subnets_in
 
 _STANDARD_MTU, _FRAME_OVERHEAD = 1500, 22
 
@@ -63,7 +63,16 @@ class Network(Frozen):
     @property
     def subnets(self) -> tuple[Subnet, ...]:
         """The entered subnets that are in use."""
-        return subnets_in(self.subnet if self.stretched else f"{self.subnet} {self.secondary_subnet}")
+        return subnets_in(self.subnet) if self.stretched else self.listed_subnets
+
+    @property
+    def listed_subnets(self) -> tuple[Subnet, ...]:
+        """All entered subnets, also one that only other variants use."""
+        return subnets_in(f"{self.subnet} {self.secondary_subnet}")
+
+    @property
+    def gateways(self) -> tuple[Address, ...]:
+        return addresses_in(self.gateway_address)
 
     @property
     def switch_mtu(self) -> int:

@@ -5,7 +5,7 @@ from enum import StrEnum
 from pydantic import Field
 
 from designer.base.frozen import Frozen
-from designer.model.addresses import AddressText, DomainText
+from designer.model.addresses import AddressText, DomainText, addresses_in
 
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
 MOST_GROWTH_PERCENT = 1000
@@ -33,6 +33,10 @@ class Requirements(Frozen):
     domain: DomainText = ""
     dns_servers: AddressText = ""
     confirmed: tuple[str, ...] = Field(default=(), max_length=100)
+
+    @property
+    def dns_addresses(self) -> tuple[str, ...]:
+        return tuple(map(str, addresses_in(self.dns_servers)))
 
     def growth_or(self, percent: int) -> int:
         """Return the stored growth, or ``percent`` where there is none."""

@@ -83,4 +83,9 @@ NETWORK_CASES = {
     "NE24": (lambda: network(stretch(), "net-replication", rdma=Rdma.IWARP), stretch),
     "NE25": (lambda: with_port(on_iscsi(), 3, card=1), lambda: with_port(on_iscsi(), 3, card=3)),
     "NE26": (lambda: changed_all(on_iscsi(), "luns", write_mib_s=20_000, peak_write_mib_s=20_000), on_iscsi),
+    "NE27": (lambda: network(subnet="10.9.0.0/30"), lambda: network(subnet="10.9.0.0/29")),
+    "NE28": (
+        lambda: network(network_id="net-vms", subnet="10.9.0.0/24", gateway_address="10.9.1.254"),
+        lambda: network(network_id="net-vms", subnet="10.9.0.0/23", gateway_address="10.9.1.254"),
+    ),
 }

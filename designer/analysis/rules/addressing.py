@@ -1,17 +1,19 @@
 """Rules for the IP address plan. Only entered addresses are checked."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from designer.analysis.finding import Severity
+from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
-from designer.base.grouping import group_by
-from designer.base.texts import Message, msg
-from designer.model.addresses import Subnet, subnets_in
+from designer.base.grouping import group_by, multimap
+from designer.base.texts import Message, Param, msg
+from designer.model.addresses import Subnet, addresses_in, subnets_in
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference.limits import Standing
 from designer.model.site import SiteRole
+from designer.planning.network.addresses import AddressPlan, address_plan, guest_addresses, guest_networks
 from designer.resilience.evaluation.name_lists import named
 from designer.topology.address_plan import AddressClaim, claims_of
 
@@ -62,6 +64,81 @@ def address_outside_its_subnet(design: Design) -> Iterator[Observation]:
         )
 
 
+def small_subnet(design: Design) -> Iterator[Observation]:
+    """NE27: a subnet must hold its gateway, nodes and devices, and one address for each VM after growth.
+
+    The VM networks count together, as a VM is assigned to none of them. A VM with an address elsewhere is left out.
+    """
+    if not any(network.subnets or network.gateways for network in design.networks):
+        return
+    plan, guests = address_plan(design), guest_networks(design)
+    for networks in filter(None, (guests, *([network] for network in design.networks if network not in guests))):
+        by_subnets = multimap((_planned_at(plan, networks, node.site), node) for node in design.nodes)
+        for subnets, nodes in by_subnets.items():
+            needed = sum((network.id, node.id) in plan.addresses for network in networks for node in nodes)
+            needed += sum((network.id, nodes[0].site) in plan.routers for network in networks)
+            needed += sum(device.network in networks and device.subnet in subnets for device in plan.devices)
+            needed += _vm_addresses(design, subnets, ids(nodes)) if networks is guests else 0
+            if needed > (room := sum(max(subnet.num_addresses - 2, 0) for subnet in subnets)):
+                yield Observation(
+                    ids(networks),
+                    msg(
+                        "The subnet of {networks} ({subnet}) is too small. Addresses needed: {needed}; usable: {room}.",
+                        networks=named(design, ids(networks)),
+                        subnet=tuple(map(str, subnets)),
+                        needed=needed,
+                        room=room,
+                    ),
+                    msg(
+                        "Enter a /{prefix} or a larger subnet.",
+                        prefix=subnets[0].max_prefixlen - (needed + 1).bit_length(),
+                    ),
+                )
+
+
+def unusable_gateway(design: Design) -> Iterator[Observation]:
+    """NE28: a gateway needs an address of its own within its subnet.
+
+    The gateway of a second site's subnet is not checked in a variant that has no such subnet.
+    """
+    if not any(network.gateways for network in design.networks):
+        return
+    plan = address_plan(design)
+    owners = {device.planned.address: device.owner for device in plan.devices if not device.planned.is_proposed}
+    owners |= {claim.address: claim.owner for claim in claims_of(design)}
+    remedy = msg("Correct the gateway address, or the subnet of the network.")
+    for network in design.networks:
+        used = dict.fromkeys(plan.subnets[key].subnet for key in plan.routers if key[0] == network.id)
+        subnets = tuple(dict.fromkeys((*used, *network.listed_subnets)))
+        for gateway in network.gateways[: len(subnets)] if used else ():
+            names: dict[str, Param] = {"address": str(gateway), "network": network.name}
+            if not any(gateway in subnet and gateway not in (subnet[0], subnet[-1]) for subnet in subnets):
+                text = msg(
+                    "The gateway {address} of {network} is not a usable address in {subnet}.",
+                    subnet=tuple(map(str, subnets)),
+                    **names,
+                )
+                yield Observation((network.id,), text, remedy)
+            elif gateway in owners:
+                owner = design.name_of(key) if (key := owners[gateway]) else msg("the cluster name")
+                text = msg("The gateway {address} of {network} is also assigned to {owner}.", owner=owner, **names)
+                yield Observation((network.id,), text, msg("Assign a unique address to each."), Severity.ERROR)
+
+
+def _planned_at(plan: AddressPlan, networks: Sequence[Network], site_id: str) -> tuple[Subnet, ...]:
+    """A stretched network may list several subnets."""
+    listed = (subnet for network in networks if network.stretched for subnet in network.subnets)
+    return tuple(dict.fromkeys((*(plan.subnets[network.id, site_id].subnet for network in networks), *listed)))
+
+
+def _vm_addresses(design: Design, subnets: Sequence[Subnet], node_ids: Sequence[str]) -> int:
+    """Count the VMs that run on these nodes or can fail over to them."""
+    homes = (*subnets, *(subnet for network in guest_networks(design) for subnet in network.subnets))
+    entered = (addresses_in(vm.address) for vm in design.vms if vm.replicated or vm.node in node_ids)
+    inside = (not own or any(address in subnet for address in own for subnet in homes) for own in entered)
+    return guest_addresses(design, sum(inside))
+
+
 def _subnets_at(design: Design, network: Network, site_id: str) -> tuple[Subnet, ...]:
     """Return the site's own subnet where the cables route between the sites, and otherwise any of the network's."""
     if network.stretched or not design.switches:
@@ -73,4 +150,6 @@ _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
     Rule("NE03", Severity.ERROR, msg("Duplicate IP address"), duplicate_address, (), _ASSUMED),
     Rule("NE04", Severity.WARNING, msg("Address outside its subnet"), address_outside_its_subnet, (), _ASSUMED),
+    Rule("NE27", Severity.WARNING, msg("Subnet too small"), small_subnet, (), _ASSUMED),
+    Rule("NE28", Severity.WARNING, msg("Unusable gateway address"), unusable_gateway, (), _ASSUMED),
 )

@@ -200,13 +200,23 @@ def _san(design: Design, node_id: str, array_id: str) -> SanLink:
 def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     name = free_name("Replication", names_in(design))
     link = ReplicationLink(id=free_id("link-replication", design.by_id), name=name, a=a, b=b)
+    if twin := next((other for other in design.replication_links if {other.a, other.b} == {a, b}), None):
+        return link.evolve(**_inherited(design, twin), protocol=twin.protocol, paths=twin.paths)
     return link.evolve(protocol=LinkProtocol.SMB) if isinstance(design.store(a), StoragePool) else link
+
+
+def _inherited(design: Design, twin: NetworkLink | ReplicationLink) -> dict[str, object]:
+    """Return what a further link takes from the first one between the same ends."""
+    name = free_name(twin.name.removesuffix(" A"), names_in(design))
+    return {"name": name, **twin.model_dump(include={"rate_mbit", "rtt_us", "distance_km"})}
 
 
 def _lan(design: Design, a: str, b: str) -> NetworkLink:
     networks = tuple(network.id for network in design.networks)
     name = free_name("LAN", names_in(design))
     link = NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
+    if twin := next((other for other in design.network_links if {other.a, other.b} == {a, b}), None):
+        return link.evolve(**_inherited(design, twin), networks=twin.networks if design.replica else networks)
     if design.platform is None:
         return link
     usual = template(platform_of(design)).network_links[0]

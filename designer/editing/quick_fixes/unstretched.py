@@ -8,7 +8,7 @@ from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, 
 from designer.editing.quick_fixes.half_drawn import add_lan, add_local_paths, add_missing_nodes
 from designer.model.link import NetworkLink
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.packing import wan_mbit
+from designer.planning.sizing.links import usual_mbit
 from designer.replica.sizing import replica_load
 
 
@@ -27,7 +27,7 @@ def _add_witness(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # no
 
 
 def _raise_link(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    rate_mbit = wan_mbit(replica_load(steps.design).needed_mbit)
+    rate_mbit = usual_mbit(replica_load(steps.design).needed_mbit)
     links = subjects_of_type(steps, subjects, NetworkLink)
     for link in links:
         steps.set(link.id, "rate_mbit", rate_mbit)

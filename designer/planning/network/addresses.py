@@ -2,11 +2,13 @@
 
 from collections.abc import Iterator
 from ipaddress import IPv4Address, IPv4Network
+from itertools import chain
+from math import ceil
 
 from designer.base.record import record
 from designer.model.addresses import Address, Subnet, addresses_in, subnets_in
 from designer.model.design import Design
-from designer.model.link import Network
+from designer.model.link import Network, NetworkRole
 from designer.model.mediator import Mediator
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
@@ -18,6 +20,8 @@ from designer.topology.carriers import management_network
 
 _CLUSTER, _FIRST_HOST, _BROKER, _FIRST_DEVICE = 10, 11, 200, 201
 """Where the addresses of the cluster name, nodes, the broker and other devices begin. Routers have the lower ones."""
+_DEVICES = 20
+"""The room for arrays and other devices in a proposed subnet that nodes share with VMs."""
 
 
 @record
@@ -61,8 +65,9 @@ class DeviceAddress:
 class AddressPlan:
     """``subnets`` and ``routers`` by (network, site), ``addresses`` by (network, node); see ``planned_networks``.
 
-    A router's address is the subnet's first free one. ``next_hops`` are, by (transit network, site), the addresses
-    that the site's switches share. Only a design with switches or with Hyper-V Replica has ``devices``.
+    A router's address is the entered gateway, or else the subnet's first free one. ``next_hops`` are, by (transit
+    network, site), the addresses that the site's switches share. Only a design with switches or with Hyper-V Replica
+    has ``devices``.
     """
 
     subnets: dict[tuple[str, str], PlannedSubnet]
@@ -73,12 +78,15 @@ class AddressPlan:
 
 
 def address_plan(design: Design) -> AddressPlan:
-    """Complete the design's addresses. A proposed subnet is 10.0.VLAN.0/24, and 10.1.VLAN.0/24 at a second site."""
+    """Complete the design's addresses. A proposed subnet is 10.0.VLAN.0/24, and 10.1.VLAN.0/24 at a second site.
+
+    It is larger where its VMs need that.
+    """
     subnets = dict(_subnets(design))
     taken = {claim.address for claim in claims_of(design)}
-    routed = {network.id for network in planned_networks(design) if router_of(design, network) is not Router.NONE}
-    routers = {key: _first_free(planned.subnet, taken) for key, planned in subnets.items() if key[0] in routed}
-    taken.update(routers.values())
+    routed = {net.id: net for net in planned_networks(design) if router_of(design, net) is not Router.NONE}
+    routers = {key: _router(routed[key[0]], own.subnet, taken) for key, own in subnets.items() if key[0] in routed}
+    taken.update(routers.values(), addresses_in(design.cluster.requirements.dns_servers))
     addresses = {
         (nic.network, node.id): _planned(nic.address, subnets[nic.network, node.site].subnet, taken, _FIRST_HOST)
         for node in design.nodes
@@ -118,6 +126,17 @@ def device_name(design: Design, device: DeviceAddress) -> str:
         return design.name_of(device.owner)
     cluster = next(cluster for cluster in each_cluster(design) if cluster.nodes_in(device.site))
     return clusters_of(design).broker_name(cluster) if device.is_broker else cluster.cluster.name
+
+
+def guest_networks(design: Design) -> list[Network]:
+    """Return the VM networks, or else the client networks."""
+    by_role = ([net for net in design.networks if role in net.roles] for role in (NetworkRole.VM, NetworkRole.CLIENT))
+    return next(filter(None, by_role), [])
+
+
+def guest_addresses(design: Design, vms: int) -> int:
+    """Return the addresses that this many VMs need after growth, at one each."""
+    return ceil(vms * (100 + design.cluster.requirements.growth_or(0)) / 100)
 
 
 def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator[DeviceAddress]:
@@ -180,12 +199,14 @@ def _arbiters(design: Design) -> Iterator[tuple[Witness | Mediator, str]]:
 def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
     sites = dict.fromkeys([node.site for node in design.nodes] + [switch.site for switch in design.switches])
     used = [subnet for network in design.networks for subnet in network.subnets]
+    implied = {(net.id, site): _implied_subnet(design, net, site) for net in design.networks for site in sites}
+    used += filter(None, implied.values())
     for network in planned_networks(design):
         own: dict[str, PlannedSubnet] = {}
         for site in sites:
             if (place := "" if network.stretched or moves_at_failover(design, network) else site) not in own:
-                entered = _entered_subnet(design, network, site)
-                own[place] = PlannedSubnet(entered or _propose_subnet(design, network, site, used), entered is None)
+                entered, known = _entered_subnet(design, network, site), implied.get((network.id, site))
+                own[place] = PlannedSubnet(entered or _propose_subnet(design, network, known, used), entered is None)
                 used.append(own[place].subnet)
             yield (network.id, site), own[place]
 
@@ -199,12 +220,27 @@ def _entered_subnet(design: Design, network: Network, site: str) -> Subnet | Non
     return next(iter((*subnets_in(network.secondary_subnet), *listed[1:]) if is_secondary else listed[2:]), None)
 
 
-def _propose_subnet(design: Design, network: Network, site: str, used: list[Subnet]) -> Subnet:
-    """Return the /24 of an address that was entered, or else the first free one for the VLAN."""
+def _propose_subnet(design: Design, network: Network, known: Subnet | None, used: list[Subnet]) -> Subnet:
+    """Widen the ``known`` subnet for its VMs where there is room, or else take the first free one for the VLAN."""
+    guests = guest_networks(design)
+    vms = ceil(guest_addresses(design, len(design.vms)) / len(guests)) if network in guests else 0
+    hosts = 0 if network.is_for_vms else len(design.nodes) + _DEVICES
+    prefix = min(24, 32 - (_FIRST_HOST + hosts + vms).bit_length())
+    if known is None:
+        return _free_subnet(network, used, prefix)
+    wider = known.supernet(new_prefix=prefix)
+    return known if any(wider.overlaps(other) for other in used if other != known) else wider
+
+
+def _implied_subnet(design: Design, network: Network, site: str) -> Subnet | None:
+    """Return the /24 of a node's address or of the gateway. The second gateway is that of the second site."""
     nodes = design.nodes if network.stretched else design.nodes_in(site)
-    entered = (_subnet_of(nic.address) for node in nodes for nic in node.nics if nic.network == network.id)
-    known = next((subnet for subnet in entered if subnet is not None), None)
-    return known or _free_subnet(network, used)
+    entered = [nic.address for node in nodes for nic in node.nics if nic.network == network.id and nic.address]
+    at = 0 if network.stretched or design.site(site).role is SiteRole.PRIMARY else 1
+    listed = (subnet for other in design.networks for subnet in other.listed_subnets)
+    if network.gateways[at:] and not any(network.gateways[at] in subnet for subnet in listed):
+        entered.append(str(network.gateways[at]))
+    return next(filter(None, map(_subnet_of, entered)), None)
 
 
 def _subnet_of(addresses: str) -> Subnet | None:
@@ -212,9 +248,10 @@ def _subnet_of(addresses: str) -> Subnet | None:
     return None if known is None else IPv4Network((known, 24), strict=False)
 
 
-def _free_subnet(network: Network | None, used: list[Subnet]) -> Subnet:
+def _free_subnet(network: Network | None, used: list[Subnet], prefix: int = 24) -> Subnet:
     vlan = (network and network.vlan) or 0
-    candidates = (IPv4Network(f"10.{second}.{vlan % 100 if vlan > 255 else vlan}.0/24") for second in range(256))
+    third = vlan % 100 if vlan > 255 else vlan
+    candidates = (IPv4Network(f"10.{second}.{third}.0/{prefix}", strict=False) for second in range(256))
     return next((free for free in candidates if not any(map(free.overlaps, used))), IPv4Network("10.0.0.0/24"))
 
 
@@ -224,15 +261,16 @@ def _planned(entered: str, subnet: Subnet, taken: set[Address], first: int) -> P
     return PlannedAddress(_take_address(subnet, taken, first), is_proposed=True)
 
 
-def _first_free(subnet: Subnet, taken: set[Address]) -> Address:
-    return next((subnet[at] for at in range(1, subnet.num_addresses) if subnet[at] not in taken), subnet[0])
+def _router(network: Network, subnet: Subnet, taken: set[Address]) -> Address:
+    free = (subnet[at] for at in range(1, subnet.num_addresses) if subnet[at] not in taken)
+    return next((address for address in network.gateways if address in subnet), next(free, subnet[0]))
 
 
 def _take_address(subnet: Subnet, taken: set[Address], first: int) -> Address | None:
     """Take the first free address from ``first`` on, or from an earlier place in a small subnet."""
     if subnet.num_addresses <= first + 4 * _FIRST_HOST:
         first = min(first, _FIRST_HOST) if subnet.num_addresses > 4 * _FIRST_HOST else 2
-    for at in range(first, subnet.num_addresses - 1):
+    for at in chain(range(first, subnet.num_addresses - 1), range(1, min(first, subnet.num_addresses - 1))):
         if subnet[at] not in taken:
             taken.add(subnet[at])
             return subnet[at]

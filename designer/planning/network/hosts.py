@@ -10,7 +10,7 @@ from designer.model.era import Era
 from designer.model.link import Network, NetworkRole, Rdma
 from designer.model.node import Nic, Node
 from designer.model.switch import Teaming
-from designer.planning.network.addresses import AddressPlan, address_plan
+from designer.planning.network.addresses import AddressPlan, address_plan, guest_networks
 
 STANDARD_MTU = 1500
 _DEFAULT_ROUTES = {4: ip_network("0.0.0.0/0"), 6: ip_network("::/0")}
@@ -99,10 +99,7 @@ def cluster_subnets(design: Design) -> dict[str, tuple[Subnet, ...]]:
 
 def vm_vlans(design: Design) -> tuple[int, ...]:
     """Return the VLANs of the VM networks, or else of the client networks. New VMs get the first."""
-    for role in (NetworkRole.VM, NetworkRole.CLIENT):
-        if networks := [network for network in design.networks if role in network.roles]:
-            return tuple(network.vlan for network in networks if network.vlan is not None)
-    return ()
+    return tuple(network.vlan for network in guest_networks(design) if network.vlan is not None)
 
 
 def _teaming(node: Node) -> Teaming:

@@ -23,8 +23,8 @@ def proposal_step(design: Design) -> Iterator[RunbookStep]:
             points=points,
             notes=(
                 msg(
-                    "These values are proposals. To use other subnets or addresses, enter them in the design and "
-                    "generate the runbook again. To use another router, change it in the commands."
+                    "These values are proposals. To use other subnets, gateways or addresses, enter them in the "
+                    "design and generate the runbook again."
                 ),
             ),
             owner=StaffRole.NETWORK,
@@ -125,8 +125,8 @@ def _proposals(design: Design) -> Iterator[tuple[str, Message]]:
             subnet=str(subnet),
         )
         yield name, text
-    plan, names = address_plan(design), {network.id: network.name for network in planned_networks(design)}
-    others = [(names[network], router) for (network, _), router in plan.routers.items()]
+    plan, by_id = address_plan(design), {network.id: network for network in planned_networks(design)}
+    others = [(by_id[key].name, at) for (key, _), at in plan.routers.items() if at not in by_id[key].gateways]
     for name, addresses in _by_name(others).items():
         yield name, msg("proposed router {address}.", address=addresses)
     devices = [

@@ -182,13 +182,14 @@ def route_lines(host: HostNetwork) -> Iterator[str]:
     yield repeated(rows, wrong, *unless_found(f"Get-NetRoute {which}", f"New-NetRoute {which} -NextHop $Router"))
 
 
-def dns_lines(host: HostNetwork) -> Iterator[str]:
+def dns_lines(design: Design, host: HostNetwork) -> Iterator[str]:
     """Register only the addresses that clients can reach."""
     for registers, value in ((True, "$true"), (False, "$false")):
         if names := listed(adapter.alias for adapter in host.adapters if adapter.registers_in_dns is registers):
             yield f"Set-DnsClient -InterfaceAlias {names} -RegisterThisConnectionsAddress {value}"
     if names := listed(adapter.alias for adapter in host.adapters if adapter.registers_in_dns and adapter.address):
-        yield f"Set-DnsClientServerAddress -InterfaceAlias {names} -ServerAddresses '<DNS 1>', '<DNS 2>'"
+        servers = listed(design.cluster.requirements.dns_addresses or ("<DNS 1>", "<DNS 2>"))
+        yield f"Set-DnsClientServerAddress -InterfaceAlias {names} -ServerAddresses {servers}"
 
 
 def ping_lines(design: Design, hosts: Sequence[HostNetwork], host: HostNetwork) -> Iterator[str]:

@@ -5,6 +5,7 @@ from functools import partial
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
+from designer.help.network_names import name_service_texts
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.switch import Port, Teaming
@@ -44,7 +45,7 @@ def host_network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep
         owner=StaffRole.NETWORK,
         runs_on=EVERY_NODE,
     )
-    yield from _scripted_steps(design, hosts) if dialect.knows_hyper_v_cmdlets else _manual_steps(hosts)
+    yield from _scripted_steps(design, hosts) if dialect.knows_hyper_v_cmdlets else _manual_steps(design, hosts)
 
 
 def _port(design: Design, port: Port) -> Message:
@@ -107,9 +108,11 @@ def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Ru
     addresses = "\n".join((lines.name_guard(hosts), *lines.address_lines(hosts)))
     yield from _console_step(
         msg("Assign the IP addresses"),
-        (addresses, on_each(hosts, lines.route_lines), on_each(hosts, lines.dns_lines)),
+        (addresses, on_each(hosts, lines.route_lines), on_each(hosts, partial(lines.dns_lines, design))),
         msg("Every node resolves the domain's name."),
-        (msg("Replace <DNS 1> and <DNS 2> with the addresses of the domain's DNS servers."),),
+        ()
+        if design.cluster.requirements.dns_addresses
+        else (msg("Replace <DNS 1> and <DNS 2> with the addresses of the domain's DNS servers."),),
     )
     yield from _console_step(
         msg("Test every network with packets of full size"),
@@ -148,7 +151,7 @@ def _driver_teams(hosts: Iterable[HostNetwork]) -> Iterator[tuple[str, Message]]
             yield host.node.name, text
 
 
-def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
+def _manual_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
     """Windows Server 2008 R2 has neither teaming nor network cmdlets, and one virtual adapter for each switch."""
     adapters = ((host.node.name, _adapter(adapter)) for host in hosts for adapter in host.adapters)
     switches = (
@@ -185,7 +188,7 @@ def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
     yield RunbookStep(
         msg("Assign the IP addresses"),
         seen=msg("Every node reaches the other nodes of its site on each network, and resolves the domain's name."),
-        points=tuple(merged((*addresses, *routes))),
+        points=(*merged((*addresses, *routes)), *name_service_texts(design)),
         owner=StaffRole.NETWORK,
         runs_on=EVERY_CONSOLE,
     )

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import msg
 from designer.base.units import rate_text
+from designer.help.network_names import name_service_texts
 from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.node import Node
@@ -34,14 +35,15 @@ def domain_steps(design: Design) -> Iterator[RunbookStep]:
     if adapters:
         yield RunbookStep(
             msg("Name the network adapters and assign their IP addresses"),
-            points=adapters,
+            points=(*adapters, *name_service_texts(design)),
             notes=(msg("Each adapter or team takes the name of its network; later commands rely on these names."),),
             owner=StaffRole.NETWORK,
             runs_on=EVERY_NODE,
         )
+    domain = design.cluster.requirements.domain
     joining = when(
         "-not (Get-WmiObject -Class Win32_ComputerSystem).PartOfDomain",
-        "Add-Computer -DomainName '<DOMAIN>' -Credential (Get-Credential) -ErrorAction Stop",
+        f"Add-Computer -DomainName {quoted(domain or '<DOMAIN>')} -Credential (Get-Credential) -ErrorAction Stop",
         "Restart-Computer",
     )
     yield RunbookStep(
@@ -51,7 +53,11 @@ def domain_steps(design: Design) -> Iterator[RunbookStep]:
         points=(msg("A domain controller and a DNS server run outside the cluster."),)
         if design.cluster.name_services_outside
         else (),
-        notes=(msg("Give each server its name from the design first, and replace <DOMAIN> with the domain's name."),),
+        notes=(
+            msg("Give each server its name from the design first.")
+            if domain
+            else msg("Give each server its name from the design first, and replace <DOMAIN> with the domain's name."),
+        ),
         runs_on=EVERY_NODE,
     )
 

@@ -132,6 +132,7 @@ def _port_list(uses: Collection[PortUse]) -> tuple[str, ...]:
 def _network(design: Design, network: Network, subnets: Collection[Subnet]) -> Message:
     """With switches, a later step says who holds each gateway."""
     gateway = msg("It has a default gateway.") if network.gateway else msg("It has no default gateway.")
+    entered = tuple(str(address) for address in network.gateways if address in address_plan(design).routers.values())
     reach = msg("One subnet spans the sites.") if network.stretched else msg("Each site has its own subnet.")
     return sentences(
         None if design.is_single_site else reach,
@@ -139,6 +140,7 @@ def _network(design: Design, network: Network, subnets: Collection[Subnet]) -> M
         msg("Subnet: {subnet}.", subnet=tuple(map(str, subnets))) if subnets else None,
         msg("The VMs need a gateway on it; the nodes have no address on it.") if network.is_for_vms else None,
         None if network.is_for_vms or design.switches else gateway,
+        msg("Gateway: {address}.", address=entered) if entered and not design.switches else None,
     )
 
 

@@ -23,8 +23,9 @@ _COLUMNS = "Name, ComputerName, State, ReplicationMode, ReplicationState, Replic
 
 def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
     names = (vm.name for vm in in_start_order(clusters.design, clusters.replicated))
+    suffix = quoted(domain) if (domain := clusters.design.cluster.requirements.domain) else "$env:USERDNSDOMAIN"
     return (
-        ScriptParameter("DnsSuffix", msg("DNS name of the domain"), default="$env:USERDNSDOMAIN"),
+        ScriptParameter("DnsSuffix", msg("DNS name of the domain"), default=suffix),
         ScriptParameter("BrokerAddress", msg("IPv4 address of the cluster's Replica Broker")),
         *(
             ScriptParameter(_thumbprint(clusters, it), msg("thumbprint of the certificate for {name}", name=name))

@@ -207,6 +207,7 @@ def test_one_table_says_what_the_client_provides():
     assert list(needs) == [
         "Uplinks",
         "Gateways",
+        "Bandwidth",
         "Circuits of “LAN A”",
         "Circuits of “LAN B”",
         "Circuits of “Replication”",

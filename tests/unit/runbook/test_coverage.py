@@ -137,7 +137,8 @@ COMMANDS: dict[str, Change] = {
     **_on(plain, "Node", name=renamed, site=other_site, os="2012", votes=0, virtual_switch=renamed),
     **_on(plain, "Node", processor_compatibility=other),
     **_on(plain, "Network", name=renamed, roles=("heartbeat",), subnet="10.7.0.0/24", stretched=other),
-    **_on(cabled, "Network", vlan=more, mtu=4074, rdma="iwarp"),
+    **_on(cabled, "Network", vlan=more, mtu=4074, rdma="iwarp", gateway_address="10.0.10.254"),
+    **_on(cabled, "Requirements", domain="corp.example", dns_servers="10.9.9.9"),
     **_on(routed, "Network", secondary_subnet="10.8.0.0/24"),
     **_on(iscsi, "Design", san="fc"),
     **_on(cabled, "Node", teaming="lbfo", ports=reverse),
@@ -226,13 +227,14 @@ MANUAL: dict[str, Change] = {
 NO_SETTING: dict[str, str] = {
     "identifies or links elements in the project file": "*.id ResourceGroup.vm",
     "describes the design for its readers": "Design.label Design.description Design.notes Design.waivers "
-    "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset",
+    "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset "
+    "Requirements.confirmed",
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
-    "QuorumSettings.automatic_failover_wanted",
+    "QuorumSettings.automatic_failover_wanted Requirements.workload_growth_percent Requirements.vcpus_per_core",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "
     "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms "
     "ReplicaSettings.move_subnet_ms",

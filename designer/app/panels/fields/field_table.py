@@ -9,6 +9,7 @@ from designer.app.formatting.quantities import Quantity
 from designer.app.panels.fields import network_fields, product_fields, replica_fields
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options, SectionSpec
 from designer.base.texts import Message, msg, msg_in
+from designer.editing.commands.equal_routes import equal_routes, set_on_routes
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.switches import SetPeer, set_switch_speed
 from designer.editing.undo.command import Command
@@ -156,6 +157,9 @@ def _with_network_fields(
             sections = network_fields.switch_sections(design, element)
         case NetworkLink():
             sections = _with_identity(sections, network_fields.route_fields(design, element))
+            if equal_routes(design, element):
+                identity, capacity, *others = sections
+                sections = (identity, replace(capacity, title=msg("Capacity of each route")), *others)
         case ReplicationLink() if is_on_routes(design, element):
             identity, capacity, *others = _reduced(sections, frozenset({"route"}))
             sections = (identity, replace(capacity, fields=network_fields.carried_fields()), *others)
@@ -249,6 +253,8 @@ def command_for(design: Design, element: Element | None, path: str, value: objec
         return set_switch_speed(design, element, value)
     if isinstance(element, Switch) and path == "peer":
         return SetPeer(design.id, element.id, value if isinstance(value, str) else None)
+    if isinstance(element, NetworkLink) and path in {"rate_mbit", "rtt_us", "distance_km"}:
+        return set_on_routes(design, element, path, value)
     return SetProperty(design.id, element.id, path, value)
 
 

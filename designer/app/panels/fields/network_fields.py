@@ -46,6 +46,7 @@ def network_sections() -> tuple[SectionSpec, ...]:
                 _subnet_field("subnet", SiteRole.PRIMARY),
                 _subnet_field("secondary_subnet", SiteRole.SECONDARY),
                 FieldSpec("gateway", EditorKind.YES_NO),
+                FieldSpec("gateway_address", EditorKind.TEXT, proposal=_proposed_gateways),
                 FieldSpec("stretched", EditorKind.YES_NO),
             ),
         ),
@@ -167,6 +168,11 @@ def _proposed_address(network_id: str, design: Design, node: Element) -> str:
 def _proposed_device(design: Design, owner: Element) -> str:
     own = (device.planned for device in address_plan(design).devices if (device.owner, device.port) == (owner.id, ""))
     return next((str(planned.address) for planned in own if planned.is_proposed and planned.address), "")
+
+
+def _proposed_gateways(design: Design, network: Element) -> str:
+    routers = address_plan(design).routers
+    return ", ".join(dict.fromkeys(str(routers[key]) for key in routers if key[0] == network.id))
 
 
 def _proposed_subnet(role: SiteRole, design: Design, network: Element) -> str:

@@ -87,7 +87,18 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         *VM_PATHS,
     ),
     Rows.LUNS: ("name", "r1.array", "r1.size_gib", "r2.array", "r2.size_gib", "mode", "state", "disk_type", "csv"),
-    Rows.NETWORKS: ("name", "vlan", "subnet", "mtu", "rdma", "roles", "gateway", "stretched", "secondary_subnet"),
+    Rows.NETWORKS: (
+        "name",
+        "vlan",
+        "subnet",
+        "mtu",
+        "rdma",
+        "roles",
+        "gateway",
+        "stretched",
+        "secondary_subnet",
+        "gateway_address",
+    ),
     Rows.PORTS: ("name", *(spec.path for port in _PORT_COLUMNS for spec in port)),
 }
 _VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus", *VM_PATHS})

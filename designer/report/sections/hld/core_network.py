@@ -4,11 +4,11 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from designer.analysis.bom.materials import mediator_host
-from designer.analysis.figures.replication_link import independent_paths
+from designer.analysis.figures.replication_link import independent_paths, link_loads, needed_rate_text, rack_loads
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text, rate_text
-from designer.help.network_names import networks_text
+from designer.help.network_names import name_service_texts, networks_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.model.replica import ReplicaAuthentication
@@ -64,6 +64,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
             independent_paths((link,)) > 1 for link in design.replication_links
         )
         text = sentences(
+            *_needs(design),
             _wan(design) if design.replica else msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
             msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
             msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
@@ -80,6 +81,12 @@ def client_topics(design: Design) -> Iterator[_Row]:
     else:
         yield msg("Network"), msg("Redundant switches and cabling for the nodes.")
     yield from _services(design)
+
+
+def _needs(design: Design) -> Iterator[Message]:
+    for load in (*link_loads(design), *rack_loads(design)):
+        if load.required_mbit:
+            yield msg("Storage traffic needs {rate}.", rate=needed_rate_text(load.required_mbit))
 
 
 def _wan(design: Design) -> Message:
@@ -183,6 +190,7 @@ def _circuits(design: Design) -> Iterator[_Row]:
         yield "WAN", _wan(design)
         if not any(link.switches for link in design.network_links):
             return
+    yield from ((msg("Bandwidth"), need) for need in _needs(design))
     between = [cable for cable in cables_of(design) if cable.use in BETWEEN_SITES]
     for link in design.network_links + design.replication_links:
         for is_fibre_channel in (False, True):
@@ -231,7 +239,7 @@ def _witnesses(design: Design) -> Iterator[_Row]:
 
 
 def _services(design: Design) -> Iterator[_Row]:
-    yield msg("Active Directory and DNS"), _name_services(design)
+    yield msg("Active Directory and DNS"), sentences(_name_services(design), *name_service_texts(design))
     yield from _witnesses(design)
     if design.replica is not None and design.replica.authentication is ReplicaAuthentication.CERTIFICATE:
         yield msg("Certificates"), msg("One for each host and each broker, from a root that both sites trust.")

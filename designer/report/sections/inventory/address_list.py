@@ -68,7 +68,8 @@ def _routers(design: Design, plan: AddressPlan) -> Iterator[Row]:
         routers = [(site, address) for (key, site), address in plan.routers.items() if key == network.id]
         for site, address in routers[: 1 if network.stretched else None]:
             *place, name = _place(design, plan, network, site)
-            yield msg("Gateway"), "", str(address), _PROPOSED, *place, "" if network.stretched else name
+            status = "" if address in network.gateways else _PROPOSED
+            yield msg("Gateway"), "", str(address), status, *place, "" if network.stretched else name
     for (transit, site), hop in plan.next_hops.items():
         switches = ", ".join(switch.name for switch in design.switches_in(site))
         yield switches, "VRRP", str(hop or ""), _PROPOSED, TRANSITS[transit], "", "", design.name_of(site)
@@ -79,6 +80,7 @@ def _access_points(design: Design, plan: AddressPlan) -> Iterator[Row]:
     points = [(vm.network_name or vm.name, vm.address) for vm in design.vms if vm.address or not vm.is_vm]
     if not (design.replica or is_plain_host(design)) and all(device.owner is not None for device in plan.devices):
         points.insert(0, (design.cluster.name, design.cluster.access_point.address))
+    points += [("DNS", address) for address in design.cluster.requirements.dns_addresses]
     for name, addresses in points:
         for address in addresses.split(", "):
             yield name, "", address, "" if address else msg("to be assigned"), "", "", "", ""

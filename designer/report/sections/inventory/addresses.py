@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 
 from designer.base.texts import msg, msg_in, sentences
+from designer.help.network_names import name_service_texts
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.link import Network
@@ -42,6 +43,8 @@ def addresses_section(studied: AnalysedDesign, *, by_hand: bool = False) -> Sect
             msg("Have the network's owner confirm or replace it before the build."),
         )
         blocks.append(Paragraph(intro))
+    if services := tuple(name_service_texts(design)):
+        blocks.append(Paragraph(sentences(*services)))
     blocks.append(_subnets(design, plan, by_hand=by_hand))
     used = [network for network in design.networks if any(key[0] == network.id for key in plan.addresses)]
     tables = ceil(len(used) / _NETWORKS_ABREAST)
@@ -93,7 +96,8 @@ def _subnet_rows(design: Design, plan: AddressPlan, network: Network, *, by_hand
         if planned.is_proposed:
             subnet = "" if by_hand else _proposed(subnet)
         router, is_default = router_of(design, network), network.gateway or network.is_for_vms or network.id == TRANSIT
-        gateway = "" if by_hand else _proposed(str(plan.routers.get((network.id, site), "")))
+        address = plan.routers.get((network.id, site))
+        gateway = str(address) if address in network.gateways else "" if by_hand else _proposed(str(address))
         if not is_default:
             gateway = msg("{base}\n{range}", base=gateway, range=msg("static route only")) if design.switches else "–"
         yield (

@@ -68,13 +68,14 @@ def _portals(design: Design) -> Table:
 
 
 def _initiators(design: Design) -> Table:
+    domain = design.cluster.requirements.domain.lower() or "<domain>"
     is_folded = len(design.nodes) > _MOST_LISTED
     series: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for node in design.nodes:
         if arrays := ", ".join(design.name_of(link.array) for link in design.san_links_of(node.id)):
             series["<node>" if is_folded else node.name.lower(), arrays].append(node.id)
     rows = tuple(
-        (Cell(name_ranges(design, nodes), strong=True), f"{_IQN_PREFIX}{host}.<domain>", arrays)
+        (Cell(name_ranges(design, nodes), strong=True), f"{_IQN_PREFIX}{host}.{domain}", arrays)
         for (host, arrays), nodes in series.items()
     )
     columns = (Column(msg("Node")), Column("IQN", share=3), Column(msg("In the host group of")))
