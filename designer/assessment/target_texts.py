@@ -56,6 +56,11 @@ def target_name(check: TargetCheck) -> Message:
     return _NAMES[check.id]
 
 
+def result_sentence(check: TargetCheck) -> Message:
+    title = check.title if check.case is None else msg("{value} ({origin})", value=check.title, origin=check.covers)
+    return msg("{title}: {result} (target: {target}).", title=title, result=check.result, target=check.target or "")
+
+
 def target_claim(design: Design, check: TargetCheck) -> Message:
     """Say, without a subject, that a variant meets the target."""
     if claim := _CLAIMS.get((check.id, check.case)):

@@ -4,7 +4,7 @@ Call :func:`fix_for` when a finding is shown and offer a button if it returns a 
 button's text and :func:`preview` lists the changes. The session runs the same command, so preview and result cannot
 differ. ``fix_for`` performs a trial edit: call it for the selected finding, not for a whole list.
 
-Rules that need a design decision (buy memory, reroute a link, accept a trade-off) have no fix. Fixes take their values
+Rules that need a design decision (add a node, reroute a link, accept a trade-off) have no fix. Fixes take their values
 from :mod:`designer.model.reference.limits`, as the rules do.
 """
 
@@ -20,6 +20,7 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.commands.properties import MoveVms, SetProperty, SetVote
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type, third_site
+from designer.editing.quick_fixes.capacity import CAPACITY_FIXES
 from designer.editing.quick_fixes.half_drawn import (
     add_lan,
     add_local_paths,
@@ -423,6 +424,7 @@ def _unique_names(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 
 _FIXES: dict[str, MakeFix] = {
+    **CAPACITY_FIXES,
     **STORAGE_FIXES,
     **NETWORK_FIXES,
     "ST05": first_of(complete_storage, mirror_volumes),

@@ -8,7 +8,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, Price, PriceList
 
-_GROUP_NAMES = {
+GROUP_NAMES = {
     PartGroup.SERVERS: msg("servers"),
     PartGroup.ARRAYS: msg("arrays"),
     PartGroup.SWITCHES: msg("switches"),
@@ -135,7 +135,7 @@ def missing_prices(design: Design, figure: CostFigure) -> Message | None:
 
 
 def _lines(priced: Sequence[PricedPart]) -> Iterator[CostLine]:
-    for group, name in _GROUP_NAMES.items():
+    for group, name in GROUP_NAMES.items():
         if members := [item for item in priced if item.part.group is group]:
             yearly = sum(item.part.count * (item.price.yearly or 0.0) for item in members)
             yield CostLine(name, sum(item.amount for item in members), yearly)

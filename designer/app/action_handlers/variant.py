@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from designer.app.runtime.background import JobOutcome
     from designer.model.design import Design
     from designer.model.project import Project
+    from designer.requirements.fit import Fit
 
 
 class VariantHandlers(WindowPart):
@@ -49,6 +50,7 @@ class VariantHandlers(WindowPart):
         actions.bind("variant.enabler", self.configure_enabler)
         actions.bind("variant.storage", self.change_storage)
         actions.bind("variant.workload", self.apply_workload)
+        actions.bind("variant.resize", self.resize)
         actions.bind("variant.sweep", self.sweep)
         actions.bind("variant.enter_prices", self.enter_prices)
         actions.bind("variant.reliability", self.show_reliability)
@@ -77,6 +79,25 @@ class VariantHandlers(WindowPart):
             return
         dialog.wizard_asked.connect(self.ask_blueprints)
         dialog.open_once()
+
+    def resize(self) -> None:
+        """Assess the variants, then open the preview."""
+        from designer.requirements.fit import fits_of  # noqa: PLC0415 - loads the analysis
+
+        project = self._controller.project
+        job, done = partial(fits_of, project), partial(self._preview_resize, project)
+        self._context.tasks.submit("resize", job, done, name=msg("Resize variants"))
+
+    def _preview_resize(self, assessed: "Project", outcome: "JobOutcome[dict[str, Fit]]") -> None:
+        from designer.app.dialogs.variants.resize_dialog import ResizeDialog  # noqa: PLC0415 - loads the analysis
+
+        if (fits := outcome.value) is None or assessed is not self._controller.project:
+            return
+        if any(fit.changes for fit in fits.values()):
+            whole = "" if any(fit.needs_resize for fit in fits.values()) else self._controller.design_id
+            ResizeDialog(self._controller, self._context, fits, whole=whole, parent=self._window).open_once()
+        else:
+            self._controller.notify(Notice(msg("No finished variant would change its size.")))
 
     def change_storage(self) -> None:
         """Open the dialog that changes the storage product of the shown variant."""

@@ -129,7 +129,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "insert arrange arrange.auto",
             "tools.properties edit.dependencies problems",
             "variant.new variant",
-            "variant.storage variant.enabler variant.swap_sites",
+            "variant.resize variant.storage variant.enabler variant.swap_sites",
             "variant.sweep variant.era variant.enter_prices variant.reliability",
         ),
     ),

@@ -7,15 +7,13 @@ from PySide6.QtWidgets import QMenu, QPushButton
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
 from designer.model.storage.catalogue import CHOICES
 from designer.planning.advice import products_for
-from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import configured_platform, platform_of, product_label
 from designer.planning.storage_choice import runs_on
 
@@ -68,6 +66,3 @@ class PlatformButton(QPushButton):
             self._controller.run(SetClusterSetting(before.id, "enabler.product", platform.product.enabler))
             return
         self._controller.run(SetPlatform(before.id, platform, self._context.wording))
-        if self._controller.project.design(before.id).san is not before.san:
-            message = sentences(iscsi_misfit(platform.product), msg("The design now uses Fibre Channel."))
-            self._controller.notify(Notice(message, NoticeSeverity.WARNING, of_edit=True))

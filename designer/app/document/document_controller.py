@@ -12,6 +12,7 @@ from PySide6.QtCore import QObject, Signal
 
 from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
+from designer.app.document.hardware_notices import hardware_notice
 from designer.app.document.layer_choice import LayerChoice
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.document.shared_notice import shared_notice
@@ -232,6 +233,8 @@ class DocumentController(QObject):
             self.selection_changed.emit(self._selection)
         if revision.facts and self.project is revision.project:
             self.notify(shared_notice(revision, self._design_id, partial(self._keep_to_one_variant, revision)))
+        elif notice := hardware_notice(before, self.project, self._design_id, self.run):
+            self.notify(notice)
 
     def revised(self, command: Command) -> Revision:
         """Return what the edit would do to all variants. Raises ``EditRefused``."""

@@ -37,12 +37,14 @@ class Notice:
     severity: NoticeSeverity = NoticeSeverity.INFO
     hint: Message | None = None
     action_text: Message | None = None
-    action: Callable[[], None] | None = None
+    action: Callable[[], object] | None = None
     other_text: Message | None = None
-    other: Callable[[], None] | None = None
+    other: Callable[[], object] | None = None
     stands: bool = False
     of_edit: bool = False
     holds: Callable[[], bool] | None = None
+    is_long: bool = False
+    """Whether it takes too long to read to time out."""
 
     @property
     def outlasts_changes(self) -> bool:

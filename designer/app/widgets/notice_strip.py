@@ -99,7 +99,7 @@ class NoticeStrip(QFrame):
         self.raise_()
         announce(self, self._text.text())
         asks = notice.other_text is not None
-        if asks or notice.stands or notice.severity is NoticeSeverity.ERROR:
+        if asks or notice.is_long or notice.stands or notice.severity is NoticeSeverity.ERROR:
             self._leave.stop()
         else:
             self._leave.start()

@@ -13,7 +13,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
-from designer.assessment.target_texts import target_name
+from designer.assessment.target_texts import result_sentence, target_name
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -123,7 +123,7 @@ def targets(variant: Assessment) -> OverviewAnswer:
         return OverviewAnswer(msg("VMs cannot run"), never_running_text(variant.idle_count), None, Judgement.BAD)
     if not checks:
         return _blank(msg("No targets are set."))
-    reason = sentences(*map(_result_sentence, missed or checks))
+    reason = sentences(*map(result_sentence, missed or checks))
     if not missed:
         return OverviewAnswer(msg("All met"), reason, None, Judgement.GOOD)
     note = joined(*dict.fromkeys(_missed_name(variant, check) for check in missed))
@@ -241,11 +241,6 @@ def _missed_name(variant: Assessment, check: TargetCheck) -> Message:
     if check.effect in variant.singles.of(FailureKind.NODE, FailureKind.SITE, FailureKind.LINK):
         return worded_for(_CASES[check.case], design)
     return msg("if {cause}", cause=happening(design, [parse_target(check.effect.event, design)]))
-
-
-def _result_sentence(check: TargetCheck) -> Message:
-    title = check.title if check.case is None else msg("{value} ({origin})", value=check.title, origin=check.covers)
-    return msg("{title}: {result} (target: {target}).", title=title, result=check.result, target=check.target or "")
 
 
 def _off_text(count: int) -> Message:

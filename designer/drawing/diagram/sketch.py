@@ -1,5 +1,6 @@
 """Small schematics for paper, drawn at their printed size: a variant, and a moment of a live migration."""
 
+import re
 from collections.abc import Iterator, Sequence
 from math import ceil
 
@@ -12,7 +13,7 @@ from designer.drawing.graphics.marks import Group, Mark, area, card, line
 from designer.drawing.graphics.scene import Scene, placed
 from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
-from designer.model.node import Node
+from designer.model.node import Node, host_name
 from designer.model.site import Site, SiteRole
 from designer.replica.clusters import each_cluster, is_single_host
 
@@ -24,6 +25,7 @@ _NODES_TOP, _NODES_HEIGHT, _STORAGE_TOP, _HEIGHT = 16.0, 32.0, 56.0, 74.0
 _NODES_ABREAST, _NODE_GAP = 4, 2.0
 _ABOVE_SITES = 20.0
 _ARROW_HEAD = 4.5
+_NAME_PARTS = (r".+", r"[^-_ ]+$", r"^[^-_ ]+", r"^.\d$|\d+(?=\D*$)", r"^...", r"^..", r"..$")
 
 
 @record
@@ -122,12 +124,22 @@ def _nodes(nodes: Sequence[Node], side: int, lettering: Lettering) -> Iterator[M
     abreast = max(1, ceil(len(nodes) / rows))
     pitch, rise = (room.width + _NODE_GAP) / max(2, abreast), room.height / 2 + _NODE_GAP / 2
     left, top = room.centre.x - (abreast * pitch - _NODE_GAP) / 2, room.centre.y - (rows * rise - _NODE_GAP) / 2
+    names = _short_names([node.name for node in nodes], pitch - _NODE_GAP - 2, lettering)
     for place, node in enumerate(nodes):
         row, column = divmod(place, abreast)
         box = Rect(left + column * pitch, top + row * rise, pitch - _NODE_GAP, rise - _NODE_GAP)
         yield card(box, 2, Role.PANEL, Stroke(Role.DIM, 0.6, () if node.votes else (2.0, 1.5)))
-        if lettering.width(node.name, Style(TEXT_SIZE, Face.MEDIUM)) <= box.width - 2:
-            yield _centred(Label(node.name, Role.TEXT), box, lettering)
+        yield _centred(Label(names[place], Role.TEXT), box, lettering)
+
+
+def _short_names(names: Sequence[str], room: float, lettering: Lettering) -> Sequence[str]:
+    """Shorten names until they fit and still differ: PRG-HV01 to HV01, then 01. The last resort is to number them."""
+    style = Style(TEXT_SIZE, Face.MEDIUM)
+    for pattern in _NAME_PARTS:
+        parts = [match[0] if (match := re.search(pattern, host_name(name) or name)) else name for name in names]
+        if len(set(parts)) == len(parts) and all(lettering.width(part, style) <= room for part in parts):
+            return parts
+    return [str(place + 1) for place in range(len(names))]
 
 
 def _storage(labels: Sequence[Label | None], mirrored_to: Sequence[int], lettering: Lettering) -> Iterator[Mark]:

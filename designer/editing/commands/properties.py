@@ -25,6 +25,7 @@ from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.project_data.register import Translation
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import OFFERED
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.topology.fibre import rtt_after_change_us
@@ -263,6 +264,10 @@ def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> 
         raise refusal("value-refused", message) from error
     if path == "distance_km" and isinstance(owner, NetworkLink | ReplicationLink) and isinstance(after, type(owner)):
         return after.evolve(rtt_us=rtt_after_change_us(owner.rtt_us, owner.distance_km, after.distance_km))
+    if isinstance(owner, Array) and isinstance(after, Array) and after.family is not owner.family:
+        usual = dict(product.array for product in reversed(OFFERED) if product.array)
+        is_outdated = owner.model == usual.get(owner.family) or owner.family.value in owner.model.casefold()
+        return after.evolve(model=usual.get(after.family, ""), preset="") if is_outdated else after
     is_recabled = (path.startswith("ports") or path.endswith(".port")) and after != owner
     return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after
 

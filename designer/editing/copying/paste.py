@@ -29,6 +29,7 @@ from designer.editing.support.naming import (
     free_name,
     names_in,
     network_names_in,
+    next_node_name,
     node_id,
 )
 from designer.editing.support.new_elements import QUORUM_MODES, groups_with_owners, with_mediator_paths
@@ -245,6 +246,8 @@ class _PasteContext:
         elif not isinstance(element, SanLink | Note):
             wanted = new_id.upper() if element.name == old_id.upper() else element.name
             names = names_in(self.design) | {getattr(other, "name", "") for other in self.added.values()}
+            if isinstance(element, Node) and (wanted in names or wanted != element.name):
+                wanted = next_node_name(self.design.nodes_in(element.site), names) or wanted
             free = free_computer_name if isinstance(element, Node) else free_name
             changes["name"] = free(wanted, names)
         if isinstance(element, VirtualMachine) and element.network_name:

@@ -1,7 +1,5 @@
 """Quick fixes for the storage rules."""
 
-from math import ceil
-
 from designer.base.texts import Message, msg
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
@@ -26,7 +24,7 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.site import Site
-from designer.storage.capacity.usage import log_volumes, volume_usage
+from designer.storage.capacity.usage import log_volumes
 from designer.storage.ignored_settings import ignored_settings
 from designer.storage.lookup import kinds_of
 
@@ -163,15 +161,6 @@ def _prefer_cluster_site(steps: FixBuilder, subjects: tuple[str, ...]) -> Messag
     return msg("Prefer {site} on the arrays", site=sites[0].name)
 
 
-def _enlarge_volumes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    usage = volume_usage(steps.design)
-    for lun in (lun for lun in subjects_of_type(steps, subjects, LunPair) if lun.id in usage):
-        size = max(ceil(usage[lun.id].used_gib / limits.VOLUME_FILL.value), *(copy.size_gib for copy in lun.copies))
-        for path in ("r1", "r2")[: len(lun.copies)]:
-            steps.set(lun.id, f"{path}.size_gib", size)
-    return msg("Enlarge {what}", what=steps.named(subjects))
-
-
 def _link_arrays(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
     """Draw the missing replication link. The route of a second path is a design decision."""
     arrays = subjects_of_type(steps, subjects, Array)
@@ -218,6 +207,5 @@ STORAGE_FIXES: dict[str, MakeFix] = {
     "ST48": set_all(
         ReplicationLink, "protocol", LinkProtocol.IP, lambda what: msg("Replicate over TCP/IP on {what}", what=what)
     ),
-    "ST46": _enlarge_volumes,
     "ST50": _reset_ignored,
 }

@@ -1,15 +1,11 @@
 """Quick fixes for a single site and for Hyper-V Replica, in place of those that would stretch the cluster."""
 
 from designer.base.texts import Message, msg
-from designer.base.units import rate_text
 from designer.editing.commands.drawing import WireStorage
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type
+from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all
 from designer.editing.quick_fixes.half_drawn import add_lan, add_local_paths, add_missing_nodes
-from designer.model.link import NetworkLink
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.links import usual_mbit
-from designer.replica.sizing import replica_load
 
 
 def _complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
@@ -26,14 +22,6 @@ def _add_witness(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # no
     return msg("Add a witness")
 
 
-def _raise_link(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
-    rate_mbit = usual_mbit(replica_load(steps.design).needed_mbit)
-    links = subjects_of_type(steps, subjects, NetworkLink)
-    for link in links:
-        steps.set(link.id, "rate_mbit", rate_mbit)
-    return msg("Raise {what} to {rate}", what=steps.named(link.id for link in links), rate=rate_text(rate_mbit))
-
-
 _replicate = set_all(VirtualMachine, "replicated", True, lambda what: msg("Replicate {what}", what=what))
 
 UNSTRETCHED_FIXES: dict[str, MakeFix | None] = {
@@ -46,8 +34,6 @@ UNSTRETCHED_FIXES: dict[str, MakeFix | None] = {
     "ST35": first_of(add_local_paths, _complete_storage),
     "SF01": first_of(_complete_storage, _add_witness),
     "HR01": first_of(add_missing_nodes, add_lan),
-    "HR02": _raise_link,
-    "HR03": _raise_link,
     "HR05": _complete_storage,
     "HR07": _replicate,
     "HR08": _complete_storage,

@@ -1,11 +1,11 @@
 """Generate unique ids and names for new elements, following the blueprint's naming scheme."""
 
 import re
-from collections.abc import Callable, Collection, Container
+from collections.abc import Callable, Collection, Container, Sequence
 
 from designer.base.ids import ID_PATTERN, next_id
 from designer.model.design import Design
-from designer.model.node import NETBIOS_LENGTH, computer_name, host_name
+from designer.model.node import NETBIOS_LENGTH, Node, computer_name, host_name
 from designer.model.site import Site, SiteRole
 
 ROLE_LETTERS: dict[SiteRole, str] = {SiteRole.PRIMARY: "p", SiteRole.SECONDARY: "s", SiteRole.THIRD: "w"}
@@ -66,6 +66,13 @@ def free_computer_name(wanted: str, taken: Collection[str]) -> str:
     if host is None:
         return free_name(wanted, taken)
     return _free(host, taken, computer_name, joint="-", longest=NETBIOS_LENGTH) + wanted[len(host) :]
+
+
+def next_node_name(peers: Sequence[Node], taken: Collection[str]) -> str | None:
+    """Continue the series of the last of a site's nodes that has a numbered name of the user's."""
+    named = (node.name for node in reversed(peers) if node.name != node.id.upper())
+    last = next((name for name in named if _NUMBERED.match(host_name(name) or name)), None)
+    return last and free_computer_name(last, taken)
 
 
 def _free(wanted: str, taken: Collection[str], key: Callable[[str], str], *, joint: str, longest: int) -> str:

@@ -17,6 +17,7 @@ from designer.editing.support.naming import (
     free_name,
     names_in,
     network_names_in,
+    next_node_name,
     node_id,
     workload_number,
 )
@@ -81,7 +82,7 @@ def new_site(design: Design, role: SiteRole | None, name: str, words: DefaultNam
 def new_node(design: Design, site: Site, name: str) -> Node:
     """Create a voting node with the hardware, OS and networks of its nearest neighbour."""
     new_id = node_id(site, design.by_id)
-    wanted = _name(design, name or new_id.upper())
+    wanted = _name(design, name or next_node_name(design.nodes_in(site.id), names_in(design)) or new_id.upper())
     like = next(iter(design.nodes_in(site.id)), next(iter(design.nodes), None))
     if like is None:
         nics = tuple(Nic(network=network.id) for network in design.networks)

@@ -148,6 +148,22 @@ def test_a_sketch_has_a_witness_for_each_cluster():
     assert counts == [2, 1, 1]
 
 
+@pytest.mark.parametrize(
+    ("names", "labels"),
+    [
+        ("PRG-HV01 PRG-HV02 PRG-HV03 P4", "HV01 HV02 HV03 P4"),
+        ("HYPERVPRAGUE011 HYPERVPRAGUE012 HYPERVPRAGUE013", "011 012 013"),
+        ("hv1.corp.example hv2.corp.example", "hv1 hv2"),
+        ("ANDROMEDA CASSIOPEIA", "AND CAS"),
+    ],
+)
+def test_a_sketch_shortens_long_node_names(names, labels):
+    design = single_site(len(names.split()))
+    nodes = tuple(node.evolve(name=name) for node, name in zip(design.nodes, names.split(), strict=True))
+
+    assert set(labels.split()) <= set(words(variant_sketch(design.evolve(nodes=nodes), LETTERING)))
+
+
 def test_an_exported_diagram_has_both_clusters():
     diagram = outline(DESIGN)
     labels = [shape.label for shape in diagram.shapes]

@@ -1,0 +1,77 @@
+"""The notices after a change of product and after an added node, with the edit that usually follows."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial, reduce
+
+from designer.app.services.notices import Notice, NoticeSeverity
+from designer.base.texts import msg, sentences
+from designer.editing.commands.bulk import SetProperties
+from designer.editing.commands.elements import AddElement
+from designer.editing.commands.network import SetSan
+from designer.editing.support.new_elements import ElementKind
+from designer.editing.undo.command import Command
+from designer.editing.undo.macro import MacroCommand
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.planning.network.san import iscsi_misfit
+from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import is_unstretched
+from designer.requirements.changes import hardware_changes
+from designer.requirements.resize import UseEmptyNodes, unused_nodes_text
+
+_ARRAY_FIELDS = ("family", "model", "preset", "storage_processors", "host_ports")
+_Run = Callable[[Command], object]
+
+
+def hardware_notice(before: Project, after: Project, shown: str, run: _Run) -> Notice | None:
+    old, new = (next((each for each in project.designs if each.id == shown), None) for project in (before, after))
+    if old is None or new is None or old is new or not old.nodes:
+        return None
+    others = [design for design in after.designs if design is not new]
+    has_product = (old.luns and new.luns) or (old.platform and new.platform)
+    if has_product and platform_of(old).storage != platform_of(new).storage:
+        return _product_notice(old, new, others, run)
+    return _node_notice(old, new, others, run) if old.node_ids < new.node_ids and new.vms else None
+
+
+def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:
+    if not (lines := hardware_changes(old, new)):
+        return None
+    changes = reduce(sentences, (msg("{what}.", what=line) for line in lines))
+    notice = Notice(changes, NoticeSeverity.DONE, is_long=True)
+    if new.san is not old.san and new.arrays and (misfit := iscsi_misfit(platform_of(new).product)):
+        message = sentences(misfit, msg("The design now uses Fibre Channel."))
+        notice = replace(notice, message=message, severity=NoticeSeverity.WARNING, hint=changes)
+    gone = {array.family for array in old.arrays} - {array.family for array in new.arrays}
+    # A stretched variant's arrays belong to its own product.
+    behind = [each for each in others if is_unstretched(each) and any(array.family in gone for array in each.arrays)]
+    if not behind or not new.arrays:
+        return notice
+    steps: list[Command] = [
+        SetProperties(design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in _ARRAY_FIELDS))
+        for design in behind
+        for array in design.arrays
+        if array.family in gone
+    ]
+    steps += [SetSan(design.id, new.san) for design in behind if design.san is not new.san]
+    offer = msg("Use these arrays in {labels}", labels=tuple(design.label for design in behind))
+    return replace(notice, action_text=offer, action=partial(run, MacroCommand(tuple(steps), offer)))
+
+
+def _node_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:
+    added = [node for node in new.nodes if node.id not in old.node_ids]
+    notice = Notice(msg("Added: {nodes}.", nodes=tuple(node.name for node in added)), hint=unused_nodes_text(new))
+    if notice.hint:
+        notice = replace(notice, action_text=msg("Rebalance VMs"), action=partial(run, UseEmptyNodes((new.id,))))
+    steps = [
+        AddElement(design.id, ElementKind.NODE, inside=site.id, wired=True)
+        for design in others
+        for node in added
+        if (site := design.site_with_role(new.site(node.site).role)) and design.nodes_in(site.id)
+    ]
+    if steps:
+        offer = msg("Add to all variants and rebalance")
+        command = MacroCommand((*steps, UseEmptyNodes((new.id, *(step.design_id for step in steps)))), offer)
+        notice = replace(notice, other_text=offer, other=partial(run, command))
+    return notice if notice.hint or steps else None

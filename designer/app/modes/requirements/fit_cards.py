@@ -1,0 +1,104 @@
+"""Do the variants still fit? One card for each, assessed in the background."""
+
+from functools import partial
+
+from PySide6.QtWidgets import QFrame, QLabel, QWidget
+
+from designer.app.dialogs.variants.resize_dialog import ResizeDialog
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row
+from designer.app.panels.guide.failure_cards import SIGNS
+from designer.app.runtime.background import JobOutcome
+from designer.app.services.context import AppContext
+from designer.app.widgets.lazy_refresh import LazyRefresh
+from designer.app.widgets.parts import ICON, RADIUS, UNIT, compact_label, push_button, restyle, section_head
+from designer.app.widgets.theme import mixed
+from designer.base.texts import msg, msg_in
+from designer.drawing.graphics.ink import Role
+from designer.model.design import Design
+from designer.model.project_data.reliability import TypedReliability
+from designer.requirements.fit import Fit, FitState, fit_of
+
+_TONES = {FitState.FITS: "good", FitState.TOO_SMALL: "doubtful", FitState.MISSES: "bad", FitState.UNFINISHED: ""}
+_PENDING = Fit(FitState.UNFINISHED, (msg("Checking…"),))
+_MOST_VMS_IN_THREAD = 200
+_Question = tuple[Design, TypedReliability]
+
+
+class FitCards(QWidget):
+    """Assesses one changed variant at a time, and only while it is visible."""
+
+    def __init__(self, controller: DocumentController, context: AppContext) -> None:
+        super().__init__()
+        self._controller = controller
+        self._context = context
+        self._known: dict[str, tuple[_Question, Fit]] = {}
+        self._running: _Question | None = None
+        self.cards: list[FitCard] = []
+        self._list = column(spacing=2 * UNIT)
+        head = section_head(context, msg("Do the variants still fit?"))
+        self.setLayout(column(head, self._list, STRETCH, spacing=2 * UNIT))
+        self._refresh = LazyRefresh(self)
+        self._refresh.due.connect(self._update)
+        controller.document_changed.connect(self._refresh.ask)
+        controller.document_opened.connect(self._refresh.ask)
+        self._refresh.ask()
+
+    def _fits(self) -> dict[str, Fit]:
+        """Return the results that still hold."""
+        project = self._controller.project
+        current = {design.id: (design, project.reliability) for design in project.designs}
+        return {key: fit for key, (question, fit) in self._known.items() if question == current.get(key)}
+
+    def _update(self) -> None:
+        project, fits = self._controller.project, self._fits()
+        while len(self.cards) > len(project.designs):
+            self.cards.pop().deleteLater()
+        while len(self.cards) < len(project.designs):
+            self.cards.append(FitCard(self._context))
+            self.cards[-1].button.clicked.connect(self._preview)
+            self._list.addWidget(self.cards[-1])
+        due = next((design for design in project.designs if design.id not in fits), None)
+        for card, design in zip(self.cards, project.designs, strict=True):
+            card.show_fit(design.label, fits.get(design.id, _PENDING))
+            card.button.setEnabled(due is None)
+        if due is not None and self._running is None:
+            self._running = (due, project.reliability)
+            job = partial(fit_of, *self._running)
+            self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD)
+
+    def _keep(self, outcome: JobOutcome[Fit]) -> None:
+        question, self._running = self._running, None
+        assert question is not None
+        failed = Fit(FitState.UNFINISHED, (outcome.refusal.message,) if outcome.refusal else ())
+        self._known[question[0].id] = question, outcome.value or failed
+        self._refresh.ask()
+
+    def _preview(self) -> None:
+        place = next(place for place, card in enumerate(self.cards) if card.button is self.sender())
+        design_id, fits = self._controller.project.designs[place].id, self._fits()
+        whole = "" if fits[design_id].needs_resize else design_id
+        ResizeDialog(self._controller, self._context, fits, whole=whole, parent=self).open_once()
+
+
+class FitCard(QFrame):
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self._sign, self.title, self.text = QLabel(), compact_label(context), compact_label(context)
+        self.title.setStyleSheet("font-weight: 600;")
+        self.text.setIndent(ICON + RADIUS)
+        self.button = push_button(context, msg_in("hardware", "Resize…"))
+        head = row(self._sign, grows(self.title), self.button, spacing=RADIUS)
+        self.setLayout(column(head, self.text, margins=2 * UNIT, spacing=UNIT))
+
+    def show_fit(self, label: str, fit: Fit) -> None:
+        icon, role = SIGNS[_TONES[fit.state]]
+        self._sign.setPixmap(self._context.icons.pixmap(icon, role, ICON))
+        tint = mixed(self._context.ink, role, Role.PANEL, 0.1)
+        self.setStyleSheet(f"FitCard {{ background: {tint}; border-radius: {RADIUS}px; }}")
+        self.title.setText(label)
+        self.text.setText("\n".join(map(self._context.text, fit.lines)))
+        self.button.setVisible(bool(fit.changes))
+        self.button.setAccessibleDescription(f"{label}: {self.text.text()}")
+        restyle(self.button, "kind", "" if fit.needs_resize else "link")

@@ -1,0 +1,136 @@
+"""What an edit changes in a variant's hardware, as short lines."""
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+
+from designer.base.grouping import group_by
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import duration_text, memory_text, microseconds, rate_text
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.products import products_of
+from designer.planning.sizing.sized import SizedPart
+from designer.planning.storage_choice import storage_choice_of
+from designer.topology.carriers import is_on_routes
+
+_Text = Message | str
+_Values = tuple[_Text, ...]
+
+
+def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
+    """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
+    old, new = _equipment(before), _equipment(after)
+    equipment = (_line(what, old[what], new[what]) for what in new if old[what] != new[what])
+    return (*equipment, *(line for part in SizedPart for line in part_changes(part, before, after)))
+
+
+def part_changes(part: SizedPart, before: Design, after: Design) -> tuple[Message, ...]:
+    return tuple(_CHANGES[part](before, after))
+
+
+def _line(what: _Text, before: _Values, after: _Values) -> Message:
+    return msg("{what}: {before} → {after}", what=what, before=before or msg("none"), after=after or msg("none"))
+
+
+def _equipment(design: Design) -> dict[_Text, _Values]:
+    choice = storage_choice_of(design)
+    products = products_of(design) or (() if choice is None else (choice.product,))
+    models = group_by(design.arrays, lambda array: array.model or name_of_choice(array.family))
+    return {
+        msg("Storage product"): tuple(product.title for product in products),
+        msg("Nodes"): _counted(len(design.nodes)),
+        msg("Sites"): tuple(site.name for site in design.sites),
+        msg("Arrays"): tuple(_times(len(arrays), model) for model, arrays in models.items()),
+        field_label("san"): (name_of_choice(design.san),) if design.arrays else (),
+        msg("Nodes without a vote"): tuple(node.name for node in design.nodes if not node.votes),
+        msg("Mediator"): tuple(design.name_of(each.site) if each.site else msg("Cloud") for each in design.mediators),
+        msg("Witness"): () if design.witness is None else (name_of_choice(design.witness.kind),),
+        msg("Data copies"): _distinct(str(pool.copies) for pool in design.pools),
+        msg("Number of CSVs"): _counted(sum(lun.csv for lun in design.luns)),
+        msg("Other LUNs"): _counted(sum(not lun.csv for lun in design.luns)),
+        msg("Host paths to the other site"): _counted(sum(link.carried_by is not None for link in design.san_links)),
+        msg("Replication link"): tuple(name_of_choice(link.protocol) for link in design.replication_links),
+        field_label("interval_s"): (duration_text(microseconds(design.replica.interval_s)),) if design.replica else (),
+        msg("Cluster Enabler"): (name_of_choice(design.cluster.enabler.product),),
+    }
+
+
+def _node_changes(title: Message, size: Callable[[Node], _Text], before: Design, after: Design) -> Iterator[Message]:
+    """Name the nodes, unless all change alike."""
+    kept = (node for node in after.nodes if node.id in before.node_ids)
+    groups = group_by(kept, lambda node: (size(before.node(node.id)), size(node)))
+    for (old, new), nodes in groups.items():
+        site = nodes[0].site
+        names = after.name_of(site) if tuple(nodes) == after.nodes_in(site) else tuple(node.name for node in nodes)
+        if old != new:
+            some = msg("{title} ({subject})", title=title, subject=names)
+            yield _line(title if len(groups) == 1 else some, (old,), (new,))
+
+
+def _moves(before: Design, after: Design) -> Iterator[Message]:
+    pairs = [(before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id]
+    if moved := sum(old.node != new.node for old, new in pairs):
+        yield msg_n("{n} VM moves to another node", "{n} VMs move to other nodes", moved)
+    if moved := sum(old.luns != new.luns for old, new in pairs):
+        yield msg_n("{n} VM moves to another volume", "{n} VMs move to other volumes", moved)
+
+
+def _drives(node: Node) -> Message:
+    return _times(node.drives, _gib(node.drive_gib)) if node.drives else msg("none")
+
+
+def _capacity_changes(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (sum(lun.r1.size_gib for lun in design.luns) for design in (before, after))
+    if old != new:
+        yield _line(msg("Volumes"), (_gib(old),), (_gib(new),))
+    for lun in (lun for lun in after.luns if old == new and lun.id in before.by_id):
+        was, now = (_distinct(_gib(copy.size_gib) for copy in each.copies) for each in (before.lun(lun.id), lun))
+        if was != now:
+            yield _line(lun.name, was, now)
+    was, now = (_distinct(_gib(each.usable_gib) for each in d.arrays if each.usable_gib) for d in (before, after))
+    if was != now:
+        yield _line(msg("Array capacity"), was, now)
+    yield from _node_changes(msg("Drives per node"), _drives, before, after)
+
+
+def _link_changes(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (
+        {
+            link.id: (rate_text(link.rate_mbit),)
+            for link in (*design.network_links, *design.replication_links)
+            if link in design.network_links or not is_on_routes(design, link)
+        }
+        for design in (before, after)
+    )
+    for (was, now), ids in group_by(old | new, lambda key: (old.get(key, ()), new.get(key, ()))).items():
+        if was != now:
+            yield _line(", ".join(map((after if now else before).name_of, ids)), was, now)
+
+
+def _distinct(values: Iterable[_Text]) -> _Values:
+    return tuple(dict.fromkeys(values))
+
+
+def _counted(count: int) -> _Values:
+    return (str(count),) if count else ()
+
+
+def _times(count: int, what: _Text) -> Message:
+    return msg("{n} × {facts}", n=count, facts=what)
+
+
+def _gib(size: int) -> Message:
+    return msg("{value}\u00a0GiB", value=size)
+
+
+_CHANGES: dict[SizedPart, Callable[[Design, Design], Iterator[Message]]] = {
+    SizedPart.MEMORY: partial(_node_changes, msg("Memory per node"), lambda node: memory_text(node.memory_mib)),
+    SizedPart.CPU: partial(
+        _node_changes, msg("Cores per node"), lambda node: _times(node.sockets, str(node.cores_per_socket))
+    ),
+    SizedPart.VOLUMES: _capacity_changes,
+    SizedPart.LINKS: _link_changes,
+    SizedPart.PLACEMENT: _moves,
+}

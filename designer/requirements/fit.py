@@ -1,0 +1,96 @@
+"""Whether a variant still fits the requirements, by its assessment, and what Resize would change."""
+
+from enum import Enum, auto
+
+from designer.analysis.finding import Severity
+from designer.analysis.run import analyse
+from designer.assessment.assess import Assessment
+from designer.assessment.target_texts import result_sentence
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.quick_fixes.capacity import PART_BY_RULE, enlargements
+from designer.editing.unfinished import missing_steps
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.project_data.reliability import TypedReliability
+from designer.planning.sizing.sized import SizedPart, sized
+from designer.requirements.changes import part_changes
+from designer.requirements.resize import unused_nodes_text
+
+_PART_BY_TARGET = {"headroom": SizedPart.MEMORY, "vcpu-ratio": SizedPart.CPU, "disk-space": SizedPart.VOLUMES}
+
+
+class FitState(Enum):
+    UNFINISHED = auto()
+    FITS = auto()
+    TOO_SMALL = auto()
+    MISSES = auto()
+
+
+@record
+class PartChange:
+    """What Resize would do to one part. One that is not needed may undo a choice of the user's."""
+
+    part: SizedPart
+    lines: tuple[Message, ...]
+    is_needed: bool
+
+
+@record
+class Fit:
+    state: FitState
+    lines: tuple[Message, ...]
+    changes: tuple[PartChange, ...] = ()
+
+    @property
+    def needs_resize(self) -> bool:
+        return any(change.is_needed for change in self.changes)
+
+
+def fits_of(project: Project) -> dict[str, Fit]:
+    return {design.id: fit_of(design, project.reliability) for design in project.designs}
+
+
+def fit_of(design: Design, reliability: TypedReliability) -> Fit:
+    """A variant is too small if a target or a rule finds a part short which Resize would enlarge."""
+    if not design.vms or missing_steps(design):
+        return Fit(FitState.UNFINISHED, (msg("The design is not finished."),))
+    variant = Assessment(design, reliability)
+    findings = [each for each in analyse(design) if each.severity is not Severity.INFO and not each.waived]
+    short = {PART_BY_RULE[finding.rule] for finding in findings if finding.rule in PART_BY_RULE}
+    short |= {_PART_BY_TARGET[check.id] for check in variant.missed_targets if check.id in _PART_BY_TARGET}
+    resized = {part: sized(design, {part}) for part in SizedPart if short or not variant.meets_targets}
+    growing = {part for part, after in resized.items() if any(enlargements(design, after))}
+    if not short & growing:  # a recovery target can depend on a size too
+        short |= {part for part in growing if _failings(Assessment(resized[part], reliability)) < _failings(variant)}
+    # A link is ordered from a carrier, so one that suffices stays.
+    enlarged = growing - ({SizedPart.LINKS} - short) if short & growing else set()
+    unused = unused_nodes_text(design)
+    needed = enlarged | ({SizedPart.PLACEMENT} if unused or variant.idle_count else set())
+    advised, whole = sized(design, needed), sized(design)
+    changes = tuple(
+        PartChange(part, lines, part in needed)
+        for part in SizedPart
+        if (lines := part_changes(part, design, advised) or part_changes(part, design, whole))
+    )
+    if enlarged:
+        state = FitState.TOO_SMALL
+        texts = [msg("Too small."), *(line for each in changes if each.part in enlarged for line in each.lines)]
+    elif variant.meets_targets and not variant.errors:
+        state, texts = FitState.FITS, [msg("Meets every target.")]
+    else:
+        state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
+    return Fit(state, tuple(filter(None, (*texts, unused))), changes)
+
+
+def _failings(variant: Assessment) -> tuple[int, int]:
+    return variant.idle_count, len(variant.missed_targets)
+
+
+def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
+    return [
+        msg("Larger parts alone do not help:") if is_short else msg("Large enough, but:"),
+        *([msg("VMs cannot run")] if variant.idle_count else []),
+        *map(result_sentence, variant.missed_targets),
+        *(msg("Error: {title}.", title=title) for title in variant.errors),
+    ]

@@ -1,0 +1,183 @@
+"""Resize, its cards and preview, and the notices after a change of hardware."""
+
+import pytest
+
+from designer.app.dialogs.variants.resize_dialog import ResizeDialog
+from designer.app.dialogs.variants.storage_dialog import StorageDialog
+from designer.app.modes.requirements import fit_cards
+from designer.app.modes.requirements.fit_cards import FitCards
+from designer.app.widgets.choice_box import choose
+from designer.editing.commands.drawing import SetPlatform
+from designer.editing.commands.elements import AddElement
+from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
+from designer.editing.commands.variants import AddEmptyDesign
+from designer.editing.fixes import fix_for
+from designer.editing.support.new_elements import ElementKind
+from designer.model.array import ArrayFamily
+from designer.model.design_platform import Platform
+from designer.model.link import SanProtocol
+from designer.model.project import Project
+from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POWERSTORE_METRO
+from designer.planning.sizing.sized import SizedPart
+from tests.support.product_designs import design_on
+from tests.support.unstretched import replicated, single_site
+
+GIB = 1024
+
+
+def one_site(nodes, memory_gib):
+    """Twelve VMs of 32 GiB, on servers with far more cores than they need."""
+    design = single_site(nodes, vm_memory_mib=32 * GIB)
+    servers = (node.evolve(memory_mib=memory_gib * GIB, cores_per_socket=48, cost=9000) for node in design.nodes)
+    requirements = design.cluster.requirements.evolve(vcpus_per_core=4, workload_growth_percent=0)
+    targets = design.cluster.targets.evolve(covers_site_loss=False)
+    return design.evolve(
+        nodes=tuple(servers), cluster=design.cluster.evolve(targets=targets, requirements=requirements)
+    )
+
+
+@pytest.fixture
+def show_cards(qtbot, controller, context):
+    def show(*designs):
+        controller.adopt(Project(designs=designs), None)
+        cards = FitCards(controller, context)
+        qtbot.addWidget(cards)
+        cards.show()
+        qtbot.waitUntil(cards.cards[0].button.isEnabled)
+        return cards
+
+    return show
+
+
+@pytest.fixture
+def notices(controller):
+    seen = []
+    controller.noticed.connect(seen.append)
+    return seen
+
+
+def texts(cards):
+    return [card.text.text().replace("\u00a0", " ") for card in cards.cards]
+
+
+def test_one_step_resizes_all_that_are_too_small_and_shrinks_nothing(show_cards, controller):
+    # After a node fails, 384 GiB of VMs have 2 × 192, 1 × 256 and 3 × 512 GiB.
+    cards = show_cards(one_site(3, 192), one_site(2, 256), one_site(4, 512))
+    before = controller.project
+    assert [text.split("\n")[0] for text in texts(cards)] == ["Too small.", "Too small.", "Meets every target."]
+    assert "Memory per node: 192 GiB → 256 GiB" in texts(cards)[0]
+
+    cards.cards[0].button.click()
+    dialog = cards.findChild(ResizeDialog)
+    assert not dialog.ticks[before.designs[0].id, SizedPart.CPU].isChecked()
+    assert "servers" in dialog.prices.text()
+    dialog.accept()
+
+    servers = [design.nodes[0] for design in controller.project.designs]
+    assert [(node.memory_mib // GIB, node.cores_per_socket) for node in servers] == [(256, 48), (512, 48), (512, 48)]
+    assert texts(cards) == ["Meets every target."] * 3
+    controller.undo()
+    assert controller.project is before
+
+
+def test_the_menu_shrinks_the_shown_variant_if_none_is_too_small(open_window, workspace):
+    window = open_window(Project(designs=(one_site(3, 512), one_site(4, 512))))
+
+    window.actions_set.trigger("variant.resize")
+    window.findChild(ResizeDialog).accept()
+
+    assert [design.nodes[0].memory_mib // GIB for design in workspace.controller.project.designs] == [256, 512]
+
+
+def test_the_fix_for_headroom_enlarges_only_the_small_node(controller):
+    design = one_site(3, 192)
+    design = design.evolve(nodes=(design.nodes[0].evolve(memory_mib=512 * GIB), *design.nodes[1:]))
+    controller.adopt(Project(designs=(design,)), None)
+
+    controller.run(fix_for(controller.project, design.id, "ME11"))
+
+    assert [node.memory_mib // GIB for node in controller.design.nodes] == [512, 256, 256]
+
+
+def test_a_card_names_the_missed_target_and_judges_no_empty_design(show_cards, controller):
+    cards = show_cards(one_site(3, 512))
+
+    controller.run(SetClusterSetting(controller.design_id, "targets.recovery_s", 1))
+    controller.run(AddEmptyDesign(platform=Platform()))
+
+    assert texts(cards)[0].startswith("Large enough, but:\nRecovery time (RTO)")
+    assert texts(cards)[1] == "The design is not finished."
+
+
+def test_cards_drop_a_stale_result_and_wait_while_hidden(show_cards, controller, context, monkeypatch):
+    cards, jobs = show_cards(one_site(3, 512)), []
+    monkeypatch.setattr(context.tasks, "submit", lambda _, job, done, **__: jobs.append((job, done)))
+    for seconds in (1, 2):
+        controller.run(SetClusterSetting(controller.design_id, "targets.recovery_s", seconds))
+    cards.hide()
+
+    job, done = jobs.pop()
+    done(fit_cards.JobOutcome(job()))
+    assert not jobs
+    cards.show()
+
+    assert (texts(cards), len(jobs)) == (["Checking…"], 1)
+
+
+def test_one_answer_gives_vms_to_both_added_nodes(show_cards, controller, notices):
+    cards = show_cards(one_site(2, 512))
+    for _ in range(2):
+        controller.run(AddElement(controller.design_id, ElementKind.NODE, wired=True))
+    assert "No VM runs on P3 and P4." in texts(cards)[0]
+
+    notices[-1].action()
+
+    assert [len(controller.design.vms_on(node.id)) for node in controller.design.nodes] == [3, 3, 3, 3]
+
+
+def test_a_node_is_added_to_all_variants_that_have_its_site(controller, notices):
+    controller.adopt(Project(designs=(replicated(2, 1), replicated(3, 2), single_site(3))), None)
+    for site in ("site-p", "site-s"):
+        controller.run(AddElement(controller.design_id, ElementKind.NODE, inside=site, wired=True))
+        notices[-1].other()
+
+    loads = [{node.id: len(each.vms_on(node.id)) for node in each.nodes} for each in controller.project.designs]
+    assert [[load[key] for key in sorted(load)] for load in loads] == [[4, 4, 4, 0, 0], [3, 3, 3, 3, 0, 0, 0], [3] * 4]
+
+
+def test_a_change_of_product_says_what_changed(controller, context, notices):
+    controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
+    controller.run(SetVote(controller.design_id, "p2", 0))
+
+    controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
+
+    (notice,) = notices
+    assert "Mediator: Third site → none." in context.text(notice.message)
+
+
+def test_new_arrays_and_their_protocol_are_offered_to_the_unstretched_variants(qtbot, controller, context, notices):
+    controller.adopt(
+        Project(designs=(design_on(ACTIVECLUSTER), single_site(), design_on(ACTIVECLUSTER, nodes=1))), None
+    )
+    controller.run(SetProperty(single_site().id, "array-p", "family", ArrayFamily.FLASHARRAY))
+    dialog = StorageDialog(controller, context, controller.design)
+    qtbot.addWidget(dialog)
+    choose(dialog.storage.product, POWERSTORE_METRO.id)
+    choose(dialog.san.box, SanProtocol.ISCSI.value)
+    dialog.accept()
+
+    notices[-1].action()
+
+    assert [(design.arrays[0].model[:10], design.san) for design in controller.project.designs] == [
+        ("PowerStore", SanProtocol.ISCSI),
+        ("PowerStore", SanProtocol.ISCSI),
+        ("FlashArray", SanProtocol.FC),
+    ]
+
+
+def test_an_array_of_another_family_does_not_keep_its_model(controller):
+    controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
+
+    controller.run(SetProperty(controller.design_id, "array-p", "family", ArrayFamily.POWERSTORE))
+
+    assert controller.design.array("array-p").model.startswith("PowerStore")
