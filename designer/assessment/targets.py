@@ -243,7 +243,7 @@ def _disk_space(design: Design) -> Iterator[TargetCheck]:
         result, is_met = msg("the volumes do not fit on {stores}", stores=short), False
     elif usage := fullest_volume(design):
         usage = usage.grown(growth)
-        result, is_met = after_growth(design, percent_text(usage.whole_percent)), not usage.is_overfull
+        result, is_met = after_growth(design, usage.text), not usage.is_overfull
     else:
         return
     limit = msg("at most {limit}", limit=percent_text(100))

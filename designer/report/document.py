@@ -15,6 +15,7 @@ from designer.report.fonts.ruler import FallbackRuler
 from designer.report.office.worksheets import worksheets
 from designer.report.outline import printed_chapters
 from designer.report.profile import Profile
+from designer.report.stated_facts import text_warnings
 from designer.report.subject import find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import pdf
@@ -52,7 +53,7 @@ def report(  # noqa: PLR0913 - the document's options
     without designs and ``UnknownElement`` for an unknown design.
 
     ``paper`` overrides the template's page size. ``word_template`` is a .docx or .dotx file whose styles a Word
-    document takes. ``warn`` is told of a choice without a reason, and of characters that could not be printed.
+    document takes. ``warn`` is told of a choice without a reason, outdated texts, and unprintable characters.
     ``collected`` is the installed cluster, which the as-built document compares with the design.
     """
     if paper is not None:
@@ -74,8 +75,9 @@ def report(  # noqa: PLR0913 - the document's options
         and prints_comparison(project, profile, printed_chapters(project.document, profile, without, also))
     )
     subject = find_subject(project, design_id, early, with_comparison=compares)
-    if warn is not None and subject.warning is not None:
-        warn(subject.warning)
+    if warn is not None:
+        for warning in filter(None, (subject.warning, *text_warnings(project, subject.design))):
+            warn(warning)
     if kind == "xlsx":
         from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
 

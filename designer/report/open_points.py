@@ -15,6 +15,7 @@ from designer.report.outline import chapter_title, omitted_chapters, ordered_cha
 from designer.report.profile import Profile
 from designer.report.subject import chosen_design, first_ranked, needs_ranking, unexplained_choice
 from designer.report.user_texts import own_texts
+from designer.requirements.stored_texts import doubts
 
 _PLACEHOLDER = re.compile(r"\b(?:TODO|TBD|TBC|FIXME|XXX+|DOPLNIT|(?i:lorem ipsum))\b|\?{3,}|\[(?:\.{3}|…)\]")
 _CONTEXT = 30
@@ -38,7 +39,7 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
         for finding in findings
         if finding.is_open_error
     )
-    unfinished = [*_missing(project), *_placeholders(project, profile)]
+    unfinished = [*_missing(project), *_placeholders(project, profile), *doubts(project)]
     if (unexplained := unexplained_choice(project, first)) is not None:
         unfinished.append(unexplained)
     return OpenPoints(errors, tuple(unfinished))

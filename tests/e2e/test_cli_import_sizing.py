@@ -26,7 +26,8 @@ def test_each_pair_of_node_counts_becomes_a_variant(tmp_path: Path) -> None:
     answer, project = json.loads(made.stdout), load(tmp_path / "plan.geocluster")
     assert [(one["label"], one["fits"]) for one in answer["variants"]] == [("2+2", True), ("3+1", True)]
     assert [(len(design.vms), design.nodes[0].os) for design in project.designs] == [(3, "2022")] * 2
-    assert [entry.text for entry in project.registers] == answer["assumptions"]
+    assert {entry.text for entry in project.registers} < set(answer["assumptions"])
+    assert not any("growth" in entry.text for entry in project.registers)
     assert any("for 0\u00a0% growth" in text for text in answer["assumptions"])
     assert (project.estate.file, project.estate.running) == ("export.xlsx", 3)
 

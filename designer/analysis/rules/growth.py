@@ -34,13 +34,13 @@ def no_space_for_growth(design: Design) -> Iterator[Observation]:
     """ST55: the VMs' disks must fit on their volume after growth; one that is too small today is left to ST46."""
     if growth := design.cluster.requirements.workload_growth_percent:
         grown = {key: usage.grown(growth) for key, usage in volume_usage(design).items() if not usage.is_overfull}
-        if short := {key: usage.whole_percent for key, usage in grown.items() if usage.is_overfull}:
+        if short := {key: usage for key, usage in grown.items() if usage.is_overfull}:
             yield Observation(
                 tuple(short),
                 msg(
                     "After {growth} growth, the VMs' disks need up to {share} of the space on {luns}.",
                     growth=percent_text(growth),
-                    share=percent_text(max(short.values())),
+                    share=max(short.values(), key=lambda usage: usage.percent).text,
                     luns=named(design, short),
                 ),
                 msg("Resize the variant, or move VMs to another volume."),

@@ -14,6 +14,7 @@ from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
 from designer.app.document.hardware_notices import hardware_notice
 from designer.app.document.layer_choice import LayerChoice
+from designer.app.document.outdated_notice import outdated_notices
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.document.shared_notice import shared_notice
 from designer.app.services.notices import Notice, notice_of
@@ -231,6 +232,8 @@ class DocumentController(QObject):
             self._selection = (makes,)  # set first, so that the old one is not refreshed; emitted once it is drawn
             self._emit_change(before, initiator)
             self.selection_changed.emit(self._selection)
+        for notice in outdated_notices(before, lambda: self.project, self.run):
+            self.notify(notice)
         if revision.facts and self.project is revision.project:
             self.notify(shared_notice(revision, self._design_id, partial(self._keep_to_one_variant, revision)))
         elif notice := hardware_notice(before, self.project, self._design_id, self.run):

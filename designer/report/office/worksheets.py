@@ -22,6 +22,7 @@ from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
 from designer.report.sections.registers import KIND_TITLES
+from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.terms import PRIORITY
 from designer.storage.capacity.usage import volume_usage
 
@@ -49,7 +50,7 @@ def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Ch
         (Chapter.MATERIALS, msg("Bill"), lambda: bill_list(design, project.prices)),
         (Chapter.TESTS, msg("Tests"), lambda: plan_table(variant)),
         (Chapter.FAILURES, msg("Failures"), lambda: failure_list(variant)),
-        (Chapter.REGISTERS, msg("Registers"), lambda: _registers(project)),
+        (Chapter.REGISTERS, msg("Registers"), lambda: _registers(project, design)),
     )
     tables = (replace(build(), caption=name) for chapter, name, build in sheets if chapter not in without)
     return tuple(table for table in tables if table.rows)
@@ -119,14 +120,19 @@ def _cells(row: Row) -> tuple[Cell | Text, ...]:
     return row
 
 
-def _registers(project: Project) -> Table:
-    entries = [entry for kind in RegisterKind for entry in project.registers if entry.kind is kind]
+def _registers(project: Project, design: Design) -> Table:
+    printed = printed_entries(project, design)
+    entries = [entry for kind in RegisterKind for entry in printed if entry.kind is kind]
     titles: tuple[Message, ...] = (msg("ID"), msg("Type"), *_FIELDS.values(), msg("Options"))
     rows = tuple(
         (entry.id, KIND_TITLES[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS), _options(entry))
         for entry in entries
     )
-    return Table("", tuple(map(Column, titles)), rows)
+    facts = (
+        ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin)
+        for title, value, origin in stated_facts(design)
+    )
+    return Table("", tuple(map(Column, titles)), (*rows, *((*row, *[""] * (len(titles) - len(row))) for row in facts)))
 
 
 def _options(entry: RegisterEntry) -> Text:

@@ -1,4 +1,4 @@
-"""The registers chapter: the targets, and the architect's entries."""
+"""The registers chapter: the targets, the sizing assumptions, and the architect's entries."""
 
 from designer.base.texts import Message, msg
 from designer.comparison.compare import criterion_title
@@ -7,6 +7,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Cell, Column, Row, Section, Table, Text, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table
+from designer.report.stated_facts import printed_entries, stated_facts
 
 KIND_TITLES: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirement"),
@@ -29,10 +30,17 @@ _WIDE = frozenset({"reason", "mitigation"})
 
 def registers_section(evidence: Evidence, *, with_tests: bool = True) -> Section | None:
     """The targets and how each is met, then one table per non-empty register."""
-    registers = evidence.project.registers
+    registers = printed_entries(evidence.project, evidence.chosen.design)
     tables = [requirements_table(evidence, with_tests=with_tests)]
     by_kind = {kind: tuple(entry for entry in registers if entry.kind is kind) for kind in RegisterKind}
-    tables += [_table(kind, entries) for kind, entries in by_kind.items() if entries]
+    for kind, entries in by_kind.items():
+        if kind is RegisterKind.ASSUMPTION and (facts := tuple(stated_facts(evidence.chosen.design))):
+            tables.append(
+                Table(
+                    "", (Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))), facts
+                )
+            )
+        tables.append(_table(kind, entries) if entries else None)
     tables += [_options(entry) for entry in registers if entry.options]
     shown = tuple(table for table in tables if table is not None)
     return Section(Chapter.REGISTERS.heading, shown) if shown else None
@@ -78,7 +86,9 @@ def _options(entry: RegisterEntry) -> Table:
         )
         for option in entry.options
     )
-    return Table(msg("Options for decision {id}", id=entry.id), columns, rows, _weights_note(entry))
+    title = msg("Options for decision {id}", id=entry.id)
+    title = msg("{title}, as assessed on {date}", title=title, date=entry.date) if entry.date else title
+    return Table(title, columns, rows, _weights_note(entry))
 
 
 def _weights_note(entry: RegisterEntry) -> Text:

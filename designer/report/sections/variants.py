@@ -28,6 +28,7 @@ from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.sections.replica.overview import extent_text, servers_text
 from designer.report.terms import QUORUM_MODE, outage_text
+from designer.requirements.stored_texts import current_description
 from designer.runbook.steps import is_plain_host
 from designer.storage.racks import SiteText
 
@@ -73,8 +74,8 @@ def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
 def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
     design = variant.design
     parts: list[Block] = []
-    if design.description:
-        parts.append(Paragraph(design.description))
+    if description := current_description(design):
+        parts.append(Paragraph(description))
     elif design.nodes:
         parts.append(Paragraph(layout_sentences(design)))
     if not brief:

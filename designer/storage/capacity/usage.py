@@ -4,6 +4,8 @@ from collections import Counter
 from math import ceil
 
 from designer.base.record import record
+from designer.base.texts import Message
+from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.storage.capacity.logs import possible_logs
 from designer.storage.selection import replica_volumes
@@ -26,9 +28,9 @@ class VolumeUsage:
         return self.used_gib > self.size_gib
 
     @property
-    def whole_percent(self) -> int:
-        """Rounded up, so that an overfull volume never reads as full."""
-        return ceil(self.percent)
+    def text(self) -> Message:
+        """The used share, rounded up so that an overfull volume never reads as full."""
+        return percent_text(ceil(1000 * self.used_gib / self.size_gib) / 10, 1)
 
     def grown(self, percent: int) -> "VolumeUsage":
         return VolumeUsage(self.size_gib, ceil(self.used_gib * (100 + percent) / 100), self.unsized)

@@ -39,7 +39,10 @@ def text_of(block: Block) -> str:
 def rows(block: Block, head: str) -> dict[str, list[str]]:
     """The rows of the table whose first column head starts with ``head``, by their first cell."""
     (table,) = (it for it in walk((block,)) if isinstance(it, Table) and shown(it.columns[0].title).startswith(head))
-    return {shown(first): list(map(shown, others)) for first, *others in table.rows}
+    return {
+        shown(first): list(map(shown, others))
+        for first, *others in filter(lambda row: isinstance(row, tuple), table.rows)
+    }
 
 
 def numbers(text: str) -> list[float]:
@@ -80,15 +83,17 @@ def test_the_headroom_follows_from_the_printed_memory(nodes: tuple[int, int]):
     assessment = Assessment(build(Blueprint(*nodes, vms=6)))
     section = servers_section(assessment)
     demand = sum(numbers(cells[-1])[0] for cells in rows(section, "Workload").values())
-    cases = [[numbers(cell)[0] for cell in cells] for cells in rows(section, "Memory").values()]
+    cases = [
+        [numbers(cell)[0] for cell in cells] for cells in rows(section, "Capacity").values() if "least" in cells[-1]
+    ]
+    node = assessment.design.nodes[0]
 
     assert cases[0][0] == sum(nodes)
-    for _, installed, reserve, available, *needed, free, percent in cases:
-        assert needed[0] == pytest.approx(demand, abs=0.3)
-        assert installed - reserve == pytest.approx(available, abs=0.11)
-        assert available - needed[-1] == pytest.approx(free, abs=0.11)
-        assert 100 * free / available == pytest.approx(percent, abs=0.3)
-    assert min(case[-1] for case in cases) == assessment.headroom.percent
+    for count, available, needed, percent, _ in cases:
+        assert needed == pytest.approx(demand, abs=0.3)
+        assert count * (node.memory_mib - node.kept_by_parent_mib) / 1024 == pytest.approx(available, abs=0.11)
+        assert 100 * (1 - needed / available) == pytest.approx(percent, abs=0.3)
+    assert min(case[-2] for case in cases) == assessment.headroom.percent
 
 
 @pytest.mark.parametrize("design", [sound(), replicated(), on("activecluster"), on("s2d-campus"), on("s2d-stretch")])

@@ -150,7 +150,7 @@ def test_a_total_that_lacks_prices_is_a_lower_bound():
 @pytest.mark.parametrize(("percent", "status"), [(99.0, "met"), (100.0, "not met")])
 def test_availability_is_judged_against_its_target(percent, status):
     evidence = of(with_settings(SMALL, "targets", availability_percent=percent))
-    (targets,) = tables(registers_section(evidence))
+    targets, _ = tables(registers_section(evidence))
 
     assert [row[-1] for row in targets if row[0] == "Availability"] == [status]
     assert ("misses the target for availability" in text_of(summary_section(evidence))) == (status == "not met")

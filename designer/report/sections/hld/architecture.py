@@ -26,6 +26,7 @@ from designer.report.sections.inventory.products import product_names
 from designer.report.sections.topics import Topic, clauses, lines, topics_table
 from designer.report.sections.variants import layout_sentences, witness_phrase
 from designer.report.terms import EDITION, ENABLER, QUORUM_MODE
+from designer.requirements.stored_texts import current_description
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook.steps import is_plain_host
 from designer.storage.capacity.logs import log_volumes
@@ -39,7 +40,8 @@ def architecture_section(
 ) -> Section:
     """Describe the design, and name its open and accepted findings."""
     design = variant.design
-    blocks: list[Block] = [Paragraph(design.description)] if with_description and design.description else []
+    description = current_description(design)
+    blocks: list[Block] = [Paragraph(description)] if with_description and description else []
     if design.nodes:
         topics = (*_equipment(variant), *_links(design), *_operation(variant))
         blocks += [

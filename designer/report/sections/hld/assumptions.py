@@ -31,7 +31,7 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.vms:
         return None
-    rows = (*_times(design), *replica_assumptions(design), *_reliability(assessment), *_writes(assessment))
+    rows = (*_times(design), *replica_assumptions(design), *_reliability(assessment))
     note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
     if has_only_single_hosts(design):
         note = msg("The figures rest mainly on these values, which were not measured on this hardware.")
@@ -82,8 +82,3 @@ def _reliability(assessment: Assessment) -> Iterator[Topic]:
 
 def _short(value: float) -> Decimal:
     return Decimal(value, 2, keep_zeros=False)
-
-
-def _writes(assessment: Assessment) -> Iterator[Topic]:
-    if assessment.demand.writes.is_assumed:
-        yield msg("Average writes (to be confirmed)"), assessment.demand.writes.text

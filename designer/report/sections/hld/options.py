@@ -17,6 +17,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.inventory.products import product_names
 from designer.report.sections.variants import site_loss_text
 from designer.report.terms import JUDGEMENT, QUORUM_MODE
+from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
 _LONGEST_DESCRIPTION = 300
@@ -59,11 +60,12 @@ def _title(evidence: Evidence, design: Design) -> Text:
 
 def _description(evidence: Evidence, design: Design) -> Text:
     """A description that all variants share, as after an import, says nothing about this one."""
-    if not design.description or all(other.design.description == design.description for other in evidence.designs):
+    description = current_description(design)
+    if not description or all(other.design.description == design.description for other in evidence.designs):
         if not design.is_stretched:
             return msg("Manual failover to a standby site.") if design.replica else site_loss_text(design)
         return msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
-    return shorten(evidence.translator.render(design.description), _LONGEST_DESCRIPTION, placeholder="…")
+    return shorten(evidence.translator.render(description), _LONGEST_DESCRIPTION, placeholder="…")
 
 
 def _overview(evidence: Evidence) -> Iterator[Table]:

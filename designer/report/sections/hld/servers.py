@@ -1,10 +1,11 @@
-"""The chapter on servers and capacity: the nodes, the VMs by size, and the memory sum behind the headroom."""
+"""The chapter on servers and capacity: the nodes, the VMs by size, and the sums behind memory, CPU and disk."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from math import inf
 
 from designer.analysis.figures.memory import node_memory
-from designer.analysis.headroom import Pool, tightest_pool
+from designer.analysis.headroom import Pool, tightest_pool, worst_cpu_load
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import shortage
@@ -15,10 +16,11 @@ from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.chapter import HLD_TITLES, Chapter
-from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
+from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
+from designer.storage.capacity.usage import VolumeUsage, fullest_volume, volume_usage
 from designer.storage.racks import SiteText
 
 _MOST_SIZES = 6
@@ -31,7 +33,7 @@ def servers_section(assessment: Assessment) -> Section | None:
         return None
     blocks: list[Block] = [_nodes_table(design)]
     if design.vms:
-        blocks += [_vms_table(design), _memory_table(assessment)]
+        blocks += [_vms_table(design), _capacity_table(assessment)]
     if verdict := tuple(_verdict(assessment)):
         blocks.append(Paragraph(sentences(*verdict)))
     return Section(HLD_TITLES[Chapter.CAPACITY], tuple(blocks))
@@ -105,36 +107,84 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
             yield title, survivors.memory.pool
 
 
-def _memory_table(assessment: Assessment) -> Table:
+def _capacity_table(assessment: Assessment) -> Table:
     design = assessment.design
+    growth = design.cluster.requirements.workload_growth_percent
+    stages = (0, growth) if growth else (0,)
     cases = [(title, pool) for title, pool in _cases(assessment) if pool is not None]
+    today = (msg("Needed today"), msg("Result today")) if growth else (msg("Needed"), msg("Result"))
+    grown = (msg("Needed after growth"), msg("Result after growth")) if growth else ()
+    titles = (msg("Nodes"), msg("Available"), *today, *grown)
     has_buffers = any(pool.wanted_mib != pool.needed_mib for _, pool in cases)
-    titles = (
-        *(msg("Nodes"), msg("Installed"), msg("Reserve"), msg("Available"), msg("Needed")),
-        *((msg("With buffer"),) if has_buffers else ()),
-        *(msg("Free"), msg("Headroom")),
-    )
-    rows = tuple(_memory_row(design, title, pool, has_buffers=has_buffers) for title, pool in cases)
     note = sentences(
         msg("Each row is the worst case, summed over the nodes that may run the VMs."),
-        msg("Free memory is what remains after the Dynamic Memory buffers.") if has_buffers else None,
+        msg("Available memory excludes the host reserve."),
+        msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
+        msg("Growth adds {growth} to every need.", growth=percent_text(growth)) if growth else None,
     )
-    columns = (Column(msg("Memory, GiB"), share=3, least=100), *(Column(title, Align.RIGHT) for title in titles))
-    return Table("", columns, rows, note)
+    columns = (Column(msg("Capacity"), share=3, least=110), *(Column(title, Align.RIGHT) for title in titles))
+    rows = (
+        *_memory_rows(design, cases, stages),
+        *_cpu_rows(design, cases[1:] if design.replica else (), stages),
+        *_disk_rows(design, stages),
+    )
+    return Table("", (*columns, Column(msg("Target"), Align.RIGHT, least=68)), rows, note, whole=True)
 
 
-def _memory_row(design: Design, title: Message, pool: Pool, *, has_buffers: bool) -> Row:
-    installed = sum(design.node(node_id).memory_mib for node_id in pool.nodes)
-    sums = (installed, installed - pool.available_mib, pool.available_mib, pool.needed_mib)
-    is_short = pool.free_percent < (design.cluster.targets.headroom_percent or 0)
-    return (
-        Cell(title, strong=True),
-        str(len(pool.nodes)),
-        *map(_gib, sums),
-        *((_gib(pool.wanted_mib),) if has_buffers else ()),
-        _gib(pool.available_mib - pool.wanted_mib),
-        Cell(percent_text(pool.free_percent, 1), Tone.BAD if is_short else Tone.PLAIN),
-    )
+def _memory_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
+    least = design.cluster.targets.headroom_percent
+    target = "–" if least is None else msg("at least {share}", share=percent_text(least))
+    yield GroupRow(msg("Memory in GiB, and the share that stays free"))
+    for title, pool in cases:
+        loads = (
+            (_gib(it.wanted_mib), percent_text(it.free_percent, 1), it.free_percent < (least or 0))
+            for it in map(pool.grown, stages)
+        )
+        yield title, str(len(pool.nodes)), _gib(pool.available_mib), *_load_cells(loads), target
+
+
+def _cpu_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
+    """Show these cases, and the worst one if it is not among them."""
+    worst, most = worst_cpu_load(design), design.cluster.requirements.vcpus_per_core
+    if worst is None:
+        return
+    if all(pool.vcpus_per_core < worst.pool.vcpus_per_core for _, pool in cases):
+        cases = (*cases, (msg("After the worst failure") if worst.lost else msg("Normal operation"), worst.pool))
+    target = "–" if most is None else msg("at most {limit}", limit=_number(most))
+    yield GroupRow(msg("CPU: cores available, vCPUs needed, and vCPUs per core"))
+    for title, pool in cases:
+        loads = (
+            (_number(it.vcpus), it.ratio_text, it.vcpus_per_core > (most or inf)) for it in map(pool.grown, stages)
+        )
+        yield title, str(len(pool.nodes)), _number(pool.cores), *_load_cells(loads), target
+
+
+def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
+    is_checked = design.cluster.requirements.workload_growth_percent is not None
+    target = msg("at most {limit}", limit=percent_text(100)) if is_checked else "–"
+    if fullest := fullest_volume(design):
+        yield GroupRow(msg("Disk in GiB, and the share that is used"))
+        usages = {msg("All volumes"): _all_volumes(design), msg("Fullest volume"): fullest}
+        if design.replica:
+            usages[msg("Standby volumes")] = _all_volumes(clusters_of(design).failed_over)
+        for title, usage in usages.items():
+            if usage.size_gib:
+                loads = ((_number(it.used_gib), it.text, it.is_overfull) for it in map(usage.grown, stages))
+                yield title, "", _number(usage.size_gib), *_load_cells(loads), target
+
+
+def _all_volumes(design: Design) -> VolumeUsage:
+    usages = volume_usage(design).values()
+    return VolumeUsage(sum(usage.size_gib for usage in usages), sum(usage.used_gib for usage in usages), 0)
+
+
+def _load_cells(loads: Iterable[tuple[Message, Message, bool]]) -> Iterator[Cell | Text]:
+    for needed, result, is_missed in loads:
+        yield from (needed, Cell(result, Tone.BAD if is_missed else Tone.PLAIN, strong=True))
+
+
+def _number(value: float) -> Message:
+    return msg("{value}", value=Decimal(value, 2, keep_zeros=False))
 
 
 def _gib(mib: int) -> Message:

@@ -1,0 +1,30 @@
+"""The notices after an edit that made a stored text untrue. They wait behind the edit's own notice."""
+
+from collections.abc import Callable, Iterator
+
+from designer.app.services.notices import Notice, NoticeSeverity
+from designer.base.texts import msg
+from designer.editing.undo.command import Command
+from designer.editing.undo.macro import MacroCommand
+from designer.model.project import Project
+from designer.requirements.stored_texts import doubts, left_out_text, removals
+
+
+def outdated_notices(
+    before: Project, current: Callable[[], Project], run: Callable[[Command], bool]
+) -> Iterator[Notice]:
+    def remove() -> None:
+        run(MacroCommand(removals(current()), msg("Remove outdated sentences")))
+
+    if current().designs is before.designs:
+        return
+    if doubt := next((doubt for doubt in doubts(current()) if doubt not in doubts(before)), None):
+        yield Notice(doubt, NoticeSeverity.WARNING, stands=True, holds=lambda: doubt in doubts(current()))
+    if (edits := set(removals(current()))) and not edits <= set(removals(before)):
+        yield Notice(
+            left_out_text(len(edits)),
+            action_text=msg("Remove"),
+            action=remove,
+            stands=True,
+            holds=lambda: edits <= set(removals(current())),
+        )

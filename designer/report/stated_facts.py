@@ -1,0 +1,77 @@
+"""The assumptions that a document states: today's facts with their origins, and the stored entries that still hold."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from designer.assessment.targets import capacity_checks
+from designer.base.errors import EditRefused
+from designer.base.texts import Message, msg, msg_in
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.project_data.register import RegisterEntry
+from designer.model.requirements import Origin
+from designer.model.write_load import WriteOrigin, throughput_text, write_load
+from designer.report.content import Text
+from designer.requirements.stored_texts import (
+    doubts,
+    is_source,
+    left_out_text,
+    outdated_entries,
+    removals,
+    sizing_entries,
+)
+from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+
+_ORIGINS = {
+    Origin.STATED: msg_in("origin of a fact", "stated"),
+    Origin.MEASURED: msg_in("origin of a fact", "measured"),
+    Origin.DEFAULT: msg_in("origin of a fact", "default"),
+}
+_OF_WRITES = {WriteOrigin.MEASURED: Origin.MEASURED, WriteOrigin.ASSUMED: Origin.DEFAULT}
+_SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
+
+
+def stated_facts(design: Design) -> Iterator[tuple[Message, Text, Message]]:
+    """Yield the title, value and origin of each fact that the sizes rest on."""
+    if not design.vms:
+        return
+    for fact in (GROWTH, VCPU_RATIO, HEADROOM, DISTANCE):
+        if (value := fact.read(design).get("")) is not None:
+            yield fact.title, fact.text(value), _ORIGINS[fact.origin(design)]
+    if not design.is_single_site:
+        writes = write_load(design).whole
+        first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, Origin.STATED)] for origin in writes.origins)
+        mixed = msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
+        yield msg("Average writes of all VMs"), throughput_text(writes.average_mib_s), mixed if others else first
+
+
+def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ...]:
+    """Leave out the sizing sentences that the facts replace, and an import's repetitions and name."""
+    hidden = sizing_entries(project).keys() - {key for key, holds in _only_records(project, design).items() if holds}
+    printed: dict[object, RegisterEntry] = {}
+    for entry in project.registers:
+        if entry.id not in hidden:
+            is_imported = entry.reason and is_source(entry.reason)
+            key = (entry.text, entry.owner, entry.status) if is_imported else entry.id
+            printed.setdefault(key, entry.evolve(reason="") if is_imported else entry)
+    return tuple(printed.values())
+
+
+def text_warnings(project: Project, design: Design) -> Iterator[Message]:
+    if count := len(removals(project)) + sum(not holds for holds in _only_records(project, design).values()):
+        yield left_out_text(count)
+    yield from doubts(project)
+
+
+def _only_records(project: Project, design: Design) -> dict[str, bool]:
+    """Return the entries with a growth or vCPU ratio that the design does not store, and whether it meets them."""
+    outdated, stating, claimed = outdated_entries(project), {}, design
+    for key, stated in sizing_entries(project).items():
+        is_for_it = "ratio" not in stated or ("headroom" in stated) != design.is_stretched
+        for name, fact in _SIZED_BY.items():
+            if is_for_it and key not in outdated and name in stated and fact.read(design)[""] is None:
+                with suppress(EditRefused):
+                    claimed = fact.write(claimed, {"": stated[name]})
+                stating[key] = fact
+    missed = {check.id for check in capacity_checks(claimed) if check.is_met is False} if stating else set()
+    return {key: not missed if fact is GROWTH else fact.id not in missed for key, fact in stating.items()}

@@ -1,0 +1,133 @@
+"""The document states today's facts: capacity after growth, origins, and no outdated sentence."""
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.assessment.targets import capacity_checks
+from designer.inventory.formats import FORMATS
+from designer.model.era import Era
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
+from designer.report.sections.hld.servers import servers_section
+from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
+from designer.requirements.stored_texts import current_description, doubts, is_source
+from designer.requirements.table import DISTANCE
+from tests.support.designs import changed, changed_all, with_settings
+from tests.support.old_imports import growth_sentence, with_sentences
+from tests.unit.report.test_design_chapters import rows, shown
+
+SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
+
+
+def loaded(growth, ratio=None, shape=SHAPES[0]):
+    """Two nodes survive, with 8 cores and memory for 16 VMs. The 8 VMs have 16 vCPUs and fill half of their volume."""
+    design = build(Blueprint(*shape[:2], storage=shape[2], era=Era.W2025, vms=8, volumes=1))
+    design = changed_all(design, "nodes", sockets=1, cores_per_socket=4, memory_mib=8 * 4152 + 2048, reserve_mib=2048)
+    design = changed_all(design, "vms", vcpus=2, disk_gib=100)
+    (lun,) = design.luns
+    design = changed_all(design, "luns", r1=lun.r1.evolve(size_gib=1600), r2=lun.r2 and lun.r2.evolve(size_gib=1600))
+    return with_settings(design, "requirements", workload_growth_percent=growth, vcpus_per_core=ratio)
+
+
+def missed(design):
+    return {check.id for check in capacity_checks(design) if not check.is_met}
+
+
+def printed(project):
+    return [entry.text for entry in printed_entries(project, project.designs[0])]
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+@pytest.mark.parametrize(("target", "most"), [("vcpu-ratio", 50), ("headroom", 79), ("disk-space", 100)])
+def test_each_capacity_lasts_up_to_its_growth(shape, target, most):
+    assert target not in missed(loaded(most, 3, shape))
+    assert target in missed(loaded(most + 2, 3, shape))
+
+
+def test_a_fact_that_is_not_set_is_not_checked():
+    assert [check.id for check in capacity_checks(loaded(None))] == ["headroom"]
+
+
+def test_a_single_host_is_checked_in_normal_operation():
+    host = changed_all(build(Blueprint(1, 0, vms=2)), "nodes", memory_mib=4 * 4152 + 2048, reserve_mib=2048)
+
+    assert "headroom" in missed(with_settings(host, "requirements", workload_growth_percent=90))
+
+
+def test_the_standby_array_must_hold_the_grown_replicas():
+    """800 GiB on volumes that are 80 % full take 1,000 GiB today, and 1,200 after growth."""
+    today, grown = (
+        changed(loaded(growth, None, SHAPES[1]), "arrays", "array-s", usable_gib=1100) for growth in (0, 20)
+    )
+
+    assert (missed(today), missed(grown)) == (set(), {"disk-space"})
+
+
+def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
+    table = list(rows(servers_section(Assessment(loaded(50, 3))), "Capacity").values())
+
+    assert ["2", "64.9", "32.4", "50.0 %", "48.7", "25.0 %", "at least 10 %"] in table
+    assert ["2", "8", "16", "2", "24", "3", "at most 3"] in table
+    assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "at most 100 %"] in table
+
+
+def test_each_assumption_has_its_origin():
+    facts = stated_facts(changed_all(loaded(30, 4), "vms", measured_write_mib_s=2))
+
+    assert {("30 %", "stated"), ("4", "default"), ("16 MiB/s", "measured")} <= {
+        (shown(value), shown(origin)) for _, value, origin in facts
+    }
+
+
+@pytest.mark.parametrize("is_czech", [False, True])
+@pytest.mark.parametrize(
+    ("growth", "stored", "kept", "warns"),
+    [
+        (None, [20, 20], [20], False),
+        (None, [20, 30], [30], True),
+        (None, [150], [], True),
+        (20, [20], [], False),
+        (30, [20], [], True),
+    ],
+)
+def test_a_stored_growth_is_printed_only_while_it_is_true_and_the_only_record(growth, stored, kept, warns, is_czech):
+    project = with_sentences(loaded(growth), *map(growth_sentence, stored), is_czech=is_czech)
+
+    assert printed(project) == [growth_sentence(percent)[is_czech] for percent in kept]
+    assert bool([*text_warnings(project, project.designs[0])]) == warns
+    assert not any(entry.reason for entry in printed_entries(project, project.designs[0]))
+
+
+@pytest.mark.parametrize("edit", [{"text": growth_sentence(25)[0]}, {"reason": "The budget"}, {"status": "agreed"}])
+def test_an_edited_sentence_is_printed_with_a_warning(edit):
+    project = with_sentences(loaded(30), growth_sentence(20))
+    project = project.evolve(registers=(project.registers[0].evolve(**edit),))
+
+    assert len(printed(project)) == len(doubts(project)) == 1
+
+
+@pytest.mark.parametrize(
+    ("true", "untrue"),
+    [
+        ("Eight virtual servers", "Six virtual servers"),
+        ("8 VMs, of which 2 VMs", "9 virtuálních strojů"),
+        ("1,500 km", "30 km"),
+        ("růst o 30 %", "20 % growth"),
+        ("Pure ActiveCluster, not Storage Replica", "Storage Replica"),
+    ],
+)
+def test_a_summary_that_no_variant_bears_out_is_pointed_out(true, untrue):
+    project = Project(designs=(DISTANCE.write(loaded(30), {"": 1500}),))
+
+    assert [len(doubts(project.evolve(document=project.document.evolve(summary=text)))) for text in (true, untrue)] == [
+        0,
+        1,
+    ]
+
+
+def test_an_old_count_of_vms_is_dropped_from_a_description():
+    assert current_description(loaded(20).evolve(description="Sized for 6 VMs from CSV (a.csv). Ours.")) == "Ours."
+
+
+def test_the_name_of_a_format_is_no_reason():
+    assert all(is_source(known.product) for known in FORMATS)
