@@ -115,6 +115,15 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         ),
         standing=JUDGEMENT,
     ),
+    "Requirements.workload_growth_percent": Meaning(
+        msg("How much the VMs' memory, vCPUs, disks and writes will grow. Empty: not checked."), standing=JUDGEMENT
+    ),
+    "Requirements.vcpus_per_core": Meaning(
+        msg("The most vCPUs on a physical core after growth and the worst failure. Empty: not checked."),
+        standing=JUDGEMENT,
+    ),
+    "Requirements.domain": Meaning(msg("The Active Directory domain that the nodes join.")),
+    "Requirements.dns_servers": Meaning(msg("The IP addresses of the nodes' DNS servers, separated by commas.")),
     "EnablerSettings.product": Meaning(
         msg("SRDF/CE is for Symmetrix arrays; MirrorView/CE is for CLARiiON and VNX."), ("S37", "S38"), JUDGEMENT
     ),

@@ -32,6 +32,7 @@ class SearchHandlers(WindowPart):
     event_wanted = Signal(str, str)
     sample_wanted = Signal(str)
     term_wanted = Signal(str)
+    requirement_wanted = Signal(str)
     tree_asked = Signal(str)
 
     def __init__(
@@ -67,6 +68,7 @@ class SearchHandlers(WindowPart):
         finder.event_wanted.connect(self.event_wanted)
         finder.sample_wanted.connect(self.sample_wanted)
         finder.term_wanted.connect(self.term_wanted)
+        finder.requirement_wanted.connect(self.requirement_wanted)
         return finder
 
     def bind(self, actions: ActionSet) -> None:

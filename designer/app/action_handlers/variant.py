@@ -11,7 +11,7 @@ from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity, notice_of
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_n
 from designer.editing.commands.comparison import KeepBaseline
@@ -49,7 +49,6 @@ class VariantHandlers(WindowPart):
         actions.bind("variant.empty", self.add_empty)
         actions.bind("variant.enabler", self.configure_enabler)
         actions.bind("variant.storage", self.change_storage)
-        actions.bind("variant.workload", self.apply_workload)
         actions.bind("variant.resize", self.resize)
         actions.bind("variant.sweep", self.sweep)
         actions.bind("variant.enter_prices", self.enter_prices)
@@ -105,24 +104,6 @@ class VariantHandlers(WindowPart):
 
         if (design := self._controller.design) is not None:
             StorageDialog(self._controller, self._context, design, self._window).open_once()
-
-    def apply_workload(self) -> None:
-        """Give all other variants the VMs of the shown one, and report how many changed."""
-        from designer.requirements.commands import ApplyWorkloadToAll  # noqa: PLC0415 - not needed at startup
-
-        before = self._controller.project.designs
-        command = ApplyWorkloadToAll(self._controller.design_id)
-        try:
-            after = command.apply(self._controller.project).designs
-        except DesignerError as refusal:
-            self._controller.notify(notice_of(refusal))
-            return
-        count = sum(old != new for old, new in zip(before, after, strict=True))
-        if not count:
-            self._controller.notify(Notice(msg("No other variant has different VMs."), NoticeSeverity.INFO))
-        elif self._controller.run(command):
-            text = msg_n("The VMs were applied to {n} variant.", "The VMs were applied to {n} variants.", count)
-            self._controller.notify(Notice(text, NoticeSeverity.DONE))
 
     def ask_blueprints(self) -> None:
         """Open the new cluster wizard for another variant."""

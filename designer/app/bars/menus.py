@@ -83,7 +83,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         msg_in("menu", "Variant"),
         (
             "variant.empty variant.duplicate variant.rename variant.delete",
-            "variant.recommend variant.baseline variant.workload",
+            "variant.recommend variant.baseline",
             "variant.next variant.previous",
         ),
     ),

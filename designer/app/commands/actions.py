@@ -399,14 +399,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("active-active, Storage Replica, S2D, arrays, CSV"),
     ),
     ActionSpec(
-        "variant.workload",
-        msg("Apply workload to all variants"),
-        (),
-        "copy-plus",
-        needs_design,
-        also=msg("copy VMs, synchronize"),
-    ),
-    ActionSpec(
         "variant.resize",
         msg("Resize variants…"),
         (),

@@ -30,6 +30,7 @@ OF_PANELS: dict[str, Message] = {
 """Keyed by the names in :data:`designer.app.formatting.panel_names.PANELS`."""
 
 OF_MODES: dict[Mode, Message] = {
+    Mode.REQUIREMENTS: msg("The client's facts, stated once for all variants, and whether each variant still fits."),
     Mode.DESIGN: msg(
         "The diagram of the variant. Double-click empty space to add an element, use the arrows around an element to "
         "connect it, and press Enter for the properties of the selection."

@@ -11,6 +11,7 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet, ActionSpec, key_text
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.formatting.descriptions import icon_of, kind_of, place_of, title_of
+from designer.app.modes.requirements.page_fields import FIELDS, NETWORKS_TITLE
 from designer.app.search.command_palette import PaletteEntry, folded, matching
 from designer.app.services.context import AppContext
 from designer.app.widgets.severities import severity_pixmap
@@ -47,6 +48,8 @@ class SearchIndex(QObject):
     """The name of a sample to be opened."""
     term_wanted = Signal(str)
     """A glossary term to show."""
+    requirement_wanted = Signal(str)
+    """The name of a field of the Requirements page."""
 
     def __init__(
         self,
@@ -68,6 +71,7 @@ class SearchIndex(QObject):
         return (
             *self._action_entries(),
             *self._element_entries(),
+            *self._requirement_entries(),
             *self._failure_entries(),
             *self._palette_entries(),
             *self._variant_entries(),
@@ -105,6 +109,15 @@ class SearchIndex(QObject):
                 icon=self._context.icon(spec.icon or "command"),
                 reason="" if reason is None else self._context.text(reason),
             )
+
+    def _requirement_entries(self) -> Iterator[PaletteEntry]:
+        designs, note = self._controller.project.designs, self._context.text(msg("Requirements"))
+        titles = {field.name: field.title for field in FIELDS if any(map(field.values, designs))}
+        titles |= {"networks": NETWORKS_TITLE} if any(design.networks for design in designs) else {}
+        for name, title in titles.items():
+            words = " ".join(translator(language).render(title) for language in LANGUAGES)
+            go = partial(self.requirement_wanted.emit, name)
+            yield PaletteEntry(self._context.text(title), folded(words), go, note, self._context.icon("checklist"))
 
     def _palette_entries(self) -> Iterator[PaletteEntry]:
         """Yield the presets and the other palette entries that have no action."""

@@ -319,6 +319,7 @@ class MainWindow(QMainWindow):
         opener = PartOpener(self._controller, self.panels)
         self.canvas.host.part_opened.connect(opener.open)
         self.each.vms_asked.connect(opener.list_vms)
+        self.pages.vms_asked.connect(opener.list_vms)
         self.each.replicas_asked.connect(opener.list_replicas)
         self.each.presets_changed.connect(self._offer_presets)
         self.each.preset_name_asked.connect(self._ask_preset_name)
@@ -337,6 +338,8 @@ class MainWindow(QMainWindow):
         self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:
+        self.pages.update_asked.connect(self.actions_set.action("file.update").trigger)
+        self.search.requirement_wanted.connect(self.pages.show_requirement)
         self.search.tree_asked.connect(self._panel.show_in_tree)
         self.search.sample_wanted.connect(self.files.open_sample)
         self.search.term_wanted.connect(self._help.show_glossary)

@@ -14,10 +14,11 @@ if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage
     from designer.app.modes.compare.compare_page import ComparePage
     from designer.app.modes.document.document_page import DocumentPage
+    from designer.app.modes.requirements.requirements_page import RequirementsPage
     from designer.app.modes.simulate.playback import Playback
     from designer.app.modes.simulate.simulate_page import SimulatePage
 
-_LAZY_PAGES = ("welcome", "compare", "simulate", "document")
+_LAZY_PAGES = ("welcome", "requirements", "compare", "simulate", "document")
 
 
 class Pages(QStackedWidget):
@@ -25,6 +26,8 @@ class Pages(QStackedWidget):
     """Carries the newly built :class:`WelcomePage`, so that its signals can be connected."""
     compare_made = Signal(object)
     """The :class:`ComparePage`, likewise."""
+    vms_asked = Signal()
+    update_asked = Signal()
 
     def __init__(self, controller: DocumentController, context: AppContext, canvas: DesignCanvas) -> None:
         super().__init__()
@@ -40,6 +43,16 @@ class Pages(QStackedWidget):
         page = WelcomePage(self._context)
         self.addWidget(page)
         self.welcome_made.emit(page)
+        return page
+
+    @cached_property
+    def requirements(self) -> "RequirementsPage":
+        from designer.app.modes.requirements.requirements_page import RequirementsPage  # noqa: PLC0415 - loads a mode's page
+
+        page = RequirementsPage(self._controller, self._context)
+        page.edit_vms.clicked.connect(self.vms_asked)
+        page.update_vms.clicked.connect(self.update_asked)
+        self.addWidget(page)
         return page
 
     @cached_property
@@ -82,11 +95,11 @@ class Pages(QStackedWidget):
         return self.compare.player.playback if self.plays_jointly else self.simulate.playback
 
     def of(self, mode: Mode) -> QWidget:
-        if mode is Mode.COMPARE:
-            return self.compare
-        if mode is Mode.SIMULATE:
-            return self.simulate
-        return self.document if mode is Mode.DOCUMENT else self.canvas
+        return self.canvas if mode is Mode.DESIGN else getattr(self, mode.value)
+
+    def show_requirement(self, name: str) -> None:
+        self._controller.set_mode(Mode.REQUIREMENTS)
+        self.requirements.focus_field(name)
 
     def switch_to(self, page: QWidget) -> None:
         """Show the page, ignoring the size hints of hidden pages so that they do not shrink the docks."""

@@ -4,7 +4,7 @@ from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
 from designer.app.canvas.clicked_part import ClickedPart
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.panels.side_panels import SidePanels
 
 
@@ -37,6 +37,7 @@ class PartOpener(QObject):
 
         if (design := self._controller.design) is None:
             return
+        self._controller.set_mode(Mode.DESIGN)
         tables = self._panels.each.tables
         tables.show_rows(Rows.VMS)
         self._panels.show_tall("tables")

@@ -23,7 +23,6 @@ from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
-from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -333,7 +332,8 @@ class ComparePage(QWidget):
         self.card.show_comparison(comparison)
 
     def _ask_targets(self, design_id: str) -> None:
-        TargetsDialog(self._controller, self._context, design_id, self).open()
+        self._controller.show_design(design_id)
+        self._controller.set_mode(Mode.REQUIREMENTS)
 
     def _toggle_star(self, design_id: str) -> None:
         self._controller.run(RecommendDesign(None if design_id == self._controller.project.recommended else design_id))

@@ -72,7 +72,7 @@ class CommitLine(QLineEdit):
             self.abandoned.emit()
             return
         if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
-            self._finish()
+            self.finish()
             self.selectAll()
             return
         super().keyPressEvent(event)
@@ -81,7 +81,7 @@ class CommitLine(QLineEdit):
         """Commit on focus loss, except to a popup or another window."""
         super().focusOutEvent(event)
         if event.reason() not in {Qt.FocusReason.PopupFocusReason, Qt.FocusReason.ActiveWindowFocusReason}:
-            self._finish()
+            self.finish()
 
     def _mark_dirty(self) -> None:
         self._is_dirty = True
@@ -97,7 +97,8 @@ class CommitLine(QLineEdit):
             self._timer.stop()
             self._emit_tried()
 
-    def _finish(self) -> None:
+    def finish(self) -> None:
+        """Commit what has been typed, as Enter does."""
         self.commit_pending()  # rolls back a committed prefix if the full text is invalid
         if self._is_dirty:
             self._is_dirty = False

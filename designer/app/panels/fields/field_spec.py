@@ -6,7 +6,7 @@ from enum import Enum
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg_in
 from designer.help.field_labels import field_label
 from designer.model.design import Design, Element
 
@@ -17,10 +17,6 @@ _SHORT: dict[str, Message] = {
     "link_limbo_ms": msg_in("field", "Link limbo"),
     "stale_s": msg_in("field", "Out of sync for"),
     "utilisation_percent": msg_in("field", "Max. utilisation"),
-    "targets.blackout_ms": msg("Blackout"),
-    "targets.write_ms": msg_in("field", "Write latency"),
-    "targets.availability_percent": msg("Availability"),
-    "targets.headroom_percent": msg_in("field", "Memory headroom"),
     "migration.compression_saving_percent": msg_in("field", "Compression saving"),
     "migration.smb_saving_percent": msg_in("field", "SMB saving"),
     "resiliency.storage_timeout_s": msg_in("field", "Storage timeout"),

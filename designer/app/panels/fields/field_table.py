@@ -86,7 +86,7 @@ _USUAL: dict[type, str] = {
     ResourceGroup: "name preferred_owners possible_owners auto_failback",
     ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths carried.rate_mbit carried.rtt_us carried.paths",
     NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
-    ClusterSettings: "name targets.data_loss_s targets.recovery_s quorum.mode quorum.preferred_site "
+    ClusterSettings: "name quorum.mode quorum.preferred_site "
     "replica.standby_name replica.authentication replica.has_recovery_rights",
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
@@ -708,30 +708,6 @@ _CLUSTER: tuple[SectionSpec, ...] = (
             _choice("validation", Validation),
             _flag("name_services_outside"),
         ),
-    ),
-    SectionSpec(
-        msg("Targets"),
-        (
-            _amount("targets.recovery_s", q.SECONDS, optional=True),
-            _amount("targets.data_loss_s", q.SECONDS, optional=True),
-            _flag("targets.covers_site_loss"),
-            _flag("targets.site_targets_differ"),
-            _amount("targets.site_recovery_s", q.SECONDS, optional=True),
-            _amount("targets.site_data_loss_s", q.SECONDS, optional=True),
-            _flag("targets.automatic_recovery"),
-            _flag("quorum.automatic_failover_wanted"),
-            _flag("targets.restart_on_site"),
-            _amount("targets.headroom_percent", q.PERCENT, optional=True),
-            _amount("targets.availability_percent", q.AVAILABILITY, optional=True),
-            _amount("targets.blackout_ms", q.DURATION, optional=True),
-            _amount("targets.write_ms", q.WRITE_TIME, optional=True),
-        ),
-        is_open=False,
-    ),
-    SectionSpec(
-        _WRITES.title,
-        (replica_fields.CHANGE_RATES[0], _amount("host_peak_mib_s", q.COPY_RATE, optional=True)),
-        is_open=False,
     ),
     SectionSpec(
         msg("Cluster Enabler"),

@@ -53,7 +53,7 @@ def unused_fields(design: Design, element: Element) -> frozenset[str]:
 
 
 def unused_settings(design: Design) -> frozenset[str]:
-    """Return the paths of the cluster settings that mean nothing for the design's products and targets."""
+    """Return the paths of the cluster settings that mean nothing for the design's products."""
     unused = set() if uses_enabler(design) else set(_CLUSTER_ENABLER)
     if not has_r1_and_r2(design) and not any(kind.replicates_by_nodes for kind in kinds_of(design)):
         unused |= set(_ROLE_CHANGE)
@@ -65,8 +65,6 @@ def unused_settings(design: Design) -> frozenset[str]:
         unused.add("generic_arrays.max_rtt_us")
     if not design.cluster.metro_witness and (design.mediator is not None or not _has_mediator(design)):
         unused.add("metro_witness")
-    if not design.cluster.targets.site_targets_differ:
-        unused |= {"targets.site_recovery_s", "targets.site_data_loss_s"}
     return frozenset(unused)
 
 

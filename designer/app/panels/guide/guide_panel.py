@@ -7,14 +7,13 @@ from PySide6.QtWidgets import QStackedWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.applying_fixes import apply_fix
-from designer.app.document.document_controller import DocumentChange, DocumentController
+from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
 from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.panels.guide.design_summary import DesignSummary
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.panels.guide.step_list import StepList
 from designer.app.panels.guide.verdict_lines import VerdictLines
 from designer.app.panels.properties.inspector import Inspector
-from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
@@ -168,7 +167,7 @@ class GuidePanel(QStackedWidget):
         self._inspector.focus_default()
 
     def _ask_targets(self) -> None:
-        TargetsDialog(self._controller, self._context, self._controller.design_id, self).open()
+        self._controller.set_mode(Mode.REQUIREMENTS)
 
     def _show_layout(self) -> None:
         self._show_cluster_settings()

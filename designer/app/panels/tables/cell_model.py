@@ -187,8 +187,12 @@ class CellModel(QAbstractTableModel):
         propose = self.columns[column].proposal
         if propose is None or self._design is None or self.text_at(row, column):
             return ""
-        proposal = propose(self._design, self.elements[row])
+        proposal = propose(self._design_at(row, column), self.elements[row])
         return proposal and self._context.text(msg("proposed: {value}", value=proposal))
+
+    def _design_at(self, row: int, column: int) -> Design:
+        assert self._design is not None
+        return self._design
 
     def _alignment(self, column: int) -> int:
         """Right-align numeric columns and their headings."""

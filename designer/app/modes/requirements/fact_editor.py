@@ -1,0 +1,129 @@
+"""One field of the page, with its refusal and the variants that differ below it."""
+
+from collections.abc import Sequence
+
+from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row
+from designer.app.modes.requirements.difference_note import DifferenceNote
+from designer.app.modes.requirements.page_fields import PageField
+from designer.app.panels.fields.commit_fields import CommitLine
+from designer.app.services.announcements import announce
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import UNIT, named, restyle, show_or_hide, styled_label
+from designer.base.errors import DesignerError
+from designer.base.texts import Message, msg, msg_in
+from designer.editing.commands.variants import AddEmptyDesign
+from designer.editing.undo.command import Command, refusal
+from designer.editing.undo.macro import MacroCommand
+from designer.help.cluster_help import CLUSTER_MEANINGS
+from designer.model.design import Design
+from designer.model.design_platform import Platform
+
+FIRST_VARIANT = AddEmptyDesign(platform=Platform())
+"""Holds the facts of a project that has no variant yet."""
+_LABEL_WIDTH = 128
+
+
+class FactEditor(QWidget):
+    """Commits on Enter and on leaving. Refused text stays until it is corrected or the value changes."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, field: PageField) -> None:
+        super().__init__()
+        self._controller, self._context, self.field = controller, context, field
+        self.source: Design | None = None
+        self._value: object = None
+        label = context.text(field.label or field.fact.title)
+        self.input = QCheckBox(label) if field.is_flag else CommitLine()
+        named(self.input, f"fact:{field.name}", context.text(field.title))
+        self.mark, self.error = styled_label(role="faint"), styled_label(role="error", wrap=True)
+        self.note = DifferenceNote(controller, context, is_titled=False)
+        if isinstance(self.input, QCheckBox):
+            line = row(self.input, grows(self.mark), spacing=2 * UNIT)
+            self.input.clicked.connect(self._commit)
+        else:
+            name = styled_label(label, role="dim", wrap=True)
+            name.setFixedWidth(_LABEL_WIDTH)
+            line = row(name, grows(self.input))
+            self._set_up_line(self.input)
+        self.setLayout(column(line, self.error, self.note, STRETCH, spacing=2))
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        self.setToolTip(context.text(CLUSTER_MEANINGS[field.meaning].text if field.meaning else field.title))
+        self.error.hide()
+
+    def show_first_of(self, designs: Sequence[Design]) -> None:
+        """Show the value of the first design to which the fact applies."""
+        self.source = next((design for design in designs if self.field.values(design)), None)
+        value = next(iter(self.field.values(self.source).values())) if self.source else None
+        if value != self._value or self.error.isHidden():
+            self._value = value
+            self._show()
+        self.setVisible(self.source is not None)
+
+    def _set_up_line(self, line: CommitLine) -> None:
+        line.setLayout(row(STRETCH, self.mark, margins=(2 * UNIT, 0)))
+        line.setPlaceholderText(self._context.text(msg("not set")))
+        line.wanted.connect(self._commit)
+        line.textEdited.connect(self._hold)
+        line.abandoned.connect(self._abandon)
+        self._controller.open_field.wanted.connect(line.finish)
+        self._controller.document_opened.connect(line.abandon)
+
+    def _show(self) -> None:
+        self._refuse("")
+        is_assumed = self.source is not None and self.field.is_assumed(self.source)
+        self._set_mark(is_assumed=is_assumed and not self.field.key)
+        if isinstance(self.input, QCheckBox):
+            self.input.setChecked(bool(self._value))
+        else:
+            self.input.show_text(self.field.text(self._value, self._context.translator), dim=is_assumed)
+
+    def _set_mark(self, *, is_assumed: bool) -> None:
+        self.mark.setText(self._context.text(msg_in("origin of a value", "assumed")) if is_assumed else "")
+        self.input.setAccessibleDescription(f"{self.mark.text()} {self.toolTip()}".strip())
+        if isinstance(self.input, CommitLine):
+            self.input.setTextMargins(0, 0, self.mark.sizeHint().width(), 0)
+
+    def _command(self) -> Command:
+        """Raises ``EditRefused`` for text that is no quantity."""
+        assert self.source is not None
+        text, project = self.input.text().strip(), self._controller.project
+        value: object = self.input.isChecked() if isinstance(self.input, QCheckBox) else text
+        if quantity := self.field.quantity:
+            try:
+                value = quantity.parse(text, self._context.translator.language) if text else None
+            except (ValueError, OverflowError):
+                raise refusal("value-refused", quantity.refusal()) from None
+        command = self.field.command(self.source.id, value)
+        return command if project.designs else MacroCommand((FIRST_VARIANT, command), command.label(project))
+
+    def _commit(self) -> None:
+        self._controller.open_field.hold(None)
+        if self.source is None:
+            return
+        try:
+            self._controller.attempt(self._command())
+        except DesignerError as error:
+            self._refuse(error.message)
+            announce(self.input, self.error.text())
+        else:
+            self._show()
+
+    def _hold(self) -> None:
+        """Pass what is being typed to the autosave."""
+        self._set_mark(is_assumed=False)
+        restyle(self.input, "dim", value=False)
+        try:
+            self._controller.open_field.hold(self._command())
+        except DesignerError:
+            self._controller.open_field.hold(None)
+
+    def _abandon(self) -> None:
+        self._controller.open_field.hold(None)
+        self._show()
+
+    def _refuse(self, reason: Message | str) -> None:
+        if reason or self.error.text():
+            show_or_hide(self.error, self._context.text(reason))
+            restyle(self.input, "refused", bool(reason))

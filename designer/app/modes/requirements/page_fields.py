@@ -1,0 +1,155 @@
+"""The page's fields by section and row: which fact each shows, and the command that states it."""
+
+from designer.app.formatting import quantities as q
+from designer.base.record import record
+from designer.base.texts import Message, Translator, msg, msg_in
+from designer.editing.undo.command import Command
+from designer.model.design import Design
+from designer.model.requirements import Origin
+from designer.model.site import SiteRole
+from designer.model.write_load import write_load
+from designer.requirements import table
+from designer.requirements.commands import SetFact, SetHostNames, SetWrites
+from designer.requirements.differences import PEAK_WRITES, WRITES
+from designer.requirements.fact import Fact, Values
+
+
+@record
+class PageField:
+    """``meaning`` is the key of its help. Without a ``quantity`` it takes text."""
+
+    fact: Fact
+    meaning: str = ""
+    quantity: q.Quantity | None = None
+    label: Message | None = None
+    key: str = ""
+    is_flag: bool = False
+
+    @property
+    def name(self) -> str:
+        return f"{self.fact.id}:{self.key}" if self.key else self.fact.id
+
+    @property
+    def title(self) -> Message:
+        """The label that is clear without its neighbours."""
+        title = self.fact.title
+        return msg("{title} ({subject})", title=title, subject=_PLACES[self.key]) if self.key else title
+
+    def values(self, design: Design) -> Values:
+        """Return the fact's values that the field stands for. It shows the first."""
+        return {key: value for key, value in self.fact.read(design).items() if key == self.key}
+
+    def is_assumed(self, design: Design) -> bool:
+        key, value = next(iter(self.values(design).items()))
+        return bool(value) and self.fact.origin(design, key) is Origin.DEFAULT
+
+    def text(self, value: object, words: Translator) -> str:
+        if self.quantity and isinstance(value, int | float) and (value or self.fact is not table.DISTANCE):
+            return self.quantity.shown(value, words)
+        return str(value or "")
+
+    def command(self, design_id: str, value: object) -> Command:
+        return SetFact(design_id, self.fact.id, (value or 0) if self.fact is table.DISTANCE else value, self.key)
+
+
+class _FirstHost(PageField):
+    def values(self, design: Design) -> Values:
+        return {node.id: node.name for node in design.nodes if design.site(node.site).role.value == self.key}
+
+    def command(self, design_id: str, value: object) -> Command:
+        return SetHostNames(design_id, SiteRole(self.key), str(value))
+
+
+class _Writes(PageField):
+    def command(self, design_id: str, value: object) -> Command:
+        return SetWrites(design_id, value if isinstance(value, float) else None, self.fact.id == PEAK_WRITES)
+
+
+def _writes(fact_id: str, title: Message, rate: str) -> PageField:
+    def read(design: Design) -> Values:
+        return {"": getattr(write_load(design).whole, rate)} if design.vms else {}
+
+    def is_assumed(design: Design, _key: str, _value: float) -> bool:
+        load = write_load(design)
+        if fact_id == WRITES:
+            return load.whole.is_assumed
+        return load.total(load.streams, peak_factor=1000).peak_mib_s > load.whole.peak_mib_s  # the factor decides
+
+    fact = Fact(fact_id, title, read, lambda design, _values: design, is_default=is_assumed)
+    return _Writes(fact, quantity=q.COPY_RATE)
+
+
+def _flag(fact: Fact, meaning: str, label: Message | None = None) -> PageField:
+    return PageField(fact, meaning, label=label, is_flag=True)
+
+
+def _site(key: str) -> PageField:
+    return PageField(table.SITE_NAME, label=_PLACES[key], key=key)
+
+
+_PLACES = {
+    "primary": msg("Primary site"),
+    "secondary": msg("Secondary site"),
+    "witness": msg("Third site"),
+    "primary-rack": msg("First rack"),
+    "secondary-rack": msg("Second rack"),
+}
+Section = tuple[tuple[PageField, ...], ...]
+
+WORKLOAD: Section = (
+    (
+        PageField(table.GROWTH, "Requirements.workload_growth_percent", q.PERCENT),
+        _writes(WRITES, msg("Average writes"), "average_mib_s"),
+        _writes(PEAK_WRITES, msg("Peak writes"), "peak_mib_s"),
+    ),
+)
+TARGET_HEADS = msg("A component fails"), msg("A site or its storage is lost"), msg("After the worst failure")
+TARGETS: Section = (
+    (
+        PageField(table.RTO, "Targets.recovery_s", q.SECONDS, msg("RTO")),
+        PageField(table.SITE_RTO, "Targets.site_recovery_s", q.SECONDS, msg("RTO")),
+        PageField(table.HEADROOM, "Targets.headroom_percent", q.PERCENT, msg_in("field", "Memory headroom")),
+    ),
+    (
+        PageField(table.RPO, "Targets.data_loss_s", q.SECONDS, msg("RPO")),
+        PageField(table.SITE_RPO, "Targets.site_data_loss_s", q.SECONDS, msg("RPO")),
+        PageField(table.VCPU_RATIO, "Requirements.vcpus_per_core", q.RATIO),
+    ),
+    (
+        _flag(table.AUTOMATIC_RECOVERY, "Targets.automatic_recovery", msg("Recovery must be automatic")),
+        _flag(
+            table.AUTOMATIC_SITE_RECOVERY, "QuorumSettings.automatic_failover_wanted", msg("Recovery must be automatic")
+        ),
+    ),
+    (
+        _flag(table.RESTART_ON_SITE, "Targets.restart_on_site"),
+        _flag(table.COVERS_SITE_LOSS, "Targets.covers_site_loss"),
+    ),
+)
+SITES: Section = (
+    (_site("primary"), _site("secondary"), PageField(table.DISTANCE, quantity=q.DISTANCE)),
+    (PageField(table.SITE_PLACE, key="primary"), PageField(table.SITE_PLACE, key="secondary"), _site("witness")),
+    (_site("primary-rack"), _site("secondary-rack")),
+)
+NAMES: Section = (
+    (
+        _FirstHost(table.HOST_NAME, label=msg("First host, primary"), key="primary"),
+        _FirstHost(table.HOST_NAME, label=msg("First host, secondary"), key="secondary"),
+        PageField(table.CLUSTER_NAME),
+    ),
+    (PageField(table.DOMAIN, "Requirements.domain"), PageField(table.DNS, "Requirements.dns_servers")),
+)
+RARE: Section = (
+    (
+        PageField(table.AVAILABILITY, "Targets.availability_percent", q.AVAILABILITY, msg("Availability")),
+        PageField(table.BLACKOUT, "Targets.blackout_ms", q.DURATION, msg("Blackout")),
+        PageField(table.WRITE_LATENCY, "Targets.write_ms", q.WRITE_TIME, msg_in("field", "Write latency")),
+    ),
+    (
+        PageField(table.CHANGE_RATE, "ClusterSettings.change_percent", q.FINE_PERCENT),
+        PageField(table.HOST_PEAK, "ClusterSettings.host_peak_mib_s", q.COPY_RATE),
+        _flag(table.NAME_SERVICES, "ClusterSettings.name_services_outside"),
+    ),
+)
+FIELDS = tuple(field for fields in (*WORKLOAD, *TARGETS, *SITES, *NAMES, *RARE) for field in fields)
+NETWORKS_TITLE = msg("VLANs, subnets and gateways")

@@ -1,0 +1,152 @@
+"""The Requirements mode: the client's facts, and beside them whether each variant still fits."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtWidgets import QLayout, QWidget
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, Part, column, gap, grid, grows, row, scroll_area
+from designer.app.modes.requirements import page_fields
+from designer.app.modes.requirements.difference_note import DifferenceNote
+from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
+from designer.app.modes.requirements.fit_cards import FitCards
+from designer.app.modes.requirements.network_table import NetworkTable
+from designer.app.panels.properties.fold import Fold
+from designer.app.services.context import AppContext
+from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.lazy_refresh import LazyRefresh
+from designer.app.widgets.parts import (
+    PADDING,
+    UNIT,
+    Scrolled,
+    plain_label,
+    push_button,
+    section_head,
+    separator,
+    styled_label,
+)
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import MIB_PER_GIB, size_text
+from designer.drawing.graphics.ink import Face, Role
+from designer.model.design import Design
+from designer.model.write_load import write_load
+from designer.requirements.differences import VMS, differences
+from designer.requirements.table import AUTOMATIC_SITE_RECOVERY, SITE_RPO, SITE_RTO
+from designer.requirements.update import source_text
+from designer.requirements.vms import memory_size_mib
+
+_CARDS_WIDTH = 320
+
+
+class RequirementsPage(QWidget):
+    """The fields are built once, so that an edit keeps the focus and the tab order."""
+
+    def __init__(self, controller: DocumentController, context: AppContext) -> None:
+        super().__init__()
+        self._controller, self._context = controller, context
+        self.editors = {field.name: FactEditor(controller, context, field) for field in page_fields.FIELDS}
+        self.totals, self.source = styled_label(role="title", wrap=True), ElidedLabel(role="dim")
+        self.edit_vms = push_button(context, msg("Edit VMs"))
+        self.update_vms = push_button(context, msg("Update from inventory…"))
+        self.vm_note, self.other_note = DifferenceNote(controller, context), DifferenceNote(controller, context)
+        self.networks, self.cards = NetworkTable(controller, context), FitCards(controller, context)
+        self._no_sites = styled_label(context.text(msg("Add the sites in Design, then name them here.")), role="dim")
+        self._network_fold = self._fold(page_fields.NETWORKS_TITLE, column(self.networks))
+        self._rare_fold = self._fold(msg("More requirements"), self._grid(page_fields.RARE))
+        self._area = scroll_area(Scrolled(self._form()), framed=False)
+        side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
+        side.setFixedWidth(_CARDS_WIDTH)
+        for area in (self._area, side):
+            area.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.setLayout(row(grows(self._area), separator(context, vertical=True), side, spacing=0))
+        self.setStyleSheet(f"#scrolled {{ background: #{context.ink[Role.PANEL]}; }}")
+        refresh = LazyRefresh(self)
+        refresh.due.connect(self._refresh)
+        for signal in (controller.document_changed, controller.design_shown):
+            signal.connect(refresh.ask)
+        refresh.ask()
+
+    def focus_field(self, name: str) -> None:
+        """Go to the field of this name, or else to the table of networks."""
+        widget = self.editors[name].input if name in self.editors else self.networks
+        for fold in (self._network_fold, self._rare_fold):
+            fold.open_around(widget)
+        widget.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self._reveal(widget)
+
+    def _reveal(self, widget: QWidget) -> None:
+        """Scroll to the widget once the page is laid out."""
+        QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget))
+
+    def _form(self) -> QLayout:
+        heads = [plain_label(self._context, head, face=Face.SEMIBOLD) for head in page_fields.TARGET_HEADS]
+        return column(
+            section_head(self._context, msg("Workload")),
+            row(grows(column(self.totals, self.source, spacing=0)), self.edit_vms, self.update_vms),
+            self.vm_note,
+            self._grid(page_fields.WORKLOAD),
+            *self._section(msg("Targets"), self._grid(page_fields.TARGETS, heads)),
+            *self._section(msg("Sites"), self._no_sites, self._grid(page_fields.SITES)),
+            *self._section(msg("Network and names"), self._grid(page_fields.NAMES)),
+            column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
+            STRETCH,
+            margins=(2 * PADDING, PADDING + UNIT, 2 * PADDING, UNIT),
+            spacing=2 * UNIT,
+        )
+
+    def _section(self, title: Message, *parts: Part) -> tuple[Part, ...]:
+        return gap(UNIT), separator(self._context), section_head(self._context, title), *parts
+
+    def _grid(self, section: page_fields.Section, heads: Sequence[QWidget] = ()) -> QLayout:
+        rows = ([self.editors[field.name] for field in fields] for fields in section)
+        return grid(heads, *rows, spacing=(2 * PADDING, 6), shares=(1, 1, 1))
+
+    def _fold(self, title: Message, content: QLayout) -> Fold:
+        fold = Fold(self._context, title, {}, lambda body: body.addLayout(content), parent=None)
+        fold.build()
+        fold.head.clicked.connect(lambda: self._reveal(fold))
+        return fold
+
+    def _refresh(self) -> None:
+        project, shown = self._controller.project, self._controller.design_id
+        designs = sorted(project.designs or FIRST_VARIANT.apply(project).designs, key=lambda design: design.id != shown)
+        for editor in self.editors.values():
+            editor.show_first_of(designs)
+        for fact in (SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY):
+            self.editors[fact.id].setEnabled(any(design.cluster.targets.covers_site_loss for design in designs))
+        self.totals.setText(" · ".join(map(self._context.text, _totals(designs))))
+        self.source.setText(self._context.text(source_text(project) or ""))
+        self.source.setVisible(project.estate is not None)
+        for button in (self.edit_vms, self.update_vms):
+            button.setEnabled(any(design.nodes for design in designs))
+        self._no_sites.setHidden(any(design.sites for design in designs))
+        self.networks.show_designs(designs)
+        self._network_fold.setVisible(any(design.networks for design in designs))
+        self._show_differences(designs)
+
+    def _show_differences(self, designs: Sequence[Design]) -> None:
+        """Show each below its field, and those without a field below the networks."""
+        rest = list(differences(self._controller.project.designs))
+        for editor in self.editors.values():
+            keys = {(editor.field.fact.id, key) for design in designs for key in editor.field.values(design)}
+            own = [difference for difference in rest if (difference.fact, difference.key) in keys]
+            rest = [difference for difference in rest if difference not in own]
+            editor.note.show_differences(own, designs)
+            if own:
+                self._rare_fold.open_around(editor)
+        self.vm_note.show_differences([difference for difference in rest if difference.fact == VMS], designs)
+        self.other_note.show_differences([difference for difference in rest if difference.fact != VMS], designs)
+
+
+def _totals(designs: Sequence[Design]) -> tuple[Message, ...]:
+    design = next((design for design in designs if design.vms), None)
+    if design is None:
+        return (msg("No VMs yet"),)
+    vms = [vm for vm in design.vms if vm.is_vm]
+    return (
+        msg_n("{n} VM", "{n} VMs", len(vms)),
+        msg_n("{n} vCPU", "{n} vCPUs", sum(vm.vcpus for vm in vms)),
+        msg("{size} of memory", size=size_text(sum(memory_size_mib(vm.memory) for vm in vms))),
+        msg("{size} of disks", size=size_text(round(sum(write_load(design).disks_gib.values()) * MIB_PER_GIB))),
+    )
