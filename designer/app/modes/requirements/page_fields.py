@@ -90,7 +90,7 @@ def _site(key: str) -> PageField:
 _PLACES = {
     "primary": msg("Primary site"),
     "secondary": msg("Secondary site"),
-    "witness": msg("Third site"),
+    "third": msg("Third site"),
     "primary-rack": msg("First rack"),
     "secondary-rack": msg("Second rack"),
 }
@@ -128,7 +128,7 @@ TARGETS: Section = (
 )
 SITES: Section = (
     (_site("primary"), _site("secondary"), PageField(table.DISTANCE, quantity=q.DISTANCE)),
-    (PageField(table.SITE_PLACE, key="primary"), PageField(table.SITE_PLACE, key="secondary"), _site("witness")),
+    (PageField(table.SITE_PLACE, key="primary"), PageField(table.SITE_PLACE, key="secondary"), _site("third")),
     (_site("primary-rack"), _site("secondary-rack")),
 )
 NAMES: Section = (
