@@ -79,6 +79,7 @@ KEYS = {
     "Ctrl+Home": "view.actual_size",
     "Ctrl+1": "view.fit",
     "Ctrl+2": "view.fit_selection",
+    "Ctrl+Shift+I": "mode.requirements",
     "Ctrl+Shift+D": "mode.design",
     "Ctrl+Shift+K": "mode.compare",
     "Ctrl+Shift+R": "mode.simulate",

@@ -192,7 +192,6 @@ def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, work
         (count, (STORAGE_REPLICA,)) for count in (4, 6, 6)
     ]
     controller.run(RemoveElements(controller.design_id, (controller.design.vms[0].id,)))
-    window.actions_set.trigger("variant.workload")
     assert [len(design.vms) for design in controller.project.designs] == [3, 3, 3]
 
 

@@ -109,8 +109,7 @@ class VariantHandlers(WindowPart):
         """Open the new cluster wizard for another variant."""
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
-        self._dialog = NewClusterDialog(self._context, self._window)
-        self._dialog.names.hide()
+        self._dialog = NewClusterDialog(self._context, self._window, self._controller)
         self._dialog.accepted.connect(self._add)
         self._dialog.open()
 
@@ -224,15 +223,11 @@ class VariantHandlers(WindowPart):
         self._controller.run(RemoveDesign(self._controller.design_id))
 
     def _add(self) -> None:
-        from designer.app.dialogs.variants.new_variant import as_one_step  # noqa: PLC0415 - loads the report
-
         dialog, self._dialog = self._dialog, None
         if dialog is None:
             return
-        first, *others = dialog.blueprints()
-        adding = AddDesign(first, instead_of=self._controller.design_id)
-        new_id = adding.new_id(self._controller.project)
-        if self._controller.run(as_one_step((adding, *map(AddDesign, others)))):
+        new_id = AddDesign(dialog.blueprints()[0]).new_id(self._controller.project)
+        if self._controller.run(dialog.addition()):
             self._controller.show_design(new_id)
 
     def _add_and_show(self, command: AddEmptyDesign | DuplicateDesign) -> None:

@@ -7,8 +7,10 @@ from PySide6.QtWidgets import QWidget
 from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
 from designer.app.dialogs.variants.name_fields import NameFields
+from designer.app.dialogs.variants.new_variant import as_one_step
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
+from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
@@ -16,6 +18,9 @@ from designer.app.widgets.parts import PADDING, secondary_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
+from designer.editing.commands.variants import AddDesign
+from designer.editing.layout.spacing import kept_apart
+from designer.editing.undo.macro import PrecomputedCommand
 from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
@@ -25,9 +30,11 @@ from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, 
 from designer.planning.labels import distinguished, joined_labels
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
+from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
+from designer.requirements.table import DISTANCE
 from designer.storage.lookup import kind_for
 from designer.topology.carriers import is_on_routes
 
@@ -38,16 +45,26 @@ _CLASSIC = Blueprint(primary=2, secondary=1)
 
 
 class NewClusterDialog(PreviewDialog):
-    """Edits the blueprints; the preview updates on every change. Memory and links left at 0 are sized automatically."""
+    """Edits the blueprints; the preview updates on every change. Memory and links left at 0 are sized automatically.
 
-    def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
+    With a ``controller`` it adds variants to that project, and does not ask for the facts that the project has.
+    """
+
+    def __init__(
+        self, context: AppContext, parent: QWidget | None = None, controller: DocumentController | None = None
+    ) -> None:
         super().__init__(context, msg("New cluster wizard"), msg_in("action", "Create"), parent)
         self.setObjectName("generateDialog")
         self._is_filling = False
+        self._controller = controller
+        designs = (controller.design, *controller.project.designs) if controller and controller.design else ()
+        self._known_vms = next((len(design.vms) for design in designs if design.vms), 0)
+        self._known_km = next((km for design in designs for km in DISTANCE.read(design).values()), None)
         self._build_form()
         self.names = NameFields(context)
         self.names.changed.connect(self._update)
         self.right.insertWidget(0, self.names)
+        self.names.setHidden(controller is not None)
         self._build_overrides()
         tip = msg("Fills in a 2+1 cluster with EMC arrays and a LUN for each VM")
         self.classic = secondary_button(
@@ -69,6 +86,22 @@ class NewClusterDialog(PreviewDialog):
         customer = self.names.customer_name
         name = customer or joined_labels(designs)
         return new_project(name, self._context.wording, designs, customer)
+
+    def addition(self) -> PrecomputedCommand:
+        """Return the command that adds the variants, sized for the project's facts except where a size is entered."""
+        assert self._controller is not None
+        before, (first, *others) = self._controller.project, self.blueprints()
+        adding = as_one_step((AddDesign(first, instead_of=self._controller.design_id), *map(AddDesign, others)))
+        after, node_size = self._controller.revised(adding).project, self.node_size.currentIndex()
+        entered = {
+            SizedPart.CPU: node_size,
+            SizedPart.MEMORY: node_size or self.node_memory.value() or self.secondary_memory.value(),
+            SizedPart.LINKS: self.link.value() or self.migration.value(),
+        }
+        for design in _added(before, after):
+            resized = sized(design, [part for part in SizedPart if not entered.get(part)])
+            after = after.with_design(kept_apart(design, resized))
+        return PrecomputedCommand(adding, before, after)
 
     def show_classic(self) -> None:
         """Fill in the 2008 R2 cluster, with its own link speeds."""
@@ -96,6 +129,10 @@ class NewClusterDialog(PreviewDialog):
             msg("VM mix"), (*((mix.id, mix.label) for mix in VM_MIXES), ("", msg("All the same size")))
         )
         self.vm_memory = form.decimal(msg("Memory per VM"), 0.5, _MAX_GIB, "GiB")
+        form.offer(form.note(msg("The VMs are those of the project."), is_wide=True), applies=bool(self._known_vms))
+        form.offer(self.distance, applies=self._known_km is None)
+        for field in (self.vms, self.mix):
+            form.offer(field, applies=not self._known_vms)
         self.spread = form.flag(msg("Run VMs at both sites"))
         form.heading(msg("Storage"))
         self.storage = StorageFields(form, unset=msg("EMC arrays of this version"))
@@ -132,8 +169,8 @@ class NewClusterDialog(PreviewDialog):
         choose(self.node_size, "")
         choose(self.mix, "" if blueprint.mix is None else blueprint.mix.id)
         choose(self.policy, blueprint.policy.value)
-        self.distance.setValue(blueprint.distance_km)
-        self.vms.setValue(blueprint.vms)
+        self.distance.setValue(blueprint.distance_km if self._known_km is None else self._known_km)
+        self.vms.setValue(self._known_vms or blueprint.vms)
         self.vm_memory.setValue(blueprint.vm_memory_mib / MIB_PER_GIB)
         self.spread.setChecked(blueprint.spread)
         self.unconfigured.setChecked(blueprint.unconfigured)
@@ -152,7 +189,7 @@ class NewClusterDialog(PreviewDialog):
         form.fill(self.witness, places, fallback=WitnessPlace.THIRD.value)
         sizes = ((repr(size), size.label) for size in node_sizes(era))
         form.fill(self.node_size, (("", msg("Sized for the VMs")), *sizes))
-        form.offer(self.vm_memory, applies=not self.mix.currentData())
+        form.offer(self.vm_memory, applies=not (self._known_vms or self.mix.currentData()))
         form.offer(self.spread, applies=product is None or kind_for(product).is_protected)
         for field in (self.policy, self.unconfigured):
             form.offer(field, applies=product is None or kind_for(product).needs_enabler)
@@ -170,6 +207,8 @@ class NewClusterDialog(PreviewDialog):
         for blueprint in blueprints:
             if not blueprint.is_stretched:
                 check_fit(blueprint)
+        if self._controller is not None:
+            return _added(self._controller.project, self.addition().after)
         return distinguished([build(blueprint) for blueprint in blueprints], self._context.wording)
 
     def _advised(self, variant: Variant) -> Blueprint:
@@ -239,6 +278,11 @@ class NewClusterDialog(PreviewDialog):
             if not field.value() and text != field.specialValueText():  # setting it rewrites what is being typed
                 field.setSpecialValueText(text)
         self.show_result(self.names.applied_to(designs[0]), map(variant_facts, designs))
+
+
+def _added(before: Project, after: Project) -> tuple[Design, ...]:
+    known = {design.id for design in before.designs}
+    return tuple(design for design in after.designs if design.id not in known)
 
 
 def _mib(gib: float) -> int:

@@ -250,10 +250,10 @@ def test_the_summary_leads_to_the_targets(open_window: Show, project: Project) -
     assert window.each.guide.summary.buttons["targets"].text().endswith("(defaults)")
     QTest.mouseClick(window.each.guide.summary.buttons["targets"], Qt.MouseButton.LeftButton)
 
-    dialog = window.findChild(TargetsDialog)
-    dialog.fields["quorum.automatic_failover_wanted"].click()
-    QTest.keyClicks(dialog.fields["targets.site_recovery_s"], "30 min")
-    dialog.ok.click()
+    editors = window.pages.currentWidget().editors
+    editors["automatic-site-recovery"].input.click()
+    QTest.keyClicks(editors["site-rto"].input, "30 min")
+    QTest.keyClick(editors["site-rto"].input, Qt.Key.Key_Return)
     window.each.guide.summary.show_design(window.each.guide._controller.design)
 
     lines = window.each.guide.summary.buttons["targets"].text().splitlines()

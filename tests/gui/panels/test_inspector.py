@@ -270,13 +270,6 @@ def test_the_origin_says_typed_default_or_computed(inspector: Inspector, control
     assert inspector.row("memory_mib").origin == "entered"
 
 
-def test_no_data_loss_is_shown_in_seconds(inspector: Inspector, controller: DocumentController) -> None:
-    controller.select(())
-    type_into(line(inspector, "targets.data_loss_s"), "0")
-
-    assert line(inspector, "targets.data_loss_s").text() == "0\u00a0s"
-
-
 def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
     type_into(line(inspector, "memory_mib"), "64 GiB")

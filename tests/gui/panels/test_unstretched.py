@@ -68,20 +68,7 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
     window, controller = open_window(Project(designs=(replicated(),))), workspace.controller
     summary = window.each.guide.summary
     qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "12 of 12 VMs")
-    rate, interval = (summary.replica.rows[path] for path in ("change_percent", "replica.interval_s"))
-    assert summary.replica.rows["replica.change_percent"].isHidden()
-    assert rate.editor.placeholderText() == "measured, else 5\u00a0%"
-
-    interval.editor.activated.emit(0)
-    for text in ("0", "2.5"):
-        rate.editor.selectAll()
-        QTest.keyClicks(rate.editor, text)
-        QTest.keyClick(rate.editor, Qt.Key.Key_Return)
-        assert rate.refusal.isHidden() is (text != "0")
-    assert (controller.design.replica.interval_s, controller.design.cluster.change_percent) == (30, 2.5)
-
-    controller.undo()
-    qtbot.waitUntil(lambda: not rate.editor.text())
+    summary.replica.rows["replica.interval_s"].editor.activated.emit(0)
     assert controller.design.replica.interval_s == 30
 
     summary.buttons["replicated"].click()

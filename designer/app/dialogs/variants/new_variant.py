@@ -88,7 +88,7 @@ class NewVariantDialog(PreviewDialog):
     def _update(self) -> None:
         project = self._controller.project
         try:
-            added = self._command().apply(project).designs[len(project.designs) :]
+            added = self._controller.revised(self._command()).project.designs[len(project.designs) :]
         except DesignerError as error:
             self.show_refusal(error)
         else:

@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
@@ -23,7 +23,6 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
-from designer.requirements.commands import ApplyWorkloadToAll
 from designer.requirements.differences import differences
 
 _POINTS, _PRESENTED_POINTS = 9.75, 12.0
@@ -123,13 +122,9 @@ class RecommendationCard(QWidget):
         designs = [column.design for column in comparison.columns]
         if differences(designs):
             self._add(msg("The variants' requirements differ."), Role.PENDING)
-            source = self._controller.design
-            if source is not None and source.vms:
-                apply = self._link(
-                    msg("Use the VMs of {label} in all", label=self._elided(source.label)), "applyWorkload"
-                )
-                apply.clicked.connect(lambda _checked: self._controller.run(ApplyWorkloadToAll(source.id)))
-                self._texts.addWidget(apply, 0, Qt.AlignmentFlag.AlignLeft)
+            link = self._link(msg("Open Requirements"), "openRequirements")
+            link.clicked.connect(lambda _checked: self._controller.set_mode(Mode.REQUIREMENTS))
+            self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
         self._add(recommendation.deciding)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)

@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.formatting.quantities import MEMORY, SPACE
 from designer.app.layouts import STRETCH, Part, column, gap, grid, grows, row, scroll_area
 from designer.app.modes.requirements import page_fields
 from designer.app.modes.requirements.difference_note import DifferenceNote
@@ -26,8 +27,7 @@ from designer.app.widgets.parts import (
     separator,
     styled_label,
 )
-from designer.base.texts import Message, msg, msg_n
-from designer.base.units import MIB_PER_GIB, size_text
+from designer.base.texts import Message, Translator, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.write_load import write_load
@@ -115,7 +115,7 @@ class RequirementsPage(QWidget):
             editor.show_first_of(designs)
         for fact in (SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY):
             self.editors[fact.id].setEnabled(any(design.cluster.targets.covers_site_loss for design in designs))
-        self.totals.setText(" · ".join(map(self._context.text, _totals(designs))))
+        self.totals.setText(" · ".join(map(self._context.text, _totals(designs, self._context.translator))))
         self.source.setText(self._context.text(source_text(project) or ""))
         self.source.setVisible(project.estate is not None)
         for button in (self.edit_vms, self.update_vms):
@@ -139,7 +139,7 @@ class RequirementsPage(QWidget):
         self.other_note.show_differences([difference for difference in rest if difference.fact != VMS], designs)
 
 
-def _totals(designs: Sequence[Design]) -> tuple[Message, ...]:
+def _totals(designs: Sequence[Design], words: Translator) -> tuple[Message, ...]:
     design = next((design for design in designs if design.vms), None)
     if design is None:
         return (msg("No VMs yet"),)
@@ -147,6 +147,6 @@ def _totals(designs: Sequence[Design]) -> tuple[Message, ...]:
     return (
         msg_n("{n} VM", "{n} VMs", len(vms)),
         msg_n("{n} vCPU", "{n} vCPUs", sum(vm.vcpus for vm in vms)),
-        msg("{size} of memory", size=size_text(sum(memory_size_mib(vm.memory) for vm in vms))),
-        msg("{size} of disks", size=size_text(round(sum(write_load(design).disks_gib.values()) * MIB_PER_GIB))),
+        msg("{size} of memory", size=MEMORY.rounded(sum(memory_size_mib(vm.memory) for vm in vms), words)),
+        msg("{size} of disks", size=SPACE.rounded(sum(write_load(design).disks_gib.values()), words)),
     )

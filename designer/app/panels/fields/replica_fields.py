@@ -27,22 +27,9 @@ VM_FIELDS = (
     FieldSpec("replica_history_h", EditorKind.CHOICE, is_optional=True, entries=_HISTORIES, unset=_FOLLOWS),
 )
 VM_PATHS = tuple(spec.path for spec in VM_FIELDS)
-CHANGE_RATES = tuple(
-    FieldSpec(
-        path,
-        EditorKind.QUANTITY,
-        q.FINE_PERCENT,
-        brief=msg("Change rate"),
-        is_optional=True,
-        unset=msg("measured, else {percent}", percent=percent_text(USUAL_CHANGE_PERCENT)),
-    )
-    for path in ("change_percent", "replica.change_percent")
-)
-"""Only one is shown: the second while it holds the value of an older file."""
 MAIN_SETTINGS = (
     FieldSpec("replica.interval_s", EditorKind.CHOICE, q.SECONDS, brief=msg("Interval"), entries=_INTERVALS),
     FieldSpec("replica.history_h", EditorKind.CHOICE, brief=msg("History"), entries=_HISTORIES),
-    *CHANGE_RATES,
     FieldSpec(
         "replica.changes_addresses",
         EditorKind.CHOICE,
@@ -56,7 +43,7 @@ SETTINGS = SectionSpec(
     msg("Hyper-V Replica"),
     (
         FieldSpec("replica.standby_name", EditorKind.TEXT),
-        *(spec for spec in MAIN_SETTINGS if spec is not CHANGE_RATES[0]),
+        *MAIN_SETTINGS,
         FieldSpec("replica.authentication", EditorKind.CHOICE, choices=ReplicaAuthentication),
         FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO),
         FieldSpec("replica.failover_ms", EditorKind.QUANTITY, q.DURATION),
@@ -74,9 +61,8 @@ _STRETCHED_SETTINGS = frozenset(
 
 
 def unused_settings(design: Design) -> frozenset[str]:
-    """Return the paths of the settings that only a stretched cluster has, and of the hidden change rate."""
-    hidden = "change_percent" if design.replica and design.replica.change_percent else "replica.change_percent"
-    return frozenset({hidden, *(_STRETCHED_SETTINGS if is_unstretched(design) else ())})
+    """Return the paths of the settings that only a stretched cluster has."""
+    return _STRETCHED_SETTINGS if is_unstretched(design) else frozenset()
 
 
 def unused_fields(design: Design, element: Element) -> frozenset[str]:

@@ -22,7 +22,7 @@ _SCHEDULE_ROWS = 2
 
 
 class ReplicaRows(QObject):
-    """Adds the inspector's editors to a form, with their labels beside them. Typing counts once it ends."""
+    """Adds the inspector's editors to a form, with their labels beside them."""
 
     def __init__(self, controller: DocumentController, context: AppContext, form: QFormLayout) -> None:
         super().__init__(form)
@@ -51,7 +51,7 @@ class ReplicaRows(QObject):
         self.exceptions.setText(self._context.text(note) if others else "")
         self._form.setRowVisible(self.exceptions, others > 0)
         for path, row in self.rows.items():
-            self._form.setRowVisible(row, design.replica is not None and path not in unused_settings(design))
+            self._form.setRowVisible(row, design.replica is not None)
             if design.replica is None:
                 row.discard_input()
             else:
@@ -59,8 +59,6 @@ class ReplicaRows(QObject):
 
     def _commit(self, path: str, value: object) -> None:
         row = self.rows[path]
-        if row.is_being_typed:
-            return
         self._controller.break_merging()
         try:
             self._controller.attempt(SetClusterSetting(self._controller.design_id, path, value))

@@ -12,7 +12,6 @@ from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
-from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.widgets.fact_table import FactCell, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
@@ -23,6 +22,7 @@ from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.model.project_data.register import Option
 from designer.planning.blueprint import Blueprint
+from designer.requirements.commands import SetFact
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
 
@@ -299,10 +299,8 @@ def test_what_speaks_for_and_against_is_never_cut_off(qtbot, page, context):
 @pytest.mark.quick
 def test_a_promise_is_typed_once_and_each_variant_says_whether_it_keeps_it(qtbot, page, controller):
     """A planned move pauses a VM for 8.8 s; the loss of a site waits for a person in every variant."""
-    dialog = TargetsDialog(controller, page._context, "two-plus-one", page)
-    for path, typed in (("targets.blackout_ms", "10 s"), ("targets.site_recovery_s", "10 min")):
-        qtbot.keyClicks(dialog.fields[path], typed)
-    dialog.ok.click()
+    controller.run(SetFact("two-plus-one", "blackout", 10_000))
+    controller.run(SetFact("two-plus-one", "site-rto", 600))
     page.refresh()
 
     assert {design.cluster.targets.blackout_ms for design in controller.project.designs} == {10_000}

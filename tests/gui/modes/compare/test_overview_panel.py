@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QScrollArea
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
-from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.services.context import build_context
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
+from designer.requirements.commands import SetFact
 from tests.support.blueprints import built
 from tests.support.shipped import sample_project
 
@@ -60,13 +60,12 @@ def painted_lines(page):
 
 
 @pytest.mark.quick
-def test_the_targets_stand_above_the_table_and_one_click_opens_their_dialog(page):
+def test_the_targets_stand_above_the_table_and_one_click_leads_to_requirements(page, controller):
     assert page.overview.targets.text().endswith("(defaults)")
 
     page.overview.change.click()
-    dialog = page.findChild(TargetsDialog)
-    dialog.fields["targets.site_recovery_s"].setText("2 h")
-    dialog.ok.click()
+    assert controller.mode == "requirements"
+    controller.run(SetFact(controller.design_id, "site-rto", 7200))
     page.refresh()
 
     assert "RTO 2\u00a0h" in page.overview.targets.text()

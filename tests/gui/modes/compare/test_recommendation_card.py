@@ -77,7 +77,7 @@ def test_a_risk_opens_in_simulate(open_window, workspace):
         played.append(window.pages.simulate.facts.timeline)
 
 
-def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_makes_them_equal(qtbot, context):
+def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_leads_to_requirements(qtbot, context):
     project = Project(designs=(build(Blueprint(2, 1, vms=3)), SMALL))
     controller = DocumentController(project)
     card = RecommendationCard(controller, context)
@@ -85,5 +85,5 @@ def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_makes_them_eq
     card.show_comparison(compare(project))
 
     assert "requirements differ" in card.texts()[0]
-    card.findChild(QPushButton, "applyWorkload").click()
-    assert [len(design.vms) for design in controller.project.designs] == [3, 3]
+    card.findChild(QPushButton, "openRequirements").click()
+    assert controller.mode == "requirements"

@@ -1,0 +1,183 @@
+"""The Requirements page states each fact once for all variants."""
+
+import pytest
+from designer.app.modes.requirements.fit_cards import FitCards
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+
+from designer.app.dialogs.new_cluster import NewClusterDialog
+from designer.app.document.document_controller import Mode
+from designer.app.modes.requirements.requirements_page import RequirementsPage
+from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.project import Project
+from designer.model.write_load import write_load
+from designer.persistence.files import load
+from designer.planning.blueprint import Blueprint, build
+from designer.requirements.differences import differences
+
+
+def pair(**second) -> Project:
+    usual = {"vms": 2, "distance_km": 30}
+    return Project(designs=(build(Blueprint(1, 1, **usual)), build(Blueprint(2, 1, **usual | second))))
+
+
+@pytest.fixture
+def project():
+    return pair()
+
+
+@pytest.fixture
+def page(qtbot, controller, context, monkeypatch):
+    monkeypatch.setattr(FitCards, "_update", lambda _cards: None)  # they have their own tests
+    page = RequirementsPage(controller, context)
+    qtbot.addWidget(page)
+    page.resize(1366, 660)
+    with qtbot.waitActive(page):
+        page.show()
+    return page
+
+
+def enter(page, name, text, end=Qt.Key.Key_Return):
+    page.focus_field(name)
+    editor = page.editors[name]
+    editor.input.selectAll()
+    QTest.keyClicks(editor.input, text)
+    if end:
+        QTest.keyClick(editor.input, end)
+    return editor
+
+
+def paste(page, text):
+    QGuiApplication.clipboard().setText(text)
+    QTest.keyClick(page.networks, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "read", "value"),
+    [
+        ("growth", "30", lambda design: design.cluster.requirements.workload_growth_percent, 30),
+        ("writes", "40", lambda design: write_load(design).whole.average_mib_s, 40),
+        ("distance", "60 km", lambda design: design.network_links[0].distance_km, 60),
+        ("site-name:secondary", "Brno", lambda design: design.name_of("site-s"), "Brno"),
+        ("host-name:primary", "PRG-HV01", lambda design: design.name_of("p1"), "PRG-HV01"),
+        ("domain", "corp.example", lambda design: design.cluster.requirements.domain, "corp.example"),
+        ("change-rate", "2.5", lambda design: design.cluster.change_percent, 2.5),
+        ("blackout", "2 s", lambda design: design.cluster.targets.blackout_ms, 2000),
+    ],
+)
+def test_one_typed_value_reaches_all_variants_in_one_step(page, controller, name, text, read, value):
+    before = controller.project
+    assert enter(page, name, text).input.hasFocus()
+    assert [read(design) for design in controller.project.designs] == [value, value]
+    controller.undo()
+    assert controller.project == before
+
+
+def test_each_case_has_its_own_targets_and_tab_goes_on(page, controller):
+    enter(page, "rto", "15 min", Qt.Key.Key_Tab)
+    assert page.editors["site-rto"].input.hasFocus()
+    assert enter(page, "site-rpo", "0").input.text() == "0\u00a0s"
+    page.editors["automatic-site-recovery"].input.click()
+
+    cluster = controller.project.designs[1].cluster
+    assert cluster.recovery_targets(FailureCase.COMPONENT) == RecoveryTargets(900, None, is_automatic=True)
+    assert cluster.recovery_targets(FailureCase.SITE) == RecoveryTargets(None, 0, is_automatic=False)
+
+
+def test_typing_an_assumed_value_confirms_it(page):
+    for name in ("headroom", "writes", "peak-writes"):
+        assert page.editors[name].mark.text() == "assumed"
+        assert not enter(page, name, "10").mark.text()
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "said"), [("rto", "soon", "5\u00a0min"), ("headroom", "95", "90"), ("dns-servers", "10.1", "IP")]
+)
+def test_refused_text_stays_with_its_reason_until_escape(page, controller, name, text, said):
+    before, editor = controller.project, enter(page, name, text)
+    assert controller.project is before
+    enter(page, "growth", "5")
+    assert editor.input.text() == text
+    assert said in editor.error.text()
+
+    QTest.keyClick(editor.input, Qt.Key.Key_Escape)
+    assert editor.error.isHidden()
+
+
+def test_a_variant_that_differs_is_named_and_follows_on_request(page, controller):
+    controller.adopt(pair(distance_km=200), None)
+    note = enter(page, "distance", "60").note
+    assert "2+1: 200\u00a0km" in note.text()
+
+    note.linkActivated.emit("0")
+    assert controller.project.designs[1].network_links[0].distance_km == 60
+    assert note.isHidden()
+
+
+@pytest.mark.parametrize(("link", "count"), [("0", 2), ("1", 5)])
+def test_the_user_chooses_whose_vms_win_and_is_told_the_effect(page, controller, link, count):
+    controller.adopt(pair(vms=5), None)
+    assert "1+1 in all (deletes 3 VMs)" in page.vm_note.text()
+    assert "2+1 in all (adds 3 VMs)" in page.vm_note.text()
+
+    page.vm_note.linkActivated.emit(link)
+    assert [len(design.vms) for design in controller.project.designs] == [count, count]
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "110\t10.1.0.0/24\t10.1.0.1",
+        "Printers\t9\n{name}\t110\t10.1.0.0/24\t10.1.0.1",
+        "Network\tGateway\tSubnet\tVLAN\r\n{name}\t10.1.0.1\t10.1.0.0/24\t110\r\n",
+    ],
+)
+def test_pasted_vlans_reach_all_variants_in_one_step(page, controller, project, sheet):
+    paste(page, sheet.format(name=controller.design.networks[0].name))
+
+    for network in (design.networks[0] for design in controller.project.designs):
+        assert (network.vlan, network.subnet, network.gateway_address) == (110, "10.1.0.0/24", "10.1.0.1")
+    controller.undo()
+    assert controller.project == project
+
+
+@pytest.mark.parametrize("sheet", ["110\n9999", "110\t10.1"])
+def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sheet):
+    with qtbot.waitSignal(controller.noticed):
+        paste(page, sheet)
+    assert controller.project == project
+
+
+def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, context):
+    controller.adopt(Project(), None)
+    enter(page, "growth", "35")
+    controller.run(NewClusterDialog(context, page, controller).addition())
+
+    assert [design.cluster.requirements.workload_growth_percent for design in controller.project.designs] == [35]
+
+
+def test_the_wizard_takes_the_facts_of_the_project_and_sizes_for_them(page, controller, context):
+    controller.adopt(Project(designs=pair(vm_memory_mib=400 * 1024).designs[1:]), None)
+    wizard = NewClusterDialog(context, page, controller)
+    assert wizard.vms.isHidden()
+    assert wizard.distance.isHidden()
+
+    controller.run(wizard.addition())
+    assert not differences(controller.project.designs)
+    assert min(node.memory_mib for node in controller.project.designs[1].nodes) > 400 * 1024
+
+
+def test_search_finds_a_field_and_saving_takes_what_is_being_typed(open_window, workspace, project, tmp_path):
+    window, path = open_window(project), tmp_path / "facts.geocluster"
+    workspace.controller.saved_as(path)
+    assert not window.pages.has("requirements")
+
+    next(entry for entry in window.search.finder.entries() if entry.text == "Domain").run()
+    QTest.keyClicks(window.focusWidget(), "corp.example")
+    window.actions_set.trigger("file.save")
+    assert load(path).designs[1].cluster.requirements.domain == "corp.example"
+
+    window.pages.requirements.edit_vms.click()
+    assert workspace.controller.mode is Mode.DESIGN
+    assert window.each.tables.isVisible()
