@@ -1,13 +1,13 @@
 """The Requirements page states each fact once for all variants."""
 
 import pytest
-from designer.app.modes.requirements.fit_cards import FitCards
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
+from designer.app.modes.requirements.fit_cards import FitCards
 from designer.app.modes.requirements.requirements_page import RequirementsPage
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.project import Project

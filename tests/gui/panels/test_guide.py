@@ -13,7 +13,6 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.panels.guide.failure_cards import FailureCards
-from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.context import build_context
 from designer.app.services.preferences import Preferences

@@ -1,7 +1,6 @@
 """The Design mode with a single site and with Hyper-V Replica."""
 
 import pytest
-from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 

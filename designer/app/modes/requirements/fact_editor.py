@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QFocusEvent, QMouseEvent
 from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -35,7 +37,7 @@ class FactEditor(QWidget):
         self.source: Design | None = None
         self._value: object = None
         label = context.text(field.label or field.fact.title)
-        self.input = QCheckBox(label) if field.is_flag else CommitLine()
+        self.input = QCheckBox(label) if field.is_flag else _ReplacedLine()
         named(self.input, f"fact:{field.name}", context.text(field.title))
         self.mark, self.error = styled_label(role="faint"), styled_label(role="error", wrap=True)
         self.note = DifferenceNote(controller, context, is_titled=False)
@@ -127,3 +129,19 @@ class FactEditor(QWidget):
         if reason or self.error.text():
             show_or_hide(self.error, self._context.text(reason))
             restyle(self.input, "refused", bool(reason))
+
+
+class _ReplacedLine(CommitLine):
+    """The first click selects the value, so that typing replaces it."""
+
+    _is_first_click = False
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        super().focusInEvent(event)
+        self._is_first_click = event.reason() is Qt.FocusReason.MouseFocusReason
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        super().mouseReleaseEvent(event)
+        if self._is_first_click and not self.hasSelectedText():
+            self.selectAll()
+        self._is_first_click = False

@@ -41,7 +41,7 @@ class PageField:
 
     def is_assumed(self, design: Design) -> bool:
         key, value = next(iter(self.values(design).items()))
-        return bool(value) and self.fact.origin(design, key) is Origin.DEFAULT
+        return (self.is_flag or bool(value)) and self.fact.origin(design, key) is Origin.DEFAULT
 
     def text(self, value: object, words: Translator) -> str:
         if self.quantity and isinstance(value, int | float) and (value or self.fact is not table.DISTANCE):

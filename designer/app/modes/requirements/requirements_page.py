@@ -96,11 +96,11 @@ class RequirementsPage(QWidget):
         )
 
     def _section(self, title: Message, *parts: Part) -> tuple[Part, ...]:
-        return gap(UNIT), separator(self._context), section_head(self._context, title), *parts
+        return gap(2 * UNIT), separator(self._context), gap(UNIT), section_head(self._context, title), *parts
 
     def _grid(self, section: page_fields.Section, heads: Sequence[QWidget] = ()) -> QLayout:
         rows = ([self.editors[field.name] for field in fields] for fields in section)
-        return grid(heads, *rows, spacing=(2 * PADDING, 6), shares=(1, 1, 1))
+        return grid(heads, *rows, spacing=(2 * PADDING, 2 * UNIT), shares=(1, 1, 1))
 
     def _fold(self, title: Message, content: QLayout) -> Fold:
         fold = Fold(self._context, title, {}, lambda body: body.addLayout(content), parent=None)

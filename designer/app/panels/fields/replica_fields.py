@@ -3,14 +3,13 @@
 from designer.app.formatting import quantities as q
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.base.texts import msg, msg_n
-from designer.base.units import duration_text, microseconds, percent_text
+from designer.base.units import duration_text, microseconds
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.replica import INTERVALS_S, ReplicaAuthentication
 from designer.model.workload import VirtualMachine
-from designer.model.write_load import USUAL_CHANGE_PERCENT
 from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import clusters_of, is_single_host
 

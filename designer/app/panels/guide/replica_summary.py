@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QFormLayout
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.fields.field_table import value_at
-from designer.app.panels.fields.replica_fields import MAIN_SETTINGS, unused_settings
+from designer.app.panels.fields.replica_fields import MAIN_SETTINGS
 from designer.app.panels.properties.field_rows import ROWS
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, plain_label
