@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from designer.editing.support.naming import free_computer_name
 from designer.model.design import Design
+from designer.model.requirements import Origin
 from designer.planning.platforms import platform_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import Fact, Values
@@ -24,8 +25,8 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     """
     for fact in FACTS:
         own = fact.settled(design)
-        open_keys = {key: own[key] for key in own if not keeps_stated or fact.is_default(design, key, own[key])}
-        design = _inherited(fact, design, open_keys, [fact.settled(other) for other in others])
+        open_keys = {key: own[key] for key in own if not keeps_stated or fact.origin(design, key) is Origin.DEFAULT}
+        design = _inherited(fact, design, open_keys, [_handed_on(fact, other) for other in others])
     return design if keeps_stated and design.vms else _with_workload(design, others)
 
 
@@ -45,6 +46,12 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
     if was_rebuilt and len(before.vms) == len(design.vms):
         return VmEdit(design, before, ("guest_os",)).applied_to(design)
     return design
+
+
+def _handed_on(fact: Fact, design: Design) -> Values:
+    """An empty variant has nothing to say but what was stated for it."""
+    values = fact.settled(design)
+    return {key: values[key] for key in values if design.nodes or fact.origin(design, key) is not Origin.DEFAULT}
 
 
 def _inherited(fact: Fact, design: Design, new: Values, others: Sequence[Values]) -> Design:

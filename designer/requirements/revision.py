@@ -42,9 +42,7 @@ def revise(project: Project, command: Command, shown: str = "", continued: Revis
     ``continued``, as while a number is typed, reaches the variants that agreed before that one.
     """
     before, start = (continued.before, continued.alone) if continued else (project, project)
-    alone = command.apply(start)
-    if len(alone.designs) > 1:
-        alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
+    alone = _inheriting(start, command.apply(start), shown, keeps_stated=_brings_facts(command))
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
@@ -59,9 +57,12 @@ def _brings_facts(command: Command) -> bool:
 
 def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bool) -> Project:
     old = {design.id: design for design in before.designs}
-    known = sorted((design for design in after.designs if design.id in old), key=lambda design: design.id != shown)
-    for design in (design for design in after.designs if design is not old.get(design.id)):
+    latest = old | {design.id: design for design in after.designs if design.id in old}
+    known = sorted(latest.values(), key=lambda design: design.id != shown)
+    for design in after.designs:
         others = [other for other in known if other.id != design.id]
+        if design is old.get(design.id) or not others:
+            continue
         if design.id in old:
             changed = with_inherited_facts(old[design.id], design, others)
         else:

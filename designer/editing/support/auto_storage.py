@@ -72,9 +72,17 @@ def with_volumes(design: Design) -> Design:
     """Give each VM and role without a disk a volume, if there is storage."""
     if not design.arrays and not design.pools:
         return design
+    loads, waiting = volume_loads(design), list[VirtualMachine]()
     for vm in vms_without_volume(design):
-        design = with_volume_for(design, vm)
-    return design
+        site_id = design.node(vm.node).site
+        volume = shared_volume(design, site_id, loads) if vm.is_vm else None
+        if volume is None or not loads[volume.id] or _needs_another_volume(design, volume, site_id):
+            design = with_volume_for(_with_room_for(design, waiting), vm)
+            loads, waiting = volume_loads(design), []
+        else:  # stored together, since each update checks the whole design
+            waiting.append(vm.evolve(luns=(volume.id,)))
+            loads[volume.id] += 1
+    return _with_room_for(design, waiting)
 
 
 def vms_without_volume(design: Design) -> list[VirtualMachine]:
@@ -113,12 +121,20 @@ def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
         target = volume.r2 if volume.writable_array == volume.r1.array else volume.r1
         source = volume.r1 if target is volume.r2 else volume.r2
         design = with_element(design, volume.evolve(r1=target, r2=source, writable=None))
-    design = with_element(design, vm.evolve(luns=(volume.id,)))
-    usage = volume_usage(design).get(volume.id)
-    if usage is not None and usage.is_overfull:
-        size_gib = volume_size_gib(usage.used_gib, shared=volume.csv)
-        design = with_element(design, resized(design.lun(volume.id), size_gib))
-    logs = plan_for(product).missing_logs(design.luns, design.vms, design.by_id)
+    return _with_room_for(design, [vm.evolve(luns=(volume.id,))])
+
+
+def _with_room_for(design: Design, vms: Collection[VirtualMachine]) -> Design:
+    """Store the VMs, and grow those of their volumes that are then overfull."""
+    if not vms:
+        return design
+    design = with_element(design, *vms)
+    usages = volume_usage(design)
+    for volume in map(design.lun, {vm.luns[0] for vm in vms} & usages.keys()):
+        if usages[volume.id].is_overfull:
+            size_gib = volume_size_gib(usages[volume.id].used_gib, shared=volume.csv)
+            design = with_element(design, resized(volume, size_gib))
+    logs = plan_for(platform_of(design).product).missing_logs(design.luns, design.vms, design.by_id)
     return with_enough_drives(with_new(design, logs) if logs else design)
 
 
