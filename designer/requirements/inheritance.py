@@ -8,7 +8,7 @@ from designer.model.requirements import Origin
 from designer.planning.platforms import platform_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import Fact, Values
-from designer.requirements.table import FACTS, HOST_NAME
+from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
 
@@ -21,12 +21,16 @@ def is_rebuilt(before: Design, after: Design) -> bool:
 def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bool) -> Design:
     """Give a new variant the facts of the first of the ``others``, except where it agrees with any of them.
 
-    With ``keeps_stated``, as for an imported one, it also keeps its VMs and whatever is not a default.
+    With ``keeps_stated``, as for an imported one, it also keeps its VMs, its hosts, what it was sized for, and what it
+    alone states.
     """
     for fact in FACTS:
         own = fact.settled(design)
-        open_keys = {key: own[key] for key in own if not keeps_stated or fact.origin(design, key) is Origin.DEFAULT}
-        design = _inherited(fact, design, open_keys, [_handed_on(fact, other) for other in others])
+        kept = set(_stated(fact, design) if keeps_stated else ())
+        if fact not in {*SIZING, HOST_PEAK, HOST_NAME}:
+            kept.difference_update(*(_stated(fact, other) for other in others))
+        theirs = [fact.settled(other) if other.nodes else _stated(fact, other) for other in others]
+        design = _inherited(fact, design, {key: own[key] for key in own if key not in kept}, theirs)
     return design if keeps_stated and design.vms else _with_workload(design, others)
 
 
@@ -48,10 +52,8 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
     return design
 
 
-def _handed_on(fact: Fact, design: Design) -> Values:
-    """An empty variant has nothing to say but what was stated for it."""
-    values = fact.settled(design)
-    return {key: values[key] for key in values if design.nodes or fact.origin(design, key) is not Origin.DEFAULT}
+def _stated(fact: Fact, design: Design) -> Values:
+    return {key: value for key, value in fact.settled(design).items() if fact.origin(design, key) is Origin.STATED}
 
 
 def _inherited(fact: Fact, design: Design, new: Values, others: Sequence[Values]) -> Design:

@@ -73,12 +73,15 @@ class VmEdit:
     """What an edit of one design did to these ``fields`` of its VMs, and which VMs it added and removed."""
 
     def __init__(self, before: Design, after: Design, fields: Sequence[str] = VM_FACTS) -> None:
-        self._before, self._after, self._fields = before, after, fields
-        old, new = ({vm.id: vm for vm in side.vms if before.vms is not after.vms} for side in (before, after))
-        self._added = [vm for key, vm in new.items() if key not in old]
-        self._removed = [key for key in old if key not in new]
+        self._before, self._after = before, after
+        touched = [vm for vm in after.vms if before.by_id.get(vm.id) is not vm]
+        self._added = [vm for vm in touched if vm.id not in before.by_id]
+        self._removed = [vm for vm in before.vms if vm.id not in after.by_id]
         self._changed = [
-            (old[key], vm) for key, vm in new.items() if old.get(key, vm) is not vm and differs(old[key], vm)
+            (old, vm, names)
+            for vm in touched
+            if isinstance(old := before.find(vm.id), VirtualMachine)
+            and (names := [name for name in fields if getattr(old, name) != getattr(vm, name)])
         ]
         self._sets_volume_writes = "write_mib_s" in fields and _sets_volume_writes(before, after)
 
@@ -86,26 +89,34 @@ class VmEdit:
         """Repeat each change where the design agreed. A design with none of these VMs is about another workload."""
         if not (self._added or self._removed or self._changed or self._sets_volume_writes):
             return design
-        known = by_name(design.vms)
-        twins = {vm.id: known[key] for key, vm in by_name(self._before.vms).items() if key in known}
-        if not can_hold_vms(design) or (not twins and (known or self._before.vms)):
+        twins = _twins(self._before, design)
+        if not can_hold_vms(design) or (not twins and (design.vms or self._before.vms)):
             return design
         is_same_load = self._sets_volume_writes and _with_writes(design, self._before) == design
-        changed = [self._followed(twins[old.id], old, new) for old, new in self._changed if old.id in twins]
-        design = without(_with_changed(design, changed), tuple(twins[key].id for key in self._removed if key in twins))
+        changed = [_followed(twins[old.id], old, new, names) for old, new, names in self._changed if old.id in twins]
+        design = _with_changed(design, changed)
+        if gone := tuple(twins[vm.id].id for vm in self._removed if vm.id in twins):
+            design = without(design, gone)
         if self._added:
-            present = by_name(design.vms)
-            lacking = {vm.id for key, vm in by_name(self._after.vms).items() if key not in present}
-            design = with_new_vms(
-                design, [vm for vm in self._added if vm.id in lacking], self._after.groups, self._after
-            )
+            present = _twins(self._after, design)
+            lacking = [vm for vm in self._added if vm.id not in present]
+            design = with_new_vms(design, lacking, self._after.groups, self._after)
         return _with_writes(design, self._after) if is_same_load else design
 
-    def _followed(self, twin: VirtualMachine, old: VirtualMachine, new: VirtualMachine) -> VirtualMachine:
-        names = [name for name in self._fields if name != "memory" and getattr(twin, name) == getattr(old, name)]
-        if "memory" in self._fields:
-            twin = twin.evolve(memory=_followed_memory(twin.memory, old.memory, new.memory))
-        return twin.with_fields_of(new, names)
+
+def _twins(design: Design, other: Design) -> dict[str, VirtualMachine]:
+    """Map the ids of the design's VMs to the other's VMs of the same names. Usually both list them alike."""
+    if [vm.name for vm in design.vms] == [vm.name for vm in other.vms]:
+        return {vm.id: twin for vm, twin in zip(design.vms, other.vms, strict=True)}
+    theirs = by_name(other.vms)
+    return {vm.id: theirs[key] for key, vm in by_name(design.vms).items() if key in theirs}
+
+
+def _followed(twin: VirtualMachine, old: VirtualMachine, new: VirtualMachine, names: Sequence[str]) -> VirtualMachine:
+    followed = twin.with_fields_of(new, [name for name in names if getattr(twin, name) == getattr(old, name)])
+    if "memory" not in names:
+        return followed
+    return followed.evolve(memory=_followed_memory(twin.memory, old.memory, new.memory))
 
 
 def _followed_memory(own: VmMemory, old: VmMemory, new: VmMemory) -> VmMemory:
@@ -144,7 +155,5 @@ def _sets_volume_writes(before: Design, after: Design) -> bool:
 
 def _with_writes(design: Design, source: Design) -> Design:
     """Carry the writes over, if the source has all of the design's VMs."""
-    theirs, own = by_name(source.vms), by_name(design.vms)
-    if not own.keys() <= theirs.keys():
-        return design
-    return with_writes_of(design, source, {vm.id: theirs[key].id for key, vm in own.items()})
+    ids = {key: twin.id for key, twin in _twins(design, source).items()}
+    return with_writes_of(design, source, ids) if len(ids) == len(design.vms) else design
