@@ -6,9 +6,10 @@ from designer.editing.support.naming import free_computer_name
 from designer.model.design import Design
 from designer.model.requirements import Origin
 from designer.planning.platforms import platform_of
+from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import Fact, Values
-from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING
+from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
 
@@ -22,8 +23,9 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     """Give a new variant the facts of the first of the ``others``, except where it agrees with any of them.
 
     With ``keeps_stated``, as for an imported one, it also keeps its VMs, its hosts, what it was sized for, and what it
-    alone states.
+    alone states. Otherwise it is sized for what it inherits, except for servers that the user chose.
     """
+    made = design
     for fact in FACTS:
         own = fact.settled(design)
         kept = set(_stated(fact, design) if keeps_stated else ())
@@ -31,7 +33,13 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
             kept.difference_update(*(_stated(fact, other) for other in others))
         theirs = [fact.settled(other) if other.nodes else _stated(fact, other) for other in others]
         design = _inherited(fact, design, {key: own[key] for key in own if key not in kept}, theirs)
-    return design if keeps_stated and design.vms else _with_workload(design, others)
+    if keeps_stated and design.vms:
+        return design
+    design = _with_workload(design, others)
+    if keeps_stated or (design.vms, *_sizing_facts(design)) == (made.vms, *_sizing_facts(made)):
+        return design
+    chosen = {part for part in (SizedPart.MEMORY, SizedPart.CPU) if sized(made, {part}) != made}
+    return sized(design, ALL_PARTS - chosen)
 
 
 def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:
@@ -50,6 +58,10 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
     if was_rebuilt and len(before.vms) == len(design.vms):
         return VmEdit(design, before, ("guest_os",)).applied_to(design)
     return design
+
+
+def _sizing_facts(design: Design) -> list[Values]:
+    return [fact.read(design) for fact in (*SIZING, *TARGETS)]
 
 
 def _stated(fact: Fact, design: Design) -> Values:
