@@ -9,7 +9,7 @@ from math import ceil
 from typing import Literal
 
 from designer.base.texts import Message, msg
-from designer.inventory.current_state import summarise
+from designer.inventory.current_state import record_of, summarise
 from designer.inventory.default_sizes import with_warnings
 from designer.inventory.draft import ASSUMED_ERA, Draft, ImportOptions
 from designer.inventory.inventory import Host, Inventory
@@ -23,6 +23,7 @@ from designer.model.addresses import extract_addresses
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
+from designer.model.project_data.last_import import ImportAnswers
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -34,7 +35,7 @@ _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512
 
 
-def compose(estate: Inventory, wishes: ImportOptions, name: str) -> Draft:
+def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: ImportAnswers | None = None) -> Draft:
     """Build the draft. Raises ``InventoryUnreadable``, citing the file ``name``, if there are no hosts or VMs."""
     if not estate.hosts and not estate.machines:
         raise errors.empty(name)
@@ -43,7 +44,9 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str) -> Draft:
     draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
     draft = with_warnings(draft, part, wishes)
     origin = replace(estate.origin, server="") if wishes.pseudonyms else estate.origin
-    return replace(draft, origin=origin, estate=summarise(whole, part, draft, wishes, file=name))
+    last = None if wishes.pseudonyms else record_of(part, draft, wishes, answers or ImportAnswers())
+    summary = summarise(whole, part, draft, wishes, file=name).evolve(last_import=last)
+    return replace(draft, origin=origin, estate=summary)
 
 
 def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:

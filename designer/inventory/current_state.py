@@ -7,6 +7,8 @@ from collections.abc import Iterator, Sequence
 from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.names import sanitize_name
+from designer.inventory.node_mapping import NO_SITE
+from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.inventory.selection import clusters_of, hosts_of
 from designer.model.project_data.estate import Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.planning.blueprint import MAX_VMS
@@ -39,6 +41,31 @@ def summarise(whole: Inventory, part: Inventory, draft: Draft, options: ImportOp
         systems=tuple(Count(name=name, count=count) for name, count in systems.most_common()),
         left_out=tuple(group for group in _left_out(whole, part, draft, options) if group.vms),
     )
+
+
+def record_of(part: Inventory, draft: Draft, options: ImportOptions, answers: ImportAnswers) -> LastImport:
+    """Add what was taken to the ``answers`` on how the file was read."""
+    answers = answers.evolve(
+        clusters=options.clusters,
+        excluded=options.excluded,
+        guests=options.guests,
+        skipped_hosts=tuple(line.name for line in draft.skipped if line.reason == NO_SITE),
+        switched_off=options.switched_off,
+    )
+    return LastImport(answers=answers, vms=tuple(listed_in(part, draft)))
+
+
+def listed_in(part: Inventory, draft: Draft) -> Iterator[ListedVm]:
+    lines = (line for line in draft.lines if line.subject is Subject.VM)
+    for machine, line in zip(part.machines, lines, strict=False):
+        if line.element_id is not None:
+            yield ListedVm(
+                name=sanitize_name(machine.name, _MAX_NAME),
+                vm=line.element_id,
+                vcpus=machine.processors,
+                memory_mib=machine.memory_mib,
+                disk_mib=machine.disk_mib,
+            )
 
 
 def _positive(value: int) -> int | None:

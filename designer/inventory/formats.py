@@ -18,6 +18,7 @@ from designer.inventory.readers.accounting import account_for_export
 from designer.inventory.readers.host_names import with_matched_hosts
 from designer.inventory.readers.plain_lists import PlainList
 from designer.inventory.readers.size_columns import field_named_by
+from designer.model.project_data.last_import import ImportAnswers
 
 
 @record
@@ -27,9 +28,10 @@ class EstateReading:
     name: str
     estate: Inventory
     mapping: TableMapping = TableMapping()
+    answers: ImportAnswers = ImportAnswers()
 
     def drafted(self, wishes: ImportOptions) -> Draft:
-        return compose(self.estate, wishes, self.name)
+        return compose(self.estate, wishes, self.name, self.answers)
 
 
 def _tables(read: Callable[[Contents], Inventory]) -> Callable[[Contents], Reading]:
@@ -79,6 +81,9 @@ def read(
     for part in (contents, *contents.documents()):
         for candidate in wanted:
             reading = _read_as(candidate, part, choices, is_named=kind is not None)
+            if isinstance(reading, EstateReading):
+                answers = reading.answers.evolve(kind=str(kind or ""), encoding=contents.chosen_encoding or "")
+                reading = replace(reading, answers=answers)
             if reading is not None:
                 is_list = mapping_of(reading).is_adjustable
                 return (replace(candidate, product=_list_source(part)) if is_list else candidate), reading
@@ -117,7 +122,8 @@ def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_na
         listing.check_choices()
         if not listing.is_recognised:
             return None
-        return EstateReading(part.name, with_matched_hosts(listing.inventory(_list_source(part))), listing.mapping)
+        estate = with_matched_hosts(listing.inventory(_list_source(part)))
+        return EstateReading(part.name, estate, listing.mapping, listing.answers())
     check = candidate.accepts if is_named and candidate.accepts else candidate.recognises
     if not check(part):
         return None

@@ -17,6 +17,7 @@ from designer.model.site import SiteRole
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.resilience.cluster.admission import target_mib
 
+NO_SITE = msg("not at either site")
 _FILLED_FIELDS = (
     "processor", "processor_maker", "sockets", "cores_per_socket", "threads_per_core", "memory_mib", "adapter_mbit",
     "era",
@@ -108,7 +109,7 @@ def _lines(hosts: Iterable[Host], placement: HostPlacement, mapped: Iterable[Map
         if post := by_name.get(host.name):
             lines.append(replace(line, element_id=post.node_id, site=post.role))
         elif placement.roles[host.name] is None:
-            lines.append(replace(line, reason=msg("not at either site")))
+            lines.append(replace(line, reason=NO_SITE))
         else:
             reason = msg("exceeds the limit of {most} nodes per site", most=MAX_NODES_PER_SITE)
             lines.append(replace(line, reason=reason))

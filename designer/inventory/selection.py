@@ -65,7 +65,7 @@ def chosen(estate: Inventory, options: ImportOptions) -> Inventory:
     if not options.clusters and not options.excluded:
         return estate
     cluster, clusters = cluster_of(estate), _chosen_clusters(estate, options.clusters)
-    excluded, unmatched = _matching((machine.name for machine in estate.machines), options.excluded)
+    excluded, unmatched = matching((machine.name for machine in estate.machines), options.excluded)
     if unmatched is not None:
         raise DesignerError("inventory-vm-unknown", msg("No VM matches “{pattern}”.", pattern=unmatched))
     machines, skipped = [], []
@@ -87,7 +87,7 @@ def chosen(estate: Inventory, options: ImportOptions) -> Inventory:
 
 def _chosen_clusters(estate: Inventory, patterns: Sequence[str]) -> set[str]:
     names = [cluster.name for cluster in clusters_of(estate)]
-    clusters, unmatched = _matching(names, patterns or ("*",))
+    clusters, unmatched = matching(names, patterns or ("*",))
     if unmatched is None:
         return clusters
     known = tuple(filter(None, names))[:_MAX_LISTED]
@@ -99,16 +99,16 @@ def _chosen_clusters(estate: Inventory, patterns: Sequence[str]) -> set[str]:
     )
 
 
-def _matching(names: Iterable[str], patterns: Sequence[str]) -> tuple[set[str], str | None]:
+def matching(names: Iterable[str], patterns: Sequence[str]) -> tuple[set[str], str | None]:
     """Return the matching names and the first pattern without a match. An exact name is not read as a pattern."""
-    known, matched = set(names), set[str]()
+    known, matched, unmatched = set(names), set[str](), None
     for pattern in patterns:
         folded = pattern.casefold()
         hits = {pattern} if pattern in known else {name for name in known if fnmatchcase(name.casefold(), folded)}
-        if not hits:
-            return matched, pattern
+        if not hits and unmatched is None:
+            unmatched = pattern
         matched |= hits
-    return matched, None
+    return matched, unmatched
 
 
 def with_guests(estate: Inventory, options: ImportOptions) -> Inventory:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from operator import attrgetter
+from typing import Protocol, TypeVar
 
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
@@ -18,7 +19,15 @@ _facts_of = attrgetter(*VM_FACTS)
 VmKey = tuple[str, int]
 
 
-def by_name(vms: Iterable[VirtualMachine]) -> dict[VmKey, VirtualMachine]:
+class _Named(Protocol):
+    @property
+    def name(self) -> str: ...
+
+
+_Vm = TypeVar("_Vm", bound=_Named)
+
+
+def by_name(vms: Iterable[_Vm]) -> dict[VmKey, _Vm]:
     """Key the VMs by name, ignoring case; VMs of one name are numbered."""
     seen: dict[str, int] = {}
     keyed = {}

@@ -1,5 +1,7 @@
 """The command that adds an imported design to the project, whatever its source format."""
 
+from collections.abc import Iterable
+
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -41,19 +43,12 @@ class ImportDesign(BaseCommand):
             grown = with_variant(
                 grown, other.evolve(id=free_id(other.id, {variant.id for variant in grown.designs})), ""
             )
-        entries = list(project.registers)
-        taken = {entry.id for entry in entries}
-        for text in self.assumptions:
-            if self._is_sizing(text):
-                continue
-            entry_id = next_id("asm-", taken)
-            taken.add(entry_id)
-            entries.append(RegisterEntry(id=entry_id, kind=RegisterKind.ASSUMPTION, text=text, reason=self.source))
+        grown = with_assumptions(grown, (text for text in self.assumptions if not self._is_sizing(text)), self.source)
         document = project.document.with_new_translations(
             it for it in self.translations if not self._is_sizing(it.text)
         )
         document = document.evolve(customer=self.customer or document.customer)
-        return grown.evolve(registers=tuple(entries), document=document, estate=self.estate or project.estate)
+        return grown.evolve(document=document, estate=self.estate or project.estate)
 
     def _is_sizing(self, text: str) -> bool:
         """The document makes such sentences from the facts, so they are not stored."""
@@ -64,3 +59,13 @@ class ImportDesign(BaseCommand):
 
     def new_id(self, project: Project) -> str:
         return free_id(self.design.id, {design.id for design in project.designs})
+
+
+def with_assumptions(project: Project, texts: Iterable[str], source: str) -> Project:
+    """Add those that the register does not have yet."""
+    entries = list(project.registers)
+    for text in texts:
+        if all(entry.text != text for entry in entries):
+            entry_id = next_id("asm-", {entry.id for entry in entries})
+            entries.append(RegisterEntry(id=entry_id, kind=RegisterKind.ASSUMPTION, text=text, reason=source))
+    return project.evolve(registers=tuple(entries))

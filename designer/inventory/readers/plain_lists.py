@@ -11,6 +11,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import (
     NO_CHOICES,
+    UNITS,
+    RowChoice,
     ColumnChoices,
     Concern,
     Field,
@@ -22,15 +24,16 @@ from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subje
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.name_ranges import vms_named
-from designer.inventory.parsing.table import InventoryRow, InventoryTable
+from designer.inventory.parsing.table import InventoryRow, InventoryTable, text_of
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.questions import Question
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
 from designer.inventory.readers.checks.column_questions import column_questions, sheet_questions
 from designer.inventory.readers.checks.row_questions import TableLocation, checked_rows, row_keys
-from designer.inventory.readers.list_columns import MappedTable, chosen_fields, map_table, tables_in
+from designer.inventory.readers.list_columns import MappedTable, chosen_fields, is_same_heading, map_table, tables_in
 from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
+from designer.model.project_data.last_import import ImportAnswers
 
 _MOST_PREVIEWED = 50
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
@@ -79,6 +82,65 @@ class PlainList:
         for key, _ in self._choices.rows:
             if key.casefold() not in keys:
                 raise errors.no_such_row(self._contents.name, key)
+
+    def answers(self) -> ImportAnswers:
+        """Return the choices in a form that does not depend on the order of columns and rows."""
+        choices, units = self._choices, dict(self._choices.units)
+        fields = {
+            mapped.table.labels[place]: str(field or "")
+            for mapped in self._read
+            for place, field in chosen_fields(mapped.table, choices).items()
+        }
+        rows = {key.casefold(): str(choice) for key, choice in choices.rows}
+        named = self._named_rows() if rows else ()
+        return ImportAnswers(
+            columns=tuple(sorted(fields.items())),
+            units=tuple((heading, units[field]) for heading, field in self._sizes().items() if field in units),
+            sheets=choices.sheets,
+            rows=tuple((name, rows[key]) for name, keys in named for key in reversed(keys) if key in rows),
+            states=choices.states,
+        )
+
+    @classmethod
+    def recall(cls, contents: Contents, answers: ImportAnswers) -> ColumnChoices:
+        """Undo :meth:`answers` for what this file has. Among several sheets, one of the chosen ones must remain."""
+        names, fields = contents.sheet_names, {str(field): field for field in Field}
+        sheets = tuple(sheet for sheet in answers.sheets if any(_is_same_sheet(sheet, name) for name in names))
+        choices = ColumnChoices(
+            tuple((heading, fields.get(field)) for heading, field in answers.columns),
+            sheets=sheets or (answers.sheets if len(names) > 1 else ()),
+            states=answers.states,
+        )
+        listing, units, rows = cls(contents, choices), dict(answers.units), dict(answers.rows)
+        heads = [head for part in listing._parts if part.mapped is not None for head in part.mapped.table.labels]
+        return replace(
+            choices,
+            columns=tuple(pair for pair in choices.columns if any(is_same_heading(pair[0], head) for head in heads)),
+            units=tuple((field, units[head]) for head, field in listing._sizes().items() if units.get(head) in UNITS),
+            rows=tuple(
+                (keys[0].removeprefix(":"), RowChoice(rows[name]))
+                for name, keys in listing._named_rows()
+                if rows.get(name) in tuple(RowChoice)
+            ),
+        )
+
+    def _sizes(self) -> dict[str, Field]:
+        return {mapped.heading(field): field for mapped in self._read for field in mapped.columns if field.is_size}
+
+    def _named_rows(self) -> Iterator[tuple[str, tuple[str, ...]]]:
+        """Yield a lasting name for each row, with its keys in a choice. Namesakes are told apart by their cells."""
+        yield from ((f"*{concern}", (str(concern),)) for concern in Concern)
+        rows = [
+            (part.sheet, part.mapped.name(row), row)
+            for part in self._parts
+            if part.mapped is not None and part.reason is None
+            for row, _ in part.mapped.table.judged_rows
+        ]
+        uses, seen = Counter(name for _, name, _ in rows), Counter[str]()
+        for sheet, name, row in rows:
+            text = name if name and uses[name] == 1 else " ".join(sorted(map(text_of, row.cells)))
+            seen[text] += 1
+            yield f"{text} #{seen[text]}", row_keys(sheet, row.number)
 
     def inventory(self, product: str) -> Inventory:
         """Read the hosts and VMs. Raises ``InventoryUnreadable`` if there are none or a unit is unclear."""

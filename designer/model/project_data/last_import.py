@@ -4,6 +4,9 @@ from pydantic import Field
 
 from designer.base.frozen import Frozen
 
+SELECTION = ("clusters", "excluded", "guests", "skipped_hosts", "switched_off")
+"""The answers that say what to take; the others say how to read."""
+
 
 class ImportAnswers(Frozen):
     """How the inventory was read and what was taken, in the values of ``geocluster import``'s options.
