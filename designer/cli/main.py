@@ -47,12 +47,14 @@ COMMANDS: dict[str, Message] = {
     "draw": msg("export the diagram as an image, or for draw.io or yEd"),
     "animate": msg("export a simulation as an animation: HTML, GIF or MP4"),
     "import": msg("create a design from an inventory of hosts and VMs"),
+    "update": msg("apply a newer inventory or changed requirements to every variant"),
     "runbook": msg("generate build, migration, failover and recovery procedures as a checklist or PowerShell"),
     "schema": msg("print the JSON Schema of project files"),
     "doctor": msg("check the installation and its dependencies"),
 }
 _ACTIVITIES: dict[str, Message] = {
     "import": msg("Importing…"),
+    "update": msg("Updating…"),
     "check": msg("Checking…"),
     "simulate": msg("Simulating…"),
     "animate": msg("Simulating…"),
@@ -182,6 +184,10 @@ def _load(name: str) -> CommandModule:  # noqa: C901, PLR0911, PLR0912 - one ret
             from designer.cli.commands import importing
 
             return importing
+        case "update":
+            from designer.cli.commands import update
+
+            return update
         case "runbook":
             from designer.cli.commands import runbook
 

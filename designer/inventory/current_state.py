@@ -8,9 +8,9 @@ from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.node_mapping import NO_SITE
-from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.inventory.selection import clusters_of, hosts_of
 from designer.model.project_data.estate import Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
+from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.planning.blueprint import MAX_VMS
 
 _MAX_NAME, _MAX_FILE = 120, 255

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from designer.base.errors import DesignerError
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import FORMATS
@@ -12,26 +11,26 @@ from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.text_encoding import is_legacy
 from designer.inventory.readers.plain_lists import PlainList
 from designer.inventory.selection import clusters_of, matching
-from designer.model.project_data.last_import import ImportAnswers
+from designer.model.project_data.last_import import SELECTION, ImportAnswers
 
 
 def recalled(contents: Contents, answers: ImportAnswers) -> tuple[Contents, InventoryKind | None, ColumnChoices]:
     """Return the arguments for ``formats.read``. Raises ``InventoryUnreadable``."""
+    if answers == ImportAnswers().with_fields_of(answers, SELECTION):
+        return contents, None, NO_CHOICES
     if answers.encoding and not contents.chosen_encoding and is_legacy(contents.encoding or "utf-8"):
         contents = replace(contents, chosen_encoding=answers.encoding)
     contents.refuse_closed()
     part = next((part for part in (contents, *contents.documents()) if part.sheet_names), None)
     if part is None:
         return contents, None, NO_CHOICES
-    has_choices = answers.columns or answers.units or answers.sheets or answers.rows or answers.states
     exports = [known for known in FORMATS if known.kind is not InventoryKind.HYPER_V]
     if any(known.kind == answers.kind and (known.accepts or known.recognises)(part) for known in exports):
         return contents, InventoryKind(answers.kind), NO_CHOICES
     is_export = any(known.recognises(part) for known in exports)
     if is_export and answers.kind != InventoryKind.HYPER_V:
         return contents, None, NO_CHOICES
-    choices = PlainList.recall(part, answers) if has_choices else NO_CHOICES
-    return contents, InventoryKind.HYPER_V if is_export else None, choices
+    return contents, InventoryKind.HYPER_V if is_export else None, PlainList.recall(part, answers)
 
 
 def selection_in(estate: Inventory, answers: ImportAnswers) -> ImportOptions:

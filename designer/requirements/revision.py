@@ -12,9 +12,9 @@ from designer.model.project import Project
 from designer.requirements.differences import VMS
 from designer.requirements.fact import Fact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
-from designer.requirements.listed_vms import without_deleted_ids
 from designer.requirements.prices import with_kept_prices
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
+from designer.requirements.update import without_deleted_ids
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
 
 
@@ -47,7 +47,9 @@ def revise(project: Project, command: Command, shown: str = "", continued: Revis
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
-    return Revision(before, alone, with_kept_prices(before, without_deleted_ids(shared)), reached, tuple(sharing.titles.values()))
+    return Revision(
+        before, alone, with_kept_prices(before, without_deleted_ids(shared)), reached, tuple(sharing.titles.values())
+    )
 
 
 def _brings_facts(command: Command) -> bool:

@@ -1,108 +1,58 @@
-"""Bring the VMs of every variant up to date with a newer inventory (docs/importing.md)."""
+"""Which of a project's VMs came from an inventory."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from functools import partial
-
-from designer.base.errors import DesignerError
-from designer.base.record import record
-from designer.base.texts import Message, Translator, msg
-from designer.editing.support.lookups import in_design
-from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import BaseCommand
-from designer.inventory.current_state import listed_in, summarise
-from designer.inventory.default_sizes import warnings_for
-from designer.inventory.draft import Draft, ImportOptions, Reading
-from designer.inventory.formats import EstateReading
-from designer.inventory.inventory import Subject
-from designer.inventory.remembered import selection_in
-from designer.inventory.selection import chosen, with_guests
-from designer.inventory.target.demand import demand_of
-from designer.model.design import Design
+from designer.base.texts import Message, msg
 from designer.model.project import Project
-from designer.model.project_data.estate import EstateSummary, LeftOutReason
-from designer.model.project_data.last_import import SELECTION, ImportAnswers, LastImport
-from designer.planning.platforms import platform_of
-from designer.requirements.listed_vms import last_import_of
-from designer.requirements.reading_notes import with_reading_notes
-from designer.requirements.vm_update import VmChanges, VmUpdate, with_last_sizes
-from designer.requirements.vms import can_hold_vms
+from designer.model.project_data.estate import LeftOutReason
+from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
+from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
+from designer.requirements.vms import by_name
 
 
-@record
-class InventoryUpdate:
-    """The updated ``designs``, the ``notes`` on how the inventory was read, and its ``estate``.
+def last_import_of(project: Project) -> LastImport:
+    """Return the stored record, or infer one.
 
-    ``estate`` is None if the inventory holds nothing new.
+    The summary of an older file counts the imported VMs, which precede those added by hand. Without any import, VMs
+    that still have their generated names stand in for the inventory.
     """
-
-    designs: tuple[Design, ...]
-    changes: VmChanges
-    estate: EstateSummary | None
-    notes: tuple[Message, ...]
-    warnings: tuple[Message, ...]
-
-
-@record
-class UpdateFromInventory(BaseCommand):
-    """Apply an update to the project that it was planned for. Texts are stored in the first of the ``languages``."""
-
-    update: InventoryUpdate
-    languages: Sequence[Translator]
-
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Update from inventory")
-
-    def apply(self, project: Project) -> Project:
-        if (estate := self.update.estate) is None:
-            return project
-        changed = without_stale_scenarios(project, project.evolve(designs=self.update.designs))
-        return with_reading_notes(changed, self.update.notes, estate.source, self.languages).evolve(estate=estate)
+    estate = project.estate
+    if estate is not None and estate.last_import is not None:
+        return estate.last_import
+    each, switched_off = [[vm for vm in design.vms if vm.is_vm] for design in project.designs], False
+    if estate is None:
+        each = [[vm for vm in vms if vm.name == vm.id.upper()] for vms in each]
+    else:
+        left = {group.reason: group.vms for group in estate.left_out if group.reason is not LeftOutReason.UNREAD}
+        each = [vms[: estate.running + estate.suspended + estate.powered_off - sum(left.values())] for vms in each]
+        switched_off = LeftOutReason.POWERED_OFF not in left and estate.powered_off > sum(left.values())
+    named = {key: _listed(vm) for vms in reversed(each) for key, vm in by_name(vms).items()}
+    return LastImport(answers=ImportAnswers(switched_off=switched_off), vms=tuple(named.values()))
 
 
-def why_not_updatable(project: Project) -> Message | None:
-    if project.estate is not None and not project.estate.file:
-        return msg("The names were replaced with numbers on import, so the VMs cannot be matched. Import anew.")
-    return None if any(map(can_hold_vms, project.designs)) else msg("No variant has a node to run the VMs.")
+def _listed(vm: VirtualMachine) -> ListedVm:
+    """A size that equals the default counts as unknown."""
+    disk_mib = vm.disk_gib * 1024 if vm.disk_gib and vm.disk_gib != USUAL_DISK_GIB else None
+    memory_mib = None if vm.memory == VmMemory() else vm.memory.startup_mib
+    vcpus = None if vm.vcpus == VirtualMachine.model_fields["vcpus"].default else vm.vcpus
+    return ListedVm(name=vm.name, vm=vm.id, vcpus=vcpus, memory_mib=memory_mib, disk_mib=disk_mib)
 
 
-def plan_update(project: Project, reading: Reading, answers: ImportAnswers) -> InventoryUpdate:
-    """Take the VMs that the ``answers`` select. Raises ``DesignerError``."""
-    if (reason := why_not_updatable(project)) is not None:
-        raise DesignerError("update-refused", reason)
-    guests = ImportOptions(guests=answers.guests)
-    if not isinstance(reading, EstateReading) or not (read := with_guests(reading.estate, guests)).machines:
-        raise DesignerError("update-no-vms", msg("An update needs a list of VMs, and this file has none."))
-    last, designs = last_import_of(project), list(filter(can_hold_vms, project.designs))
-    options, whole = selection_in(read, answers), with_last_sizes(read, last)
-    part = chosen(whole, options)
-    demand = demand_of(part, options, platform_of(designs[0]).era)
-    lines = (line for line in demand.lines if line.subject is Subject.VM)
-    machines = [vm for vm, line in zip(chosen(read, options).machines, lines, strict=False) if line.element_id]
-    vms, changed = VmUpdate(project, last, demand, machines), project
-    for design in designs:
-        changed = in_design(changed, design.id, vms.applied_to)
-    draft = Draft(read.origin, changed.design(designs[0].id), demand.lines)
-    estate = summarise(whole, part, draft, options, file=reading.name)
-    answers = reading.answers.with_fields_of(answers, SELECTION)
-    changes, warnings = vms.changes(designs[0], draft.design), warnings_for(part, options)
-    is_same = changed is project and answers == last.answers and _is_same_inventory(estate, project.estate)
-    listed = tuple(vm.evolve(vm=vms.ids[vm.vm]) for vm in listed_in(part, draft))
-    estate = estate.evolve(last_import=LastImport(answers=answers, vms=listed, counts=changes.counts))
-    notes = (*warnings, *read.assumptions, *demand.assumptions)
-    warnings += tuple(_doubts(project, changes, last))
-    return InventoryUpdate(changed.designs, changes, None if is_same else estate, notes, warnings)
+def without_deleted_ids(project: Project) -> Project:
+    """Forget the ids of deleted VMs, so that a new VM that gets one does not pass for a renamed one."""
+    if (estate := project.estate) is None or (last := estate.last_import) is None:
+        return project
+    ids = {"", *(vm.id for design in project.designs for vm in design.vms)}
+    vms = tuple(listed if listed.vm in ids else listed.evolve(vm="") for listed in last.vms)
+    return project if vms == last.vms else project.evolve(estate=estate.evolve(last_import=last.evolve(vms=vms)))
 
 
-def _is_same_inventory(estate: EstateSummary, old: EstateSummary | None) -> bool:
-    return old is not None and estate.with_fields_of(old, ("left_out", "last_import")) == old
-
-
-def _doubts(project: Project, changes: VmChanges, last: LastImport) -> Iterator[Message]:
+def source_text(project: Project) -> Message | None:
+    """Name the inventory that the VMs come from, and what its update changed."""
     if (estate := project.estate) is None:
-        return
-    if 2 * len(changes.removed) > len(last.vms):
-        yield msg("Warning: most VMs of the last import are removed. Check that this is the right file.")
-    by_choice = {LeftOutReason.NOT_CHOSEN, LeftOutReason.HOST_SKIPPED}
-    if changes.added and estate.last_import is None and any(group.reason in by_choice for group in estate.left_out):
-        yield msg("Warning: the last import left out VMs, but did not record which. Check the added ones.")
+        return None
+    source = msg("From {file}", file=estate.file or estate.source)
+    counts = estate.last_import.counts if estate.last_import else None
+    return msg("{field}: {reason}", field=source, reason=counts_text(*counts)) if counts else source
+
+
+def counts_text(added: int, removed: int, changed: int) -> Message:
+    return msg("{added} added, {removed} removed, {changed} changed", added=added, removed=removed, changed=changed)

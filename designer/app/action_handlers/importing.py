@@ -1,7 +1,6 @@
 """Action handlers for import: a chosen or dropped inventory becomes a variant or a new project."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -20,6 +19,7 @@ from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n
 from designer.model.project import new_project
 from designer.persistence.files import load, why_unwritable, write_atomically
+from designer.requirements.update import source_text
 
 if TYPE_CHECKING:
     from designer.app.dialogs.import_wizard.wizard import ImportWizard
@@ -38,14 +38,15 @@ class ImportHandlers(WindowPart):
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("file.import", self.ask_file)
-        actions.bind("file.update", self.ask_file)
+        actions.bind("file.update", partial(self.ask_file, updates=True))
         actions.bind("file.collector", self.ask_collector)
 
-    def ask_file(self) -> None:
+    def ask_file(self, *, updates: bool = False) -> None:
         text, folder = self._context.text, self._context.preferences.last_folder
         suffixes = "*.xlsx *.csv *.tsv *.txt *.json *.zip *.drawio *.graphml *.vsdx"
         filters = [text(msg("Inventories ({suffixes})", suffixes=suffixes)), text(msg("All files (*)"))]
-        ask_open_path(self._window, text(msg("Import an inventory")), folder, filters, chosen=self.show_file)
+        title = msg("Update from inventory") if updates else msg("Import an inventory")
+        ask_open_path(self._window, text(title), folder, filters, chosen=partial(self.show_file, updates=updates))
 
     def ask_collector(self) -> None:
         """Ask where to save the Hyper-V inventory script."""
@@ -82,13 +83,16 @@ class ImportHandlers(WindowPart):
         """Open the project in a new tab, or in place of the current one."""
         self._files.open_file(path)
 
-    def show_file(self, path: str, *, then: Sequence[str] = ()) -> None:
+    def show_file(self, path: str, *, then: Sequence[str] = (), updates: bool = False) -> None:
         """Show the import preview for this file, followed by the files in ``then``."""
         from designer.app.dialogs.import_wizard.wizard import ImportWizard  # noqa: PLC0415 - loads the inventory package
 
         project = self._controller.project if self._controller.is_open else None
-        dialog = ImportWizard(self._context, Path(path), project, self._window)
-        if self._controller.is_sample:
+        dialog = ImportWizard(self._context, Path(path), project, self._window, shown=self._controller.design_id)
+        if updates:
+            dialog.only_update()
+        elif self._controller.is_sample:
+            dialog.sized.setChecked(True)
             dialog.as_project.setChecked(True)
         dialog.accepted.connect(partial(self._import, dialog))
         if then:
@@ -109,18 +113,25 @@ class ImportHandlers(WindowPart):
         command = dialog.command()
         if command is None:
             return
-        if dialog.as_project.isChecked():
+        if dialog.as_project.isChecked() and not dialog.updating.isChecked():
             self._files.open_made(command.apply(new_project(dialog.project_title, self._context.wording)))
             return
-        command = replace(command, instead_of=self._controller.design_id)
-        new_id = command.new_id(self._controller.project)
-        if self._controller.run(command):
-            self._controller.show_design(new_id)
-            label = self._controller.project.design(new_id).label
-            message = msg("“{label}” was added as a variant.", label=label)
-            if command.others:
-                message = msg_n("{n} variant was added.", "{n} variants were added.", 1 + len(command.others))
-            self._controller.notify(Notice(message, NoticeSeverity.DONE))
+        before = self._controller.project
+        if not self._controller.run(command):
+            return
+        project, known = self._controller.project, {design.id for design in before.designs}
+        if not (added := [design for design in project.designs if design.id not in known]):
+            if project == before or (source := source_text(project)) is None:
+                self._controller.notify(Notice(msg("The VMs are up to date."), NoticeSeverity.DONE))
+            else:
+                hint = msg("The hardware is unchanged. Requirements shows whether the variants still fit.")
+                self._controller.notify(Notice(source, NoticeSeverity.DONE, hint))
+            return
+        self._controller.show_design(added[0].id)
+        message = msg("“{label}” was added as a variant.", label=added[0].label)
+        if len(added) > 1:
+            message = msg_n("{n} variant was added.", "{n} variants were added.", len(added))
+        self._controller.notify(Notice(message, NoticeSeverity.DONE))
 
 
 def _is_project(path: Path) -> bool:

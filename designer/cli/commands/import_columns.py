@@ -15,6 +15,8 @@ _MAX_SHOWN = 12
 
 
 def add_column_options(options: Options) -> None:
+    encoding = msg("encoding of a text file, such as windows-1252 (default: detected)")
+    options.option("--encoding", metavar="NAME", about=encoding)
     about = msg("what a column of a list holds, as in “Guest=name” or “Size=ignore”; repeatable")
     options.repeatable("--column", metavar="HEADING=FIELD", about=about)
     about = msg("unit of a list's sizes, as in “memory=GiB” or “disk=MiB”; repeatable")

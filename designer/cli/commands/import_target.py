@@ -37,12 +37,17 @@ _SIZING = (
 )
 
 
-def add_target_options(options: Options) -> None:
-    usual = Target()
+def add_selection_options(options: Options) -> None:
+    options.flag("--switched-off", about=msg("also import powered-off VMs"))
     clusters = msg("import only this cluster, by name or pattern; repeatable")
     options.repeatable("--cluster", metavar="PATTERN", about=clusters)
     excluded = msg("leave out these VMs, by name or pattern; repeatable")
     options.repeatable("--exclude-vm", metavar="PATTERN", about=excluded)
+
+
+def add_target_options(options: Options) -> None:
+    usual = Target()
+    add_selection_options(options)
     nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the smallest")
     options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
     options.choice("--era", Era, about=msg("Windows Server version"))

@@ -12,11 +12,11 @@ from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import (
     NO_CHOICES,
     UNITS,
-    RowChoice,
     ColumnChoices,
     Concern,
     Field,
     MappedColumn,
+    RowChoice,
     SheetMapping,
     TableMapping,
 )

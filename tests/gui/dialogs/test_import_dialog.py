@@ -14,7 +14,10 @@ from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.window.main_window import MainWindow
 from designer.inventory.inventory import Subject
 from designer.model.project import Project
+from designer.persistence.files import load
 from designer.report.diagram.files import diagram
+from designer.requirements.differences import differences
+from tests.support.commands import in_process
 from tests.support.drawings import drawio, model, vertex
 from tests.support.workbooks import VINFO, rows, rvtools, vm
 
@@ -48,7 +51,7 @@ def shown(window: MainWindow) -> ImportWizard:
 def at_hosts(window: MainWindow) -> ImportWizard:
     """Go to the last step and take the hosts as they are."""
     dialog = shown(window)
-    for _ in range(2):
+    for _ in range(2 - dialog.steps.currentRow()):
         QTest.mouseClick(dialog.next, LEFT)
     dialog.as_they_are.click()
     return dialog
@@ -78,6 +81,51 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
     assert controller.project.registers
     controller.undo()
     assert controller.project is project
+
+
+def sized_from(folder: Path, rows: str) -> Project:
+    """Import three VMs, one of them excluded, and leave a newer list with these rows."""
+    listing, file = folder / "vms.csv", folder / "client.geocluster"
+    listing.write_text("Gizmo,RAM (GB)\nerp,32\nfax,2\ntmp1,4\n")
+    options = "--nodes 2+2,3+3 --growth 35 --column Gizmo=name --exclude-vm tmp*"
+    in_process("import", listing, "-o", file, *options.split())
+    listing.write_text(f"RAM (GB),Gizmo\n{rows}")
+    return load(file)
+
+
+def test_a_newer_inventory_updates_every_variant_with_one_key_and_one_undo(open_window, tmp_path):
+    before = sized_from(tmp_path, "48,erp\n8,crm\n4,tmp2\n")
+    window = open_window(before)
+    drop(window, tmp_path / "vms.csv")
+    dialog, controller = shown(window), window._controller
+    listed = [[cell.text for cell in row.cells] for row in dialog.changes.table.facts.rows]
+    assert [row[:2] for row in listed] == [["Added", "crm"], ["Removed", "fax"], ["Changed", "erp"]]
+    assert listed[2][2].split() == ["Memory:", "32", "GiB", "→", "48", "GiB"]
+
+    QTest.keyClick(dialog, Qt.Key.Key_Return)
+
+    assert [[vm.name for vm in design.vms] for design in controller.project.designs] == [["erp", "crm"]] * 2
+    assert controller.project.estate.last_import.answers == before.estate.last_import.answers
+    controller.undo()
+    assert controller.project is before
+
+
+def test_added_sized_variants_share_the_vms_and_facts(open_window, tmp_path):
+    window = open_window(sized_from(tmp_path, "48,erp\n8,crm\n"))
+    drop(window, tmp_path / "vms.csv")
+    dialog = shown(window)
+    dialog.sized.click()
+    assert dialog.target.growth.value() == 35
+    dialog.target.growth.setValue(50)
+    dialog.names.primary.setText("Praha")
+
+    QTest.mouseClick(dialog.next, LEFT)
+
+    designs = window._controller.project.designs
+    assert len(designs) > 2
+    assert differences(designs) == ()
+    assert (designs[1].cluster.requirements.workload_growth_percent, designs[1].sites[0].name) == (50, "Praha")
+    assert {(vm.id, vm.name) for design in designs for vm in design.vms} == {("vm-01", "erp"), ("vm-03", "crm")}
 
 
 def test_an_inventory_is_kept_apart_from_an_open_sample(workspace, export, qtbot):

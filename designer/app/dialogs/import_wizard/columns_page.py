@@ -96,10 +96,13 @@ class ColumnsPage(QWidget):
 
     def show_source(self, source: ImportSource) -> None:
         mapping = self._mapping = source.mapping
+        self._choices = source.choices
         self._show_questions(source.estate)
         if source.encoding is not None and not self.encoding.count():
             detected = msg("{encoding} (detected)", encoding=source.encoding)
-            set_choices(self.encoding, self._context, {None: detected, **{name: name for name in COMMON_ENCODINGS}})
+            chosen = source.chosen_encoding
+            offered = {chosen: chosen or detected, **{name: name for name in COMMON_ENCODINGS}}
+            set_choices(self.encoding, self._context, offered)
         self._encoding_field.setVisible(bool(self.encoding.count()))
         rows = [
             FactRow((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)

@@ -18,7 +18,6 @@ from designer.app.dialogs.import_wizard.host_rows import (
     skipped_rows,
     vm_rows,
 )
-from designer.app.dialogs.import_wizard.jobs import Proposal
 from designer.app.dialogs.import_wizard.shape_list import ShapeList
 from designer.app.layouts import STRETCH, column, container, grows, row, splitter
 from designer.app.services.context import AppContext
@@ -27,6 +26,7 @@ from designer.app.widgets.parts import PADDING, compact_label, plain_label, seco
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import msg, msg_n, sentences
 from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.scene import Scene
 from designer.inventory.draft import Draft, ImportOptions, Line
 from designer.inventory.import_summary import describe
 from designer.inventory.inventory import Subject
@@ -97,10 +97,10 @@ class HostsPage(QWidget):
         for part in (self.tabs, self.picture, self.summary):
             part.hide()
 
-    def show_proposal(self, proposal: Proposal) -> None:
+    def show_proposal(self, draft: Draft, scene: Scene) -> None:
         for part in (self.tabs, self.picture, self.summary):
             part.show()
-        draft, context = proposal.draft, self._context
+        context = self._context
         self._draft = draft
         moved = {host.name for host in self._hosts if self._places.get(host.name) is HostAssignment.VM}
         hosts = tuple(line for line in draft.lines if line.subject is Subject.HOST)
@@ -114,8 +114,7 @@ class HostsPage(QWidget):
         self.assumed.clear()
         self.assumed.addItems([context.text(assumption) for assumption in draft.assumptions])
         self._show_tabs()
-        if proposal.scene is not None:
-            self.picture.show_scene(proposal.scene)
+        self.picture.show_scene(scene)
         self.summary.setText(context.text(sentences(describe(draft), what_is_new(draft.design, self._designs))))
 
     def _show_tabs(self) -> None:

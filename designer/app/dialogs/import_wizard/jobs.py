@@ -1,21 +1,26 @@
 """Background jobs of the import wizard: read an inventory and draft its designs. They take and return plain values."""
 
-from functools import lru_cache
+from collections.abc import Callable
+from functools import lru_cache, partial
 from pathlib import Path
 
 from designer.base.errors import DesignerError
 from designer.base.record import record
+from designer.base.texts import Message, msg
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
-from designer.inventory.column_mapping import ColumnChoices, TableMapping
+from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, TableMapping
 from designer.inventory.diagrams.reading import DrawnReading
 from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Reading
 from designer.inventory.formats import EstateReading, mapping_of, preview, read
 from designer.inventory.inventory import Inventory
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
+from designer.inventory.remembered import recalled
+from designer.model.project_data.last_import import ImportAnswers
 from designer.persistence.files import read_bytes, shortened_name
+from designer.requirements.inventory_update.plan import InventoryUpdate
 
 _contents = lru_cache(maxsize=1)(Contents)
 """Keeps the parsed rows of the last file while the user corrects its columns."""
@@ -31,6 +36,8 @@ class ImportSource:
     refusal: DesignerError | None = None
     shapes: tuple[DoubtfulShape, ...] = ()
     encoding: str | None = None
+    choices: ColumnChoices = NO_CHOICES
+    chosen_encoding: str | None = None
 
     @property
     def estate(self) -> Inventory | None:
@@ -40,30 +47,50 @@ class ImportSource:
 
 @record
 class Proposal:
-    """A draft, with its diagram if the hosts are taken as they are."""
+    """A draft, with its diagram if the hosts are taken as they are, and the update of the project's VMs."""
 
-    draft: Draft
+    draft: Draft | None
     scene: Scene | None = None
+    update: InventoryUpdate | None = None
+
+    @property
+    def warnings(self) -> tuple[Message, ...]:
+        if self.update is None:
+            return self.draft.warnings if self.draft else ()
+        if self.draft is None or not any(self.update.changes.counts):
+            return self.update.warnings
+        too = msg("The VMs of the other variants are updated too: {counts}.", counts=self.update.changes.summary)
+        return *self.update.warnings, too
 
 
-def read_source(path: Path, choices: ColumnChoices, encoding: str | None = None) -> ImportSource:
-    """Parse the file. Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table."""
+def read_source(
+    path: Path, choices: ColumnChoices | None, encoding: str | None, answers: ImportAnswers
+) -> ImportSource:
+    """Parse the file; without ``choices``, as the ``answers`` say.
+
+    Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table.
+    """
     name = shortened_name(path.name)
     contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding)
+    contents, kind, remembered = recalled(contents, answers if choices is None else ImportAnswers(kind=answers.kind))
+    choices = remembered if choices is None else choices
+    source = partial(
+        ImportSource, encoding=contents.encoding, choices=choices, chosen_encoding=contents.chosen_encoding
+    )
     try:
-        file_format, reading = read(contents, None, choices)
+        file_format, reading = read(contents, kind, choices)
     except DesignerError as refusal:
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise
-        return ImportSource(mapping, refusal=refusal, encoding=contents.encoding)
+        return source(mapping, refusal=refusal)
     shapes = reading.doubtful_shapes() if isinstance(reading, DrawnReading) else ()
-    return ImportSource(mapping_of(reading), file_format.product, reading, shapes=shapes, encoding=contents.encoding)
+    return source(mapping_of(reading), file_format.product, reading, shapes=shapes)
 
 
-def propose_variants(reading: Reading, options: ImportOptions) -> Proposal:
-    """Draft the sized variants. Raises ``DesignerError`` if they cannot be built."""
-    return Proposal(reading.drafted(options))
+def propose_variants(reading: Reading, options: ImportOptions, plan: Callable[[], InventoryUpdate] | None) -> Proposal:
+    """Draft the sized variants, if there is a target. Raises ``DesignerError`` if they cannot be built."""
+    return Proposal(reading.drafted(options) if options.target else None, update=plan() if plan else None)
 
 
 def propose_hosts(reading: Reading, choices: ImportOptions, lettering: Lettering) -> Proposal:

@@ -19,7 +19,9 @@ from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Origin
+from designer.inventory.remembered import selection_in
 from designer.inventory.selection import cluster_of
+from designer.model.project_data.last_import import ImportAnswers
 
 _VM_COLUMNS = (
     (msg("VM"), 0),
@@ -42,8 +44,9 @@ class SelectionPage(QWidget):
 
     changed = Signal()
 
-    def __init__(self, context: AppContext) -> None:
+    def __init__(self, context: AppContext, answers: ImportAnswers) -> None:
         super().__init__()
+        self._answers = answers
         self._context = context
         self._estate = Inventory(Origin(""))
         self._cluster_of = cluster_of(self._estate)
@@ -62,6 +65,7 @@ class SelectionPage(QWidget):
         head.setSortIndicator(-1, Qt.SortOrder.AscendingOrder)
         head.sortIndicatorChanged.connect(self._list_vms)
         self.switched_off = QCheckBox(context.text(msg("Include powered-off VMs")))
+        self.switched_off.setChecked(answers.switched_off)
         self.switched_off.toggled.connect(self._refresh)
         self.totals = plain_label(context, "", face=Face.SEMIBOLD)
         cells = grid(spacing=(2 * PADDING, 8))
@@ -83,8 +87,11 @@ class SelectionPage(QWidget):
         return row(grows(self.filter), self.take_listed, self.leave_listed, spacing=8)
 
     def show_estate(self, estate: Inventory) -> None:
+        is_first = not self._estate.machines
         self._estate, self._cluster_of = estate, cluster_of(estate)
         self._names = Counter(map(self._cluster_of, estate.machines))
+        if is_first:
+            self._left_clusters, self._left_vms = self._left_last_time()
         self._left_clusters &= set(self._names)
         self._left_vms &= {vm.name for vm in estate.machines}
         text, number = self._context.text, self._context.translator.number
@@ -104,6 +111,20 @@ class SelectionPage(QWidget):
             excluded=tuple(sorted(self._left_vms)),
             switched_off=self.switched_off.isChecked(),
         )
+
+    def answers(self) -> ImportAnswers:
+        """Return the last import's answers, with their patterns, except where the ticks have changed."""
+        options, (clusters, vms) = self.applied_to(ImportOptions()), self._left_last_time()
+        answers = self._answers.evolve(switched_off=options.switched_off)
+        if clusters != self._left_clusters:
+            answers = answers.evolve(clusters=options.clusters)
+        if vms <= self._left_vms:
+            return answers.evolve(excluded=(*answers.excluded, *sorted(self._left_vms - vms)))
+        return answers.evolve(excluded=options.excluded, skipped_hosts=())
+
+    def _left_last_time(self) -> tuple[set[str], set[str]]:
+        options = selection_in(self._estate, self._answers)
+        return set(self._names).difference(options.clusters or self._names), set(options.excluded)
 
     @property
     def taken(self) -> list[Machine]:

@@ -30,6 +30,7 @@ from designer.inventory.target_options import (
     Sized,
     Target,
 )
+from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.products import product_named, unstretched_product
 from designer.model.storage.catalogue import OFFERED
@@ -41,6 +42,7 @@ from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.storage_choice import Variant
 from designer.report.terms import WITNESS_PLACE
+from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
 _COLUMNS = (
     (msg("Variant"), 104),
@@ -110,6 +112,11 @@ class TargetPage(QWidget):
         choose(self.era, OFFERED[0].usual_era.value)
         self._offer_what_applies()
         form.changed.connect(self._on_form_changed)
+
+    def start_from(self, design: Design) -> None:
+        for field, fact in ((self.growth, GROWTH), (self.ratio, VCPU_RATIO), (self.headroom, HEADROOM)):
+            if (value := fact.read(design)[""]) is not None:
+                field.setValue(value)
 
     def propose(self, estate: Inventory, options: ImportOptions) -> Target:
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QWidget
 
+from designer.app.dialogs.import_wizard.changes_page import ChangesPage
 from designer.app.dialogs.import_wizard.columns_page import ColumnsPage
 from designer.app.dialogs.import_wizard.hosts_page import HostsPage
 from designer.app.dialogs.import_wizard.jobs import ImportSource, Proposal, propose_hosts, propose_variants, read_source
@@ -24,11 +25,16 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.importing import ImportDesign
 from designer.inventory.default_sizes import warnings_for
-from designer.inventory.draft import ImportOptions
+from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.import_summary import describe, name_source
 from designer.inventory.reimport import known_in
+from designer.inventory.target_options import Target
 from designer.model.project import Project
+from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import translations_of
+from designer.requirements.inventory_update.added_variants import AddSizedVariants
+from designer.requirements.inventory_update.plan import UpdateFromInventory, plan_update, why_not_updatable
+from designer.requirements.update import last_import_of
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)
@@ -38,12 +44,25 @@ _TITLES = (msg("Check the columns"), msg("Choose the VMs"), msg("Size the target
 class ImportWizard(Wizard):
     """The caller applies :meth:`command`. A drawing has only the last step, with its hosts as they are."""
 
-    def __init__(self, context: AppContext, path: Path, project: Project | None, parent: QWidget | None = None) -> None:
-        """``project`` is the open project; elements that it already has keep their ids."""
+    def __init__(
+        self,
+        context: AppContext,
+        path: Path,
+        project: Project | None,
+        parent: QWidget | None = None,
+        *,
+        shown: str = "",
+    ) -> None:
+        """``project`` is the open one; its elements keep their ids, and the design ``shown`` supplies the facts."""
         super().__init__(context, _TITLES, parent)
         self._path = path
         self._designs = () if project is None else project.designs
-        self._has_project = project is not None
+        self._project, self._shown, self._target = project, shown, Target()
+        self._can_update = project is not None and why_not_updatable(project) is None
+        self._has_vms = self._can_update and any(vm.is_vm for design in self._designs for vm in design.vms)
+        self._answers = last_import_of(project).answers if project and self._can_update else ImportAnswers()
+        self._model = max(self._designs, key=lambda design: (bool(design.vms), design.id == shown), default=None)
+        self._must_update = False
         self._source: ImportSource | None = None
         self._proposal: Proposal | None = None
         self._obstacle: Message | None = None
@@ -53,23 +72,40 @@ class ImportWizard(Wizard):
         self.setWindowTitle(context.text(msg("Import inventory")))
         self._build_pages()
         self._build_choices()
+        if self._model is not None:
+            self.target.start_from(self._model)
         self.steps.setCurrentRow(COLUMNS)
         self.steps.currentRowChanged.connect(self._update)
         self._read()
 
-    def command(self) -> ImportDesign | None:
-        """Return the command that adds the drafted variants; None until there are any."""
-        if self._proposal is None or self._source is None:
+    def only_update(self) -> None:
+        self._must_update = True
+        self.updating.setChecked(True)
+        self.setWindowTitle(self._context.text(msg("Update from inventory")))
+
+    def command(self) -> ImportDesign | UpdateFromInventory | AddSizedVariants | None:
+        """Return the command that updates the VMs, adds the drafted variants, or does both; None until it is ready."""
+        if (proposal := self._proposal) is None or self._source is None:
             return None
-        draft, text, own = self._proposal.draft, self._context.text, self._context.translator
+        own, names = self._context.translator, self.names
+        variants = self._import_command(proposal.draft, self._source) if proposal.draft else None
+        update = UpdateFromInventory(proposal.update, (own, *others_than(own.language))) if proposal.update else None
+        if variants is None or update is None or self._model is None:
+            return variants or update
+        sites = (("primary", names.primary.text().strip()), ("secondary", names.secondary.text().strip()))
+        return AddSizedVariants(self._model.id, update, variants, self._target, sites)
+
+    def _import_command(self, draft: Draft, source: ImportSource) -> ImportDesign:
+        text, own = self._context.text, self._context.translator
         summary = describe(draft)
         named = map(self.names.applied_to, draft.designs)
         first, *others = (design.evolve(description=design.description or text(summary)) for design in named)
         return ImportDesign(
             first,
-            self._source.product,
+            source.product,
             tuple(map(text, draft.assumptions)),
             translations_of((summary, *draft.assumptions), own, others_than(own.language)),
+            instead_of="" if self.as_project.isChecked() else self._shown,
             others=tuple(others),
             estate=draft.estate,
             customer=self.names.customer_name,
@@ -92,9 +128,10 @@ class ImportWizard(Wizard):
     def _build_pages(self) -> None:
         context = self._context
         self.waiting = EmptyState(context, "file-import", msg("Reading…"), msg("Large inventories take a few seconds."))
-        self.columns, self.selection = ColumnsPage(context), SelectionPage(context)
+        self.columns, self.selection = ColumnsPage(context), SelectionPage(context, self._answers)
         self.target, self.existing = TargetPage(context), HostsPage(context, self._designs)
-        for page in (self.waiting, self.columns, self.selection, self.target, self.existing):
+        self.changes = ChangesPage(context)
+        for page in (self.waiting, self.changes, self.columns, self.selection, self.target, self.existing):
             self.stack.addWidget(page)
         self.columns.changed.connect(self._read)
         for changed in (self.selection.changed, self.target.changed, self.existing.changed):
@@ -108,24 +145,27 @@ class ImportWizard(Wizard):
 
     def _build_choices(self) -> None:
         text = self._context.text
+        self.updating = QRadioButton(text(msg("Update the VMs of all variants")))
         self.sized = QRadioButton(text(msg("Size a new cluster")))
         self.as_they_are = QRadioButton(text(msg("Take the hosts as they are")))
         self.as_variant = QRadioButton(text(msg("Add to this project")))
         self.as_project = QRadioButton(text(msg("Separate project")))
         self.without_names = QCheckBox(text(msg("Replace names with numbers")))
-        for pair in ((self.sized, self.as_they_are), (self.as_variant, self.as_project)):
+        for buttons in ((self.updating, self.sized, self.as_they_are), (self.as_variant, self.as_project)):
             group = QButtonGroup(self)
-            for button in pair:
+            for button in buttons:
                 group.addButton(button)
-        self.sized.setChecked(True)
-        (self.as_variant if self._has_project else self.as_project).setChecked(True)
-        self._modes, self._options = _row(self.sized, self.as_they_are), _row(self.without_names)
+        (self.updating if self._has_vms else self.sized).setChecked(True)
+        (self.as_variant if self._project else self.as_project).setChecked(True)
+        self._modes, self._options = _row(self.updating, self.sized, self.as_they_are), _row(self.without_names)
         self._destinations = _row(self.as_variant, self.as_project)
         self.column.insertWidget(1, self._modes)
         self.names = NameFields(self._context)
         extend(self.column, self.names, row(grows(self._options), self._destinations))
-        self.sized.toggled.connect(self._update)
-        self.without_names.toggled.connect(self._update)
+        self.updating.setVisible(self._can_update)
+        self.without_names.setChecked(bool(self._project and self._project.estate and not self._project.estate.file))
+        for choice in (self.updating, self.sized, self.without_names, self.as_project):
+            choice.toggled.connect(self._update)
 
     # Reading
 
@@ -133,7 +173,8 @@ class ImportWizard(Wizard):
         self._context.tasks.forget(PROPOSING)
         self._proposal, self._busy = None, msg("Reading {name}", name=self._path.name)
         self._show()
-        job = partial(read_source, self._path, self.columns.choices(), self.columns.encoding.currentData())
+        choices = None if self._source is None else self.columns.choices()
+        job = partial(read_source, self._path, choices, self.columns.encoding.currentData(), self._answers)
         self._context.tasks.submit(READING, job, self._on_source, name=self._busy, heavy=True)
 
     def _on_source(self, outcome: JobOutcome[ImportSource]) -> None:
@@ -144,14 +185,17 @@ class ImportWizard(Wizard):
                 self.waiting.set_text(self._context, msg("Nothing to import"), refusal.message)
                 self._show()
                 return
-            source = ImportSource(self._source.mapping, refusal=refusal)
+            source = ImportSource(self._source.mapping, refusal=refusal, choices=self.columns.choices())
         self._source = source
         self.columns.show_source(source)
         self.existing.shapes.show_shapes(source.shapes)
         if source.estate is not None:
             self.selection.show_estate(source.estate)
-        if is_first and source.reading is not None and (source.estate is None or not source.estate.machines):
-            self.as_they_are.setChecked(True)
+        if is_first and source.reading is not None:
+            if not (self._must_update or (source.estate and source.estate.machines)):
+                self.as_they_are.setChecked(True)
+            elif self.updating.isChecked() and not (source.estate and source.estate.open_questions):
+                self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
         if self._is_drawing:
             self.steps.hide()
             self.steps.setCurrentRow(TARGET)
@@ -192,23 +236,29 @@ class ImportWizard(Wizard):
                 known=known_in(self._designs), pseudonyms=self.without_names.isChecked(), wording=context.wording
             )
         )
-        if self.sized.isChecked() and source.estate is not None:
-            options = replace(options, target=self.target.propose(source.estate, options))
-            job = partial(propose_variants, source.reading, options)
+        plan = partial(plan_update, self._project, source.reading, self.selection.answers()) if self._project else None
+        if self.updating.isChecked():
+            job = partial(propose_variants, source.reading, options, plan)
+        elif self.sized.isChecked() and source.estate is not None:
+            self._target = self.target.propose(source.estate, options)
+            options = replace(options, target=self._target)
+            joins = self._has_vms and self.as_variant.isChecked() and not options.pseudonyms
+            job = partial(propose_variants, source.reading, options, plan if joins else None)
         else:
             job = partial(propose_hosts, source.reading, self.existing.applied_to(options), context.lettering)
         self._busy = msg("Preparing the design")
-        context.tasks.submit(PROPOSING, job, self._on_proposal, name=self._busy, heavy=options.target is not None)
+        context.tasks.submit(PROPOSING, job, self._on_proposal, name=self._busy, heavy=not self.as_they_are.isChecked())
 
     def _on_proposal(self, outcome: JobOutcome[Proposal]) -> None:
         proposal, self._busy = outcome.value, None
         self._proposal = proposal
         if proposal is None:
             self._refuse(msg("The file could not be read.") if outcome.refusal is None else outcome.refusal.message)
-        elif proposal.scene is None:
+        elif proposal.draft is None or proposal.scene is None:
+            self.changes.show_changes(proposal.update.changes if proposal.update else None)
             self.target.show_draft(proposal.draft)
         else:
-            self.existing.show_proposal(proposal)
+            self.existing.show_proposal(proposal.draft, proposal.scene)
         self._show()
         if self._is_finishing and proposal is not None:
             self.accept()
@@ -216,6 +266,7 @@ class ImportWizard(Wizard):
     def _refuse(self, reason: Message) -> None:
         self._obstacle = reason
         self.target.show_draft(None)
+        self.changes.show_changes(None)
         if self._source is not None and self._source.shapes:
             self.existing.show_no_proposal()
 
@@ -230,14 +281,16 @@ class ImportWizard(Wizard):
     def _show(self) -> None:
         place, source, text = self.steps.currentRow(), self._source, self._context.text
         is_last, is_read = place == TARGET, source is not None and (self._busy is None or place == TARGET)
-        last = self.target if self.sized.isChecked() else self.existing
+        updates = self.updating.isChecked()
+        last = self.changes if updates else self.target if self.sized.isChecked() else self.existing
+        self.steps.item(TARGET).setText(text(msg("Check the changes") if updates else _TITLES[TARGET]))
         self.stack.setCurrentWidget(self.waiting if source is None else (self.columns, self.selection, last)[place])
-        self.title.setText(text(msg("Check the drawing") if self._is_drawing else _TITLES[place]))
+        self.title.setText(text(msg("Check the drawing") if self._is_drawing else self.steps.item(place).text()))
         self.intro.setText(text(self._intro(place)))
-        self._modes.setVisible(is_last and not self._is_drawing)
-        self._options.setVisible(is_last)
-        self.names.setVisible(is_last)
-        self._destinations.setVisible(is_last and self._has_project)
+        self._modes.setVisible(is_last and not self._is_drawing and not self._must_update)
+        self._options.setVisible(is_last and not updates)
+        self.names.setVisible(is_last and not updates)
+        self._destinations.setVisible(is_last and not updates and self._project is not None)
         show_or_hide(self.warnings, "\n".join(map(text, self._warnings())))
         show_or_hide(self.refusal, text(self._obstacle or ""))
         self.progress.setVisible(self._busy is not None)
@@ -246,7 +299,8 @@ class ImportWizard(Wizard):
         self.back.setVisible(not self._is_drawing)
         self.back.setEnabled(place > COLUMNS)
         self.next.setEnabled(can_go_on)
-        self.next.setText(text(msg_in("action", "Create") if is_last else msg_in("wizard", "Next")))
+        finish = msg_in("action", "Update") if updates else msg_in("action", "Create")
+        self.next.setText(text(finish if is_last else msg_in("wizard", "Next")))
         step = "" if self._is_drawing else msg("Step {step} of {steps}", step=place + 1, steps=len(_TITLES))
         self.status.setText(text(step if self._busy is None else msg("{task}…", task=self._busy)))
         assign_mnemonics(self)
@@ -254,7 +308,7 @@ class ImportWizard(Wizard):
     def _warnings(self) -> tuple[Message, ...]:
         if self._source is None or (estate := self._source.estate) is None:
             return ()
-        warnings = warnings_for(estate, ImportOptions()) if self._proposal is None else self._proposal.draft.warnings
+        warnings = warnings_for(estate, ImportOptions()) if self._proposal is None else self._proposal.warnings
         count = len(estate.open_questions)
         if not count or self.steps.currentRow() == COLUMNS:  # which lists the questions itself
             return warnings[count:]
@@ -282,7 +336,7 @@ class ImportWizard(Wizard):
     def _focus_page(self) -> None:
         has_shapes = self._source is not None and bool(self._source.shapes)
         existing = self.existing.shapes.rows if has_shapes else self.existing.hosts
-        last = self.target.era if self.sized.isChecked() else existing
+        last = self.next if self.updating.isChecked() else self.target.era if self.sized.isChecked() else existing
         (self.columns.grid, self.selection.filter, last)[self.steps.currentRow()].setFocus()
 
 

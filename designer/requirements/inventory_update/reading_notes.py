@@ -10,7 +10,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import translations_of
 
 _ABOUT_DESIGN = re.compile(
-    r"(The new n|N)odes |Hosts are |\d+ hosts? outside |Values missing for some hosts|Unless the inventory |Each VM has "
+    r"(The new n|N)odes |Hosts are |\d+ hosts? outside |Values missing for some hosts|Unless the inventory |Each VM has"
     r"|The inventory (has no host|lists no hosts|names)|The VMs (stay|of)|All VMs run |VMs are packed |Server models"
     r"|Memory, vCPUs and disks|After the loss |A cluster at one site|With Hyper-V Replica|The link between"
 )

@@ -17,9 +17,11 @@ from designer.model.project import Project
 from designer.model.project_data.last_import import LastImport, ListedVm
 from designer.model.workload import VirtualMachine, VmMemory
 from designer.requirements.table import HOST_PEAK
+from designer.requirements.update import counts_text
 from designer.requirements.vm_placement import with_new_vms
 from designer.requirements.vms import VmKey, by_name, memory_size_mib, with_memory_size
 
+HEADINGS = (msg("Change"), msg("VM"), msg("Details"))
 Listing = tuple[tuple[str, Message], ...]
 """Names of VMs, each with its sizes or with what changes."""
 
@@ -34,6 +36,10 @@ class VmChanges:
     @property
     def counts(self) -> tuple[int, int, int]:
         return len(self.added), len(self.removed), len(self.changed)
+
+    @property
+    def summary(self) -> Message:
+        return counts_text(*self.counts) if any(self.counts) else msg("The VMs are up to date.")
 
     @property
     def rows(self) -> list[tuple[Message, str, Message]]:

@@ -1,0 +1,133 @@
+"""``geocluster update``: give every variant a newer inventory or other requirements, and resize on request."""
+
+from argparse import Namespace
+from pathlib import Path
+
+from designer.assets.translations import others_than
+from designer.base.errors import DesignerError
+from designer.base.texts import msg
+from designer.cli.commands.import_columns import add_column_options, column_choices
+from designer.cli.commands.import_target import add_selection_options
+from designer.cli.console import Console
+from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
+from designer.cli.usage import Options, UsageError, needs
+from designer.editing.undo.command import Command
+from designer.editing.undo.macro import MacroCommand
+from designer.inventory.column_mapping import NO_CHOICES
+from designer.inventory.formats import read
+from designer.inventory.parsing.contents import MOST_BYTES, Contents
+from designer.inventory.parsing.errors import too_large
+from designer.inventory.remembered import recalled
+from designer.inventory.target_options import MOST_HEADROOM_PERCENT
+from designer.model.project import Project
+from designer.model.requirements import FEWEST_VCPUS_PER_CORE, MOST_GROWTH_PERCENT, MOST_VCPUS_PER_CORE
+from designer.persistence.codec import encode
+from designer.persistence.files import load, read_bytes, shortened_name
+from designer.requirements.changes import hardware_changes
+from designer.requirements.commands import SetFact
+from designer.requirements.fit import FitState, fit_of
+from designer.requirements.inventory_update.plan import InventoryUpdate, UpdateFromInventory, plan_update
+from designer.requirements.inventory_update.vm_update import HEADINGS
+from designer.requirements.resize import Resize
+from designer.requirements.revision import revise
+from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.update import last_import_of
+
+FORMAT = "geocluster/update/1"
+_FACTS = {"growth": GROWTH, "vcpu_ratio": VCPU_RATIO, "headroom": HEADROOM, "distance_km": DISTANCE}
+
+
+def add_options(options: Options) -> None:
+    add_project_options(options, design=False)
+    options.option("-o", "--output", metavar="OUT", required=True, about=msg("project file to write; may be FILE"))
+    options.option("--inventory", metavar="INVENTORY", about=msg("newer inventory, read as in the last import"))
+    options.whole("--growth", 0, MOST_GROWTH_PERCENT, metavar="PERCENT", about=msg("growth of the workload"))
+    options.number(
+        "--vcpu-ratio", FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE, metavar="RATIO", about=msg("vCPUs per core")
+    )
+    options.whole(
+        "--headroom", 0, MOST_HEADROOM_PERCENT, metavar="PERCENT", about=msg("memory that stays free after a failure")
+    )
+    options.whole("--distance-km", 0, 40_000, metavar="KM", about=msg("distance between the sites"))
+    options.flag("--resize", about=msg("size the nodes, volumes and links anew, and rebalance the VMs"))
+    add_column_options(options)
+    add_selection_options(options)
+    options.json_flag()
+
+
+def run(arguments: Namespace, console: Console) -> int:
+    before, own = load(arguments.file, name=arguments.file), console.translator
+    if not before.designs:
+        raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
+    update, ids = _planned(before, arguments), tuple(design.id for design in before.designs)
+    stated = [(fact, value) for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None]
+    commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
+    commands += (SetFact(key, fact.id, value) for fact, value in stated for key in ids)
+    updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project
+    project = revise(updated, Resize(ids)).project if arguments.resize else updated
+    console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
+    variants = [
+        (design, hardware_changes(updated.design(design.id), design), fit_of(design, project.reliability))
+        for design in project.designs
+    ]
+    if arguments.json:
+        designs = [
+            {
+                "design": design.id,
+                "label": design.label,
+                "hardware_changes": list(map(console.text, lines)),
+                "too_small": fit.state is FitState.TOO_SMALL,
+                "meets_targets": fit.state is FitState.FITS,
+            }
+            for design, lines, fit in variants
+        ]
+        console.json({"format": FORMAT, "file": arguments.output, **_document(update, console), "variants": designs})
+        return 0
+    if update is not None:
+        _print_update(update, console)
+    for fact, value in stated:
+        shown = fact.text(value) if any(map(fact.read, project.designs)) else msg("applies to no variant")
+        console.say(msg("{field}: {reason}", field=fact.title, reason=shown))
+    for design, lines, fit in variants:
+        console.say(msg("{field}: {reason}", field=design.label, reason=fit.lines[0]))
+        for line in (*fit.lines[1:], *lines):
+            console.item(line)
+    if any(fit.state is FitState.TOO_SMALL for _, _, fit in variants) and not arguments.resize:
+        console.say(msg("The hardware is unchanged; --resize changes it."))
+    console.say(msg("Project written to {file}.", file=arguments.output))
+    return 0
+
+
+def _planned(project: Project, arguments: Namespace) -> InventoryUpdate | None:
+    """The options correct the remembered answers."""
+    choices, answers = column_choices(arguments), last_import_of(project).answers
+    selection = answers.evolve(
+        clusters=tuple(arguments.cluster) or answers.clusters,
+        excluded=tuple(dict.fromkeys((*answers.excluded, *arguments.exclude_vm))),
+        switched_off=arguments.switched_off or answers.switched_off,
+    )
+    if arguments.inventory is None:
+        if choices != NO_CHOICES or selection != answers or arguments.encoding:
+            raise UsageError("usage", needs("update", "--inventory"))
+        return None
+    refuse_onto_input(arguments.output, arguments.inventory)
+    name = shortened_name(arguments.inventory)
+    contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large), arguments.encoding)
+    contents, kind, remembered = recalled(contents, answers)
+    return plan_update(project, read(contents, kind, remembered.updated(choices))[1], selection)
+
+
+def _document(update: InventoryUpdate | None, console: Console) -> dict[str, object]:
+    listings = (update.changes.added, update.changes.removed, update.changes.changed) if update else ((), (), ())
+    added, removed, changed = ([{"name": name, "text": console.text(text)} for name, text in vms] for vms in listings)
+    warnings = list(map(console.text, update.warnings if update else ()))
+    return {"added": added, "removed": removed, "changed": changed, "warnings": warnings}
+
+
+def _print_update(update: InventoryUpdate, console: Console) -> None:
+    if rows := update.changes.rows:
+        console.table(HEADINGS, rows)
+        console.line("")
+    for line in (update.changes.summary, update.changes.totals, *update.warnings):
+        console.say(line)
+    console.line("")

@@ -1,0 +1,1 @@
+"""Update from inventory: what a newer inventory changes in the VMs and in the stored notes."""

@@ -1,0 +1,106 @@
+"""Bring the VMs of every variant up to date with a newer inventory (docs/importing.md)."""
+
+from collections.abc import Iterator, Sequence
+
+from designer.base.errors import DesignerError
+from designer.base.record import record
+from designer.base.texts import Message, Translator, msg
+from designer.editing.support.lookups import in_design
+from designer.editing.support.stale_scenarios import without_stale_scenarios
+from designer.editing.undo.command import BaseCommand
+from designer.inventory.current_state import listed_in, summarise
+from designer.inventory.default_sizes import warnings_for
+from designer.inventory.draft import Draft, ImportOptions, Reading
+from designer.inventory.formats import EstateReading
+from designer.inventory.inventory import Subject
+from designer.inventory.remembered import selection_in
+from designer.inventory.selection import chosen, with_guests
+from designer.inventory.target.demand import demand_of
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.project_data.estate import EstateSummary, LeftOutReason
+from designer.model.project_data.last_import import SELECTION, ImportAnswers, LastImport
+from designer.planning.platforms import platform_of
+from designer.requirements.inventory_update.reading_notes import with_reading_notes
+from designer.requirements.inventory_update.vm_update import VmChanges, VmUpdate, with_last_sizes
+from designer.requirements.update import last_import_of
+from designer.requirements.vms import can_hold_vms
+
+
+@record
+class InventoryUpdate:
+    """The updated ``designs``, the ``notes`` on how the inventory was read, and its ``estate``.
+
+    ``estate`` is None if the inventory holds nothing new.
+    """
+
+    designs: tuple[Design, ...]
+    changes: VmChanges
+    estate: EstateSummary | None
+    notes: tuple[Message, ...]
+    warnings: tuple[Message, ...]
+
+
+@record
+class UpdateFromInventory(BaseCommand):
+    """Apply an update to the project that it was planned for. Texts are stored in the first of the ``languages``."""
+
+    update: InventoryUpdate
+    languages: Sequence[Translator]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Update from inventory")
+
+    def apply(self, project: Project) -> Project:
+        if (estate := self.update.estate) is None:
+            return project
+        changed = without_stale_scenarios(project, project.evolve(designs=self.update.designs))
+        return with_reading_notes(changed, self.update.notes, estate.source, self.languages).evolve(estate=estate)
+
+
+def why_not_updatable(project: Project) -> Message | None:
+    if project.estate is not None and not project.estate.file:
+        return msg("The names were replaced with numbers on import, so the VMs cannot be matched. Import anew.")
+    return None if any(map(can_hold_vms, project.designs)) else msg("No variant has a node to run the VMs.")
+
+
+def plan_update(project: Project, reading: Reading, answers: ImportAnswers) -> InventoryUpdate:
+    """Take the VMs that the ``answers`` select. Raises ``DesignerError``."""
+    if (reason := why_not_updatable(project)) is not None:
+        raise DesignerError("update-refused", reason)
+    guests = ImportOptions(guests=answers.guests)
+    if not isinstance(reading, EstateReading) or not (read := with_guests(reading.estate, guests)).machines:
+        raise DesignerError("update-no-vms", msg("An update needs a list of VMs, and this file has none."))
+    last, designs = last_import_of(project), list(filter(can_hold_vms, project.designs))
+    options, whole = selection_in(read, answers), with_last_sizes(read, last)
+    part = chosen(whole, options)
+    demand = demand_of(part, options, platform_of(designs[0]).era)
+    lines = (line for line in demand.lines if line.subject is Subject.VM)
+    machines = [vm for vm, line in zip(chosen(read, options).machines, lines, strict=False) if line.element_id]
+    vms, changed = VmUpdate(project, last, demand, machines), project
+    for design in designs:
+        changed = in_design(changed, design.id, vms.applied_to)
+    draft = Draft(read.origin, changed.design(designs[0].id), demand.lines)
+    estate = summarise(whole, part, draft, options, file=reading.name)
+    answers = reading.answers.with_fields_of(answers, SELECTION)
+    changes, warnings = vms.changes(designs[0], draft.design), warnings_for(part, options)
+    is_same = changed is project and answers == last.answers and _is_same_inventory(estate, project.estate)
+    listed = tuple(vm.evolve(vm=vms.ids[vm.vm]) for vm in listed_in(part, draft))
+    estate = estate.evolve(last_import=LastImport(answers=answers, vms=listed, counts=changes.counts))
+    notes = (*warnings, *read.assumptions, *demand.assumptions)
+    warnings += tuple(_doubts(project, changes, last))
+    return InventoryUpdate(changed.designs, changes, None if is_same else estate, notes, warnings)
+
+
+def _is_same_inventory(estate: EstateSummary, old: EstateSummary | None) -> bool:
+    return old is not None and estate.with_fields_of(old, ("left_out", "last_import")) == old
+
+
+def _doubts(project: Project, changes: VmChanges, last: LastImport) -> Iterator[Message]:
+    if (estate := project.estate) is None:
+        return
+    if 2 * len(changes.removed) > len(last.vms):
+        yield msg("Warning: most VMs of the last import are removed. Check that this is the right file.")
+    by_choice = {LeftOutReason.NOT_CHOSEN, LeftOutReason.HOST_SKIPPED}
+    if changes.added and estate.last_import is None and any(group.reason in by_choice for group in estate.left_out):
+        yield msg("Warning: the last import left out VMs, but did not record which. Check the added ones.")
