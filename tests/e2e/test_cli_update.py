@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from designer.analysis.bom.materials import bill_of_materials
+from designer.analysis.bom.parts import parts_of
 from designer.assets.loader import resource_bytes
 from designer.editing.commands.elements import renamed
 from designer.editing.support.lookups import with_element
@@ -195,4 +195,4 @@ def test_an_update_with_resize_equals_a_fresh_import(storage):
     assert sizes() == vms
     assert design.nodes == fresh.nodes
     assert sorted(lun.r1.size_gib for lun in design.luns) == sorted(lun.r1.size_gib for lun in fresh.luns)
-    assert bill_of_materials(design) == bill_of_materials(fresh)
+    assert parts_of(design) == parts_of(fresh)

@@ -1,7 +1,6 @@
 """The offer to remove a stored sentence that an edit has made untrue."""
 
 from designer.app.document.document_controller import DocumentController
-
 from designer.planning.blueprint import Blueprint, build
 from designer.requirements.commands import SetFact
 from tests.support.old_imports import growth_sentence, with_sentences

@@ -156,12 +156,12 @@ def test_a_host_is_sent_elsewhere_and_the_picture_follows(window, export):
 def test_machines_that_are_switched_off_come_along_when_wished(window, export):
     drop(window, export)
     dialog = shown(window)
-    QTest.mouseClick(dialog.next, LEFT)
+    QTest.mouseClick(dialog.back, LEFT)
 
     QTest.mouseClick(dialog.selection.switched_off, LEFT, pos=QPoint(8, dialog.selection.switched_off.height() // 2))
     QTest.mouseClick(dialog.next, LEFT)
 
-    assert "old-01" in [vm.name for vm in dialog.command().design.vms]
+    assert "old-01" in dict(dialog.command().update.changes.added)
     dialog.reject()
 
 

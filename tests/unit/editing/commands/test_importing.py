@@ -15,13 +15,13 @@ def test_a_design_joins_the_others_with_an_id_and_a_label_of_its_own():
     assert project.designs[1].nodes == design.nodes
 
 
-def test_what_was_assumed_stands_in_the_register_with_its_source():
+def test_what_was_assumed_stands_once_in_the_register_with_its_source():
     command = ImportDesign(
         build(Blueprint(1, 1)), "RVTools", ("Hosts are assigned to sites by cluster.", "Nodes run Linux.")
     )
     entries = command.apply(command.apply(Project())).registers
 
-    assert [entry.id for entry in entries] == ["asm-1", "asm-2", "asm-3", "asm-4"]
+    assert [entry.id for entry in entries] == ["asm-1", "asm-2"]
     assert {(entry.kind, entry.reason) for entry in entries} == {(RegisterKind.ASSUMPTION, "RVTools")}
 
 
