@@ -5,6 +5,8 @@ from designer.model.project import Project
 from designer.model.project_data.estate import LeftOutReason
 from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
+from designer.requirements.stored_texts import sizing_entries
+from designer.requirements.table import GROWTH, VCPU_RATIO
 from designer.requirements.vms import by_name
 
 
@@ -34,6 +36,16 @@ def _listed(vm: VirtualMachine) -> ListedVm:
     memory_mib = None if vm.memory == VmMemory() else vm.memory.startup_mib
     vcpus = None if vm.vcpus == VirtualMachine.model_fields["vcpus"].default else vm.vcpus
     return ListedVm(name=vm.name, vm=vm.id, vcpus=vcpus, memory_mib=memory_mib, disk_mib=disk_mib)
+
+
+def earlier_sizing(project: Project) -> dict[str, object]:
+    """Return, by fact id, the growth and vCPU ratio that an older import stored only as sentences."""
+    stated = {name: value for values in sizing_entries(project).values() for name, value in values.items()}
+    return {
+        fact.id: stated[name]
+        for name, fact in (("growth", GROWTH), ("ratio", VCPU_RATIO))
+        if name in stated and all(fact.read(design)[""] is None for design in project.designs)
+    }
 
 
 def without_deleted_ids(project: Project) -> Project:

@@ -183,7 +183,7 @@ def test_growth_makes_a_variant_too_small_until_it_is_resized():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("storage", ["pure-activecluster", "hyper-v-replica", "storage-replica", "s2d-campus"])
+@pytest.mark.parametrize("storage", ["activecluster", "hyper-v-replica", "storage-replica", "s2d-campus"])
 def test_an_update_with_resize_equals_a_fresh_import(storage):
     head, *rows = resource_bytes("inventories/inventory.csv").decode().splitlines()
     new = [f"new-{at},Production,Running,4,{16 + 4 * at},{300 + 50 * at},Ubuntu 22.04" for at in range(10)]

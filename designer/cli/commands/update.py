@@ -31,7 +31,7 @@ from designer.requirements.inventory_update.vm_update import HEADINGS
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
-from designer.requirements.update import last_import_of
+from designer.requirements.update import earlier_sizing, last_import_of
 
 FORMAT = "geocluster/update/1"
 _FACTS = {"growth": GROWTH, "vcpu_ratio": VCPU_RATIO, "headroom": HEADROOM, "distance_km": DISTANCE}
@@ -60,9 +60,10 @@ def run(arguments: Namespace, console: Console) -> int:
     if not before.designs:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
     update, ids = _planned(before, arguments), tuple(design.id for design in before.designs)
-    stated = [(fact, value) for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None]
+    stated = earlier_sizing(before) if arguments.resize else {}
+    stated |= {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
     commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
-    commands += (SetFact(key, fact.id, value) for fact, value in stated for key in ids)
+    commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project
     project = revise(updated, Resize(ids)).project if arguments.resize else updated
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
@@ -85,13 +86,14 @@ def run(arguments: Namespace, console: Console) -> int:
         return 0
     if update is not None:
         _print_update(update, console)
-    for fact, value in stated:
-        shown = fact.text(value) if any(map(fact.read, project.designs)) else msg("applies to no variant")
+    for fact in (fact for fact in _FACTS.values() if fact.id in stated):
+        shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
         console.say(msg("{field}: {reason}", field=fact.title, reason=shown))
     for design, lines, fit in variants:
-        console.say(msg("{field}: {reason}", field=design.label, reason=fit.lines[0]))
-        for line in (*fit.lines[1:], *lines):
-            console.item(line)
+        for head, *items in ((msg("Resized."), *lines), fit.lines) if lines else (fit.lines,):
+            console.say(msg("{field}: {reason}", field=design.label, reason=head))
+            for item in items:
+                console.item(item)
     if any(fit.state is FitState.TOO_SMALL for _, _, fit in variants) and not arguments.resize:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))

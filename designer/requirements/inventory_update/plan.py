@@ -1,6 +1,7 @@
 """Bring the VMs of every variant up to date with a newer inventory (docs/importing.md)."""
 
 from collections.abc import Iterator, Sequence
+from itertools import product
 
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -22,8 +23,9 @@ from designer.model.project_data.estate import EstateSummary, LeftOutReason
 from designer.model.project_data.last_import import SELECTION, ImportAnswers, LastImport
 from designer.planning.platforms import platform_of
 from designer.requirements.inventory_update.reading_notes import with_reading_notes
-from designer.requirements.inventory_update.vm_update import VmChanges, VmUpdate, with_last_sizes
-from designer.requirements.update import last_import_of
+from designer.requirements.inventory_update.vm_update import VmChanges, VmUpdate, with_bare_names, with_last_sizes
+from designer.requirements.table import FACT_BY_ID
+from designer.requirements.update import earlier_sizing, last_import_of
 from designer.requirements.vms import can_hold_vms
 
 
@@ -55,6 +57,8 @@ class UpdateFromInventory(BaseCommand):
         if (estate := self.update.estate) is None:
             return project
         changed = without_stale_scenarios(project, project.evolve(designs=self.update.designs))
+        for design, (fact_id, value) in product(project.designs, earlier_sizing(project).items()):
+            changed = changed.with_design(FACT_BY_ID[fact_id].write(changed.design(design.id), {"": value}))
         return with_reading_notes(changed, self.update.notes, estate.source, self.languages).evolve(estate=estate)
 
 
@@ -72,6 +76,7 @@ def plan_update(project: Project, reading: Reading, answers: ImportAnswers) -> I
     if not isinstance(reading, EstateReading) or not (read := with_guests(reading.estate, guests)).machines:
         raise DesignerError("update-no-vms", msg("An update needs a list of VMs, and this file has none."))
     last, designs = last_import_of(project), list(filter(can_hold_vms, project.designs))
+    read = with_bare_names(read, last)
     options, whole = selection_in(read, answers), with_last_sizes(read, last)
     part = chosen(whole, options)
     demand = demand_of(part, options, platform_of(designs[0]).era)

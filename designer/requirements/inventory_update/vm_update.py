@@ -11,6 +11,7 @@ from designer.base.units import MIB_PER_GIB, memory_text
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
 from designer.inventory.inventory import Inventory, Machine
+from designer.inventory.parsing.table import GROUP_ROW
 from designer.inventory.target.demand import WorkloadDemand
 from designer.model.design import Design
 from designer.model.project import Project
@@ -102,6 +103,14 @@ class VmUpdate:
         }
         vm = vm.with_fields_of(read, [name for name, value in held.items() if value is not None])
         return vm.evolve(memory=_memory(vm.memory, read.memory, self._last.get(key))) if machine.memory_mib else vm
+
+
+def with_bare_names(estate: Inventory, last: LastImport) -> Inventory:
+    """A row with nothing but a name passes for a heading, unless that is the name of a VM."""
+    missing = {vm.name.casefold() for vm in last.vms} - {vm.name.casefold() for vm in estate.machines}
+    bare = dict.fromkeys(row for row in estate.skipped if row.reason == GROUP_ROW and row.name.casefold() in missing)
+    machines = (*estate.machines, *(Machine(row.name) for row in bare))
+    return replace(estate, machines=machines, skipped=tuple(row for row in estate.skipped if row not in bare))
 
 
 def with_last_sizes(estate: Inventory, last: LastImport) -> Inventory:

@@ -1,6 +1,7 @@
 """The import wizard's third step for a new cluster: its platform, and the variants that survive the loss of a site."""
 
 from dataclasses import replace
+from typing import Any
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QListWidget, QWidget
@@ -113,9 +114,9 @@ class TargetPage(QWidget):
         self._offer_what_applies()
         form.changed.connect(self._on_form_changed)
 
-    def start_from(self, design: Design) -> None:
+    def start_from(self, design: Design, earlier: dict[str, Any]) -> None:
         for field, fact in ((self.growth, GROWTH), (self.ratio, VCPU_RATIO), (self.headroom, HEADROOM)):
-            if (value := fact.read(design)[""]) is not None:
+            if (value := earlier.get(fact.id, fact.read(design)[""])) is not None:
                 field.setValue(value)
 
     def propose(self, estate: Inventory, options: ImportOptions) -> Target:

@@ -34,7 +34,7 @@ from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import translations_of
 from designer.requirements.inventory_update.added_variants import AddSizedVariants
 from designer.requirements.inventory_update.plan import UpdateFromInventory, plan_update, why_not_updatable
-from designer.requirements.update import last_import_of
+from designer.requirements.update import earlier_sizing, last_import_of
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)
@@ -72,8 +72,8 @@ class ImportWizard(Wizard):
         self.setWindowTitle(context.text(msg("Import inventory")))
         self._build_pages()
         self._build_choices()
-        if self._model is not None:
-            self.target.start_from(self._model)
+        if project is not None and self._model is not None:
+            self.target.start_from(self._model, earlier_sizing(project))
         self.steps.setCurrentRow(COLUMNS)
         self.steps.currentRowChanged.connect(self._update)
         self._read()
