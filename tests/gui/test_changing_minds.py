@@ -62,7 +62,7 @@ variants, rarely = st.integers(0, 11), st.sampled_from((False, False, False, Tru
 
 def fresh(key, facts, choices):
     machines = tuple(
-        Machine(name, vcpus=2, memory_mib=facts[name, "memory"], disk_mib=1024 * facts[name, "disk"])
+        Machine(name, processors=2, memory_mib=facts[name, "memory"], disk_mib=1024 * facts[name, "disk"])
         for name in vm_names(facts)
     )
     target = Target(
