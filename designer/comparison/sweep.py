@@ -16,7 +16,8 @@ from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
-from designer.planning.reshape import Shape, reshape
+from designer.planning.reshape import Shape
+from designer.planning.variants import variant_of
 
 MEASURES = (
     "node-loss",
@@ -77,7 +78,7 @@ def evaluate_shape(
     design: Design, shape: Shape, typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
 ) -> SweepPoint:
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
-    reshaped = reshape(design, shape)
+    reshaped = variant_of(design, shape)
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))
     silent = tuple(node.id for node in reshaped.nodes if node.votes == 0)
     return SweepPoint(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed, prices), errors)

@@ -10,6 +10,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.labels import label_of
 from designer.planning.sizing.hardware import NodeSize
 from designer.planning.storage_choice import Variant
+from designer.storage.lookup import kind_for
 
 MOST_GROWTH_PERCENT, MOST_HEADROOM_PERCENT = 1000, 90
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
@@ -40,6 +41,11 @@ class Target:
     san: SanProtocol = SanProtocol.FC
     confirmed: tuple[str, ...] = ()
     """The ids of the facts that the user gave: ``growth``, ``vcpu-ratio``, ``headroom``."""
+
+    def runs_at_one_site(self, product: StorageProduct) -> bool:
+        """Whether the cluster is not stretched, or all VMs share one volume that only the primary site can write."""
+        kind = kind_for(product)
+        return not kind.is_protected or (self.volumes == 1 and product.uses_csv and kind.has_one_source)
 
 
 @record

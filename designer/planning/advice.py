@@ -9,16 +9,12 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.storage.catalogue import CHOICES, OFFERED
 from designer.model.storage.product import StorageProduct
-from designer.model.workload import USUAL_DISK_GIB
-from designer.model.write_load import BURST_FACTOR, USUAL_CHANGE_PERCENT, changed_mib_s
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import hardware_of
-from designer.planning.sizing.packing import replication_mbit
 from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
-from designer.planning.structure.storage_change import port_mbit
 from designer.topology.fibre import usual_rtt_us
 
 __all__ = [
@@ -38,14 +34,11 @@ _USUAL_RTT_US = 1000
 
 
 def advised(blueprint: Blueprint) -> Blueprint:
-    """Return the blueprint with the bandwidths and the latency that suit its version, product, VMs and distance."""
+    """Return the blueprint with links to be sized, its version's adapters and the latency of its distance."""
     product = None if blueprint.storage is None else blueprint.storage.product
-    mix, count = blueprint.mix, blueprint.vms
-    disks_gib = USUAL_DISK_GIB * count if mix is None else sum(size.disk_gib for size in mix.sizes(count))
-    peak_mib_s = changed_mib_s(disks_gib, USUAL_CHANGE_PERCENT) * BURST_FACTOR
     return replace(
         blueprint,
-        link_mbit=replication_mbit(peak_mib_s, port_mbit(product, blueprint.era)) if blueprint.is_stretched else 0,
+        link_mbit=0,
         migration_mbit=hardware_of(blueprint.era).nic_mbit,
         rtt_us=_rtt_us(blueprint.distance_km, product),
     )

@@ -20,21 +20,32 @@ from designer.model.policy import (
     FailoverPolicy,
     QuorumMode,
     QuorumSettings,
+    ResiliencySettings,
     Targets,
 )
 from designer.model.products import unstretched_product
+from designer.model.requirements import USUAL_VCPUS_PER_CORE, Requirements
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.auto_layout import arrange
+from designer.planning.extent import oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.network.traffic import default_networks
-from designer.planning.sizing.hardware import NodeSize, hardware_of, node_sizes
-from designer.planning.sizing.packing import apportion, local_owners, node_size_for, surviving_nodes, volume_size_gib
+from designer.planning.sizing.hardware import NodeSize, hardware_of
+from designer.planning.sizing.links import with_link_rate
+from designer.planning.sizing.nodes import with_size
+from designer.planning.sizing.packing import (
+    apportion,
+    memory_for_vms_mib,
+    surviving_nodes,
+    volume_size_gib,
+)
+from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.planning.sizing.vm_mix import VmMix
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
@@ -80,12 +91,12 @@ class Blueprint:
 
     ``storage`` None gives each VM a LUN under a Cluster Enabler. With a product or a ``mix``, nodes are
     sized so that either site hosts all VMs, unless ``node_size`` says otherwise. ``mix`` replaces ``vm_memory_mib``.
-    ``spread`` starts VMs at both sites. ``sizing.advice`` supplies bandwidth and latency, and checks the product's fit.
+    ``spread`` starts VMs at both sites. ``advice`` supplies bandwidth and latency, and checks the product's fit.
     ``unconfigured`` leaves the Cluster Enabler to be installed. ``network`` adds switches, ports and a second route.
     An iSCSI ``san`` implies the converged layout unless another is given.
 
     Without ``secondary`` nodes it is a single site, on one array of the product's family. There and with Hyper-V
-    Replica the primary site is sized to survive a node. ``link_mbit`` is then the WAN's; 0 sizes it for the VMs.
+    Replica the primary site is sized to survive a node. ``link_mbit`` is then the WAN's. 0 sizes any link for the VMs.
     """
 
     primary: int
@@ -134,29 +145,43 @@ def design_id_of(primary: int, secondary: int) -> str:
 def build(blueprint: Blueprint) -> Design:
     """Build and lay out the design, with stable ids. Raises ``DesignerError`` for parameters out of range."""
     _check(blueprint)
-    if blueprint.unconfigured:
-        return unconfigured(build(replace(blueprint, unconfigured=False)))
-    if blueprint.network is not None or blueprint.san is SanProtocol.ISCSI:
-        plain = build(replace(blueprint, network=None, san=SanProtocol.FC))
-        san = blueprint.san if plain.arrays else SanProtocol.FC
-        return with_network(plain.evolve(san=san), blueprint.network or NetworkLayout.CONVERGED)
-    design = _on_own_luns(blueprint)
-    storage = blueprint.storage
+    design, storage = _on_own_luns(blueprint), blueprint.storage
     if not blueprint.secondary:
         product = unstretched_product(has_standby=False)
         storage = StorageChoice(product) if storage is None else replace(storage, product=product)
-    if storage is None:
-        return design.evolve(layout=arrange(design))
-    design = with_storage(_with_advised_settings(design, blueprint, storage), storage, blueprint.wording)
-    if design.replica is None or not blueprint.link_mbit:
-        return design
-    return design.evolve(network_links=(design.network_links[0].evolve(rate_mbit=blueprint.link_mbit),))
+    if storage is not None:
+        design = design.evolve(networks=default_networks(csv=storage.product.uses_csv))
+        design = with_advised_settings(design, storage.product) if blueprint.storage else design
+        design = with_storage(design, storage, blueprint.wording)
+    if blueprint.network is not None or blueprint.san is SanProtocol.ISCSI:
+        san = blueprint.san if design.arrays else SanProtocol.FC
+        design = with_network(design.evolve(san=san), blueprint.network or NetworkLayout.CONVERGED)
+    design = _sized(design, blueprint)
+    design = design.evolve(layout=arrange(design))
+    return unconfigured(design) if blueprint.unconfigured else design
+
+
+def _sized(design: Design, blueprint: Blueprint) -> Design:
+    """Size whatever the blueprint leaves open."""
+    parts = {SizedPart.PLACEMENT} if _is_classic(blueprint) else ALL_PARTS - {SizedPart.LINKS}
+    design = sized(design, parts if blueprint.link_mbit else parts | {SizedPart.LINKS})
+    memory = blueprint.node_memory_mib
+    entered = {PRIMARY: memory, SECONDARY: blueprint.secondary_memory_mib or memory}
+    design = design.evolve(
+        nodes=tuple(with_size(node, blueprint.node_size, entered[node.site]) for node in design.nodes)
+    )
+    return with_link_rate(design, blueprint.link_mbit) if blueprint.link_mbit and blueprint.storage else design
+
+
+def _is_classic(blueprint: Blueprint) -> bool:
+    """Whether every node can host all VMs, on the version's smallest CPUs."""
+    return blueprint.storage is None and blueprint.mix is None
 
 
 def _on_own_luns(blueprint: Blueprint) -> Design:
     """Return the stretched cluster under a Cluster Enabler, from which all others are derived."""
     vms, groups = _workload(blueprint)
-    nodes = _nodes(blueprint, vms)
+    nodes = _nodes(blueprint)
     era_facts = facts(blueprint.era)
     return Design(
         id=blueprint.design_id,
@@ -211,16 +236,21 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 core_group_site=PRIMARY,
             ),
             heartbeat=default_heartbeat(blueprint.era),
+            requirements=Requirements(vcpus_per_core=None if _is_classic(blueprint) else USUAL_VCPUS_PER_CORE),
+            spreads_vms=blueprint.spread,
         ),
     )
 
 
-def _with_advised_settings(design: Design, blueprint: Blueprint, storage: StorageChoice) -> Design:
-    """Shorten the wait for a silent node, as advised for stretched clusters, and give CSV traffic a network."""
+def with_advised_settings(design: Design, product: StorageProduct) -> Design:
+    """Shorten the default wait for a silent node, as advised for stretched clusters, and give CSV traffic a network."""
     cluster = design.cluster
-    if blueprint.storage is not None and facts(blueprint.era).vm_resiliency:
+    if facts(oldest_era(design)).vm_resiliency and cluster.resiliency.period_s == ResiliencySettings().period_s:
         cluster = cluster.evolve(resiliency=cluster.resiliency.evolve(period_s=_STRETCHED_PERIOD_S))
-    return design.evolve(cluster=cluster, networks=default_networks(csv=storage.product.uses_csv))
+    usual = zip(default_networks(csv=not product.uses_csv), default_networks(csv=product.uses_csv), strict=True)
+    roles = {(old.id, old.roles): new.roles for old, new in usual}
+    networks = (net.evolve(roles=roles.get((net.id, net.roles), net.roles)) for net in design.networks)
+    return design.evolve(cluster=cluster, networks=tuple(networks))
 
 
 def _lan_mbit(blueprint: Blueprint) -> int:
@@ -310,11 +340,11 @@ def _sites(blueprint: Blueprint) -> tuple[Site, ...]:
     return lanes + third if blueprint.witness is WitnessPlace.THIRD else lanes
 
 
-def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node, ...]:
+def _nodes(blueprint: Blueprint) -> tuple[Node, ...]:
     hardware = hardware_of(blueprint.era)
-    survivors = surviving_nodes(blueprint.primary, blueprint.secondary, is_stretched=blueprint.is_stretched)
-    sizes = {letter: _node_size(blueprint, vms, count) for letter, count in zip("ps", survivors, strict=True)}
-    entered = {"p": blueprint.node_memory_mib, "s": blueprint.secondary_memory_mib or blueprint.node_memory_mib}
+    size = hardware.sizes[0]
+    if _is_classic(blueprint) and not (blueprint.node_memory_mib or blueprint.node_size):
+        size = replace(size, memory_mib=_sufficient_node_mib(blueprint))
     other_mbit = (
         max(blueprint.migration_mbit, hardware.nic_mbit) if hardware.nic_mbit > _GIGABIT else blueprint.migration_mbit
     )
@@ -333,10 +363,10 @@ def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node,
             os=blueprint.era,
             edition=default_edition(blueprint.era),
             cpu_family=hardware.cpu_family,
-            sockets=sizes[node_id[0]].sockets,
-            cores_per_socket=sizes[node_id[0]].cores_per_socket,
+            sockets=size.sockets,
+            cores_per_socket=size.cores_per_socket,
             hba_rate_mbit=hardware.hba_mbit,
-            memory_mib=entered[node_id[0]] or sizes[node_id[0]].memory_mib,
+            memory_mib=size.memory_mib,
             nics=nics,
             votes=0 if node_id in blueprint.no_votes else 1,
         )
@@ -344,19 +374,12 @@ def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node,
     )
 
 
-def _node_size(blueprint: Blueprint, vms: tuple[VirtualMachine, ...], survivors: int) -> NodeSize:
-    if blueprint.node_size is not None:
-        return blueprint.node_size
-    if blueprint.storage is None and blueprint.mix is None:
-        memory_mib = blueprint.node_memory_mib or _sufficient_node_mib(blueprint)
-        return replace(node_sizes(blueprint.era)[0], memory_mib=memory_mib)
-    return node_size_for(vms, survivors, Targets().headroom_percent or 0, blueprint.era)
-
-
 def _sufficient_node_mib(blueprint: Blueprint) -> int:
-    """Return the default memory size, raised in steps of 16 GiB until one node can host all VMs."""
+    """Raise the default memory in steps of 16 GiB until one node hosts all VMs and the headroom is kept."""
     memory = VmMemory(startup_mib=blueprint.vm_memory_mib)
-    needed = blueprint.vms * (memory.startup_mib + memory.overhead_mib)
+    needs = [memory.startup_mib + memory.overhead_mib] * blueprint.vms
+    survivors = surviving_nodes(blueprint.primary, blueprint.secondary, is_stretched=blueprint.is_stretched)[0]
+    needed = max(sum(needs), memory_for_vms_mib(needs, survivors, Targets().headroom_percent or 0))
     size = _DEFAULT_NODE_MIB
     # The host reserve grows with memory, so adding the shortfall never overshoots.
     while (lacking := needed - (size - root_reserve_mib(size))) > 0:
@@ -402,32 +425,17 @@ def _is_modern(era: Era) -> bool:
 
 def _workload(blueprint: Blueprint) -> tuple[tuple[VirtualMachine, ...], tuple[ResourceGroup, ...]]:
     owners = node_ids(blueprint)
-    hosts = {PRIMARY: owners[: blueprint.primary], SECONDARY: owners[blueprint.primary :]}
-    shares = {
-        PRIMARY: blueprint.primary,
-        SECONDARY: blueprint.secondary if blueprint.spread and blueprint.is_stretched else 0,
-    }
-    turns = dict.fromkeys(hosts, 0)
-    vms, remote = [], []
-    for index, (site, guest) in enumerate(zip(apportion(shares, blueprint.vms), _guests(blueprint), strict=True)):
-        number, turn = f"{index + 1:02d}", turns[site]
-        turns[site] += 1
-        luns = () if blueprint.storage else (f"lun-{number}",)
-        node = hosts[site][turn % len(hosts[site])]
-        vms.append(guest.evolve(id=f"vm-{number}", name=f"VM-{number}", node=node, luns=luns))
-        remote.append(_rotated(hosts[SECONDARY if site == PRIMARY else PRIMARY], turn))
-    local = local_owners(vms, hosts.values())
-    groups = (
-        ResourceGroup(
-            id=vm.id.replace("vm", "group"),
-            name=vm.name,
-            vm=vm.id,
-            preferred_owners=(*local[vm.id], *away),
-            possible_owners=owners,
+    shares = {"p1": blueprint.primary, "s1": blueprint.secondary if blueprint.spread and blueprint.is_stretched else 0}
+    vms = tuple(
+        guest.evolve(
+            id=f"vm-{n:02d}", name=f"VM-{n:02d}", node=node, luns=() if blueprint.storage else (f"lun-{n:02d}",)
         )
-        for vm, away in zip(vms, remote, strict=True)
+        for n, (node, guest) in enumerate(zip(apportion(shares, blueprint.vms), _guests(blueprint), strict=True), 1)
     )
-    return tuple(vms), tuple(groups)
+    groups = (
+        ResourceGroup(id=vm.id.replace("vm", "group"), name=vm.name, vm=vm.id, possible_owners=owners) for vm in vms
+    )
+    return vms, tuple(groups)
 
 
 def _guests(blueprint: Blueprint) -> tuple[VirtualMachine, ...]:
@@ -460,12 +468,6 @@ def _own_lun(vm: VirtualMachine) -> LunPair:
         r1=LunCopy(array=source, size_gib=size_gib),
         r2=LunCopy(array=target, size_gib=size_gib),
     )
-
-
-def _rotated(nodes: tuple[str, ...], index: int) -> tuple[str, ...]:
-    """Rotate the ids by ``index``, so that a failed site's VMs spread over the surviving nodes."""
-    start = index % max(len(nodes), 1)
-    return nodes[start:] + nodes[:start]
 
 
 def _witness_paths(place: WitnessPlace) -> tuple[WitnessPath, ...]:

@@ -170,7 +170,7 @@ def _restructured(design: Design, shape: Shape, product: StorageProduct, words: 
     design = _on_product(design, product, words) if design.is_single_site and shape.secondary else with_roles(design)
     present = shape_of(design)
     design = _with_nodes(design, Shape(shape.primary, shape.secondary or present.secondary, present.witness))
-    design = with_quorum(_on_product(design, product, words), shape)
+    design = with_quorum(_on_product(design, product, words), shape, words)
     if is_unstretched(design):
         design = with_following_network(design, with_own_disks(design))
     return design.evolve(layout=arrange(design))
@@ -189,7 +189,7 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
         san_links=san_links,
         notes=tuple(note.evolve(about=None) for note in design.notes),
         vms=vms,
-        groups=groups_for(design, nodes, vms),
+        groups=_groups_for(design, nodes, vms),
         layout=design.layout.evolve(places=(), routes=()),
         waivers=(),
         **witness_parts,
@@ -199,7 +199,7 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
     return reshaped.evolve(notes=notes, layout=arrange(reshaped))
 
 
-def with_quorum(design: Design, shape: Shape) -> Design:
+def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
     """Return the design with the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
     ends = _main_sites(design)
     silent = dict(zip(ends, (shape.silent_primary, shape.silent_secondary), strict=False))
@@ -208,7 +208,7 @@ def with_quorum(design: Design, shape: Shape) -> Design:
         for site, count in silent.items()
         for node in _site_nodes(design, site, len(design.nodes_in(site.id)), count)
     }
-    parts = _witness_parts(design, shape.witness, ends)
+    parts = _witness_parts(design, shape.witness, ends, words)
     nodes = tuple(voting.get(node.id, node) for node in design.nodes)
     if not parts:
         return design.evolve(nodes=nodes)
@@ -322,14 +322,18 @@ def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMac
     vms = []
     for vm in design.vms:
         site = design.node(vm.node).site
-        hosts = nodes_by_site[site]
+        group = design.group_of(vm.id)
+        is_confined = group and len(group.hosts_among(node.id for node in design.nodes_in(site))) < len(
+            design.nodes_in(site)
+        )
+        hosts = (group and is_confined and group.hosts_among(nodes_by_site[site])) or nodes_by_site[site]
         vms.append(vm.evolve(node=hosts[placed[site] % len(hosts)]))
         placed[site] += 1
     return tuple(vms)
 
 
-def groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachine, ...]) -> tuple[ResourceGroup, ...]:
-    """Rebuild owner lists: preferred owners local first, from the VM's node; possible owners at the same sites."""
+def _groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachine, ...]) -> tuple[ResourceGroup, ...]:
+    """Rebuild owner lists, local nodes first. A group that may use all nodes of a site may use its new ones too."""
     home = {vm.id: vm.node for vm in vms}
     site_before = {node.id: node.site for node in design.nodes}
     site_of = {node.id: node.site for node in nodes}
@@ -345,12 +349,18 @@ def groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachin
         shift = number % len(away) if away else 0
         preferred = (*local[group.vm], *away[shift:], *away[:shift])
         possible = tuple(node_id for node_id, site in site_of.items() if site == own or site in allowed)
+        barred = design.node_ids.difference(group.possible_owners or design.node_ids)
+        limited = {site_before[key] for key in barred} & {site_of.get(key) for key in group.possible_owners}
+        possible = tuple(key for key in possible if site_of[key] not in limited or key in group.possible_owners)
+        preferred = tuple(key for key in preferred if key in possible)
         kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
         groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))
     return tuple(groups)
 
 
-def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dict[str, object]:
+def _witness_parts(
+    design: Design, place: WitnessPlace, ends: _MainSites, words: DefaultNames = ENGLISH_NAMES
+) -> dict[str, object]:
     """Return the design fields to change for this witness; empty if it stays the same."""
     if place is witness_place(design) and _has_independent_witness(design):
         return {}
@@ -376,7 +386,7 @@ def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dic
         case WitnessPlace.THIRD:
             third = design.site_with_role(SiteRole.THIRD) or Site(
                 id=next_id("site-w", set(design.by_id)) if "site-w" in design.by_id else "site-w",
-                name="Third site",
+                name=words.third_site,
                 role=SiteRole.THIRD,
             )
             sites = (*(site for site in sites if site.id != third.id), third)

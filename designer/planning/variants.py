@@ -1,98 +1,116 @@
-"""Derive variants that share a workload: rebalance its VMs, size the nodes, and copy it from one design to another."""
+"""A design on other node counts or another product, as if it had been made so. What the user chose stays."""
 
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container
+from dataclasses import replace
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.site import SiteRole
-from designer.model.workload import VirtualMachine
-from designer.planning.extent import node_counts, oldest_era
-from designer.planning.reshape import Shape, groups_for, reshape
-from designer.planning.sizing.hardware import NodeSize
-from designer.planning.sizing.packing import (
-    apportion,
-    balance,
-    memory_need_mib,
-    node_size_for,
-    surviving_nodes,
-)
-from designer.replica.clusters import clusters_of
-from designer.storage.lookup import kind_of, kinds_of
+from designer.model.products import product_named
+from designer.model.storage.catalogue import CHOICES
+from designer.model.storage.product import StorageProduct
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import with_advised_settings
+from designer.planning.extent import node_counts
+from designer.planning.layout_update import updated_layout
+from designer.planning.network.host_ports import port_rate_mbit
+from designer.planning.reshape import Shape, reshape, shape_of, with_quorum, witness_after
+from designer.planning.sizing.nodes import size_of
+from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
+from designer.planning.storage_choice import StorageChoice, storage_choice_of
+from designer.planning.structure.storage_change import with_enough_drives, with_storage
+from designer.replica.links import site_links
+
+_OF_NODES = frozenset((SizedPart.MEMORY, SizedPart.CPU))
+_LINKS = ("network_links", "replication_links")
+_CPUS = ("sockets", "cores_per_socket", "cpu_family")
 
 
 def variant_of(
     design: Design, shape: Shape, *, resize_nodes: bool = True, words: DefaultNames = ENGLISH_NAMES
 ) -> Design:
-    """Return the design in another shape, with its VMs balanced by memory.
-
-    With ``resize_nodes``, either site can host all VMs; unless stretched, the primary can with a node down. Nodes that
-    the user sized may grow for that, but never shrink.
-    """
+    """Return the design in another shape, sized for it. What the user sized may grow, but never shrinks."""
     variant = reshape(design, shape, words).evolve(description="")
-    if resize_nodes:
-        automatic, wanted = _automatic_sizes(design), _automatic_sizes(variant)
-        ends = (variant.site(node.site).role is SiteRole.SECONDARY for node in variant.nodes)
-        nodes = (_resized(node, automatic[end], wanted[end]) for node, end in zip(variant.nodes, ends, strict=True))
-        variant = variant.evolve(nodes=tuple(nodes))
-    return rebalanced(variant)
+    if shape.storage:
+        variant = _with_defaults_of(design, variant, product_named(shape.storage))
+    variant = _resized(design, variant, ALL_PARTS if resize_nodes else ALL_PARTS - _OF_NODES, grows_nodes=True)
+    return variant.evolve(layout=arrange(variant))
 
 
-def rebalanced(design: Design) -> Design:
-    """Balance the VMs over the nodes of their site.
-
-    If they run at both sites on storage that both can write, each site's share follows its node count.
-    """
-    sites = {vm.id: design.node(vm.node).site for vm in design.vms}
-    kinds = kinds_of(design)
-    if len(set(sites.values())) > 1 and kinds and not any(kind.has_one_source for kind in kinds):
-        free = sorted((vm for vm in design.vms if _may_run_anywhere(design, vm)), key=memory_need_mib)
-        shares = Counter(node.site for node in design.nodes)
-        sites |= zip((vm.id for vm in free), apportion(shares, len(free)), strict=True)
-    hosts = _hosts(design, design.vms, sites, ())
-    vms = tuple(vm.evolve(node=hosts[vm.id]) for vm in design.vms)
-    return design.evolve(vms=vms, groups=groups_for(design, design.nodes, vms))
-
-
-def _automatic_sizes(design: Design) -> tuple[NodeSize, ...]:
-    """Return the size of the primary's nodes and of the secondary's; at a single site, its own twice."""
-    counts, era = node_counts(design), oldest_era(design)
-    survivors = surviving_nodes(counts[0], counts[-1], is_stretched=design.is_stretched)
-    headroom = design.cluster.targets.headroom_percent or 0
-    if design.replica is None:
-        return (node_size_for(design.vms, survivors[0], headroom, era),) * 2
-    clusters = clusters_of(design)
-    loads = (clusters.primary.vms, clusters.failed_over.vms)
-    return tuple(node_size_for(vms, count, headroom, era) for vms, count in zip(loads, survivors, strict=True))
+def with_product(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
+    """Return the design on this storage, sized for it; nodes that the user sized stay. Raises ``DesignerError``."""
+    changed, old = with_storage(design, choice, words), storage_choice_of(design)
+    if choice == old or not all(node_counts(design)):
+        return changed
+    if old and choice.product.uses_csv and choice.volumes != old.volumes:
+        changed = changed.evolve(cluster=changed.cluster.evolve(automatic_csvs=False))
+    parts = ALL_PARTS
+    if changed.is_stretched != design.is_stretched:
+        # Votes, witness and waivers answered the questions of the other architecture.
+        shape = replace(shape_of(changed), silent_primary=0, silent_secondary=0, storage=choice.product.id)
+        if changed.witness or changed.is_stretched:
+            shape = replace(shape, witness=witness_after(design, shape))
+        changed = with_quorum(changed, shape, words).evolve(waivers=())
+    elif not design.cluster.spreads_vms:
+        parts -= {SizedPart.PLACEMENT}
+    changed = _resized(design, _with_defaults_of(design, changed, choice.product), parts, grows_nodes=False)
+    return changed.evolve(layout=updated_layout(design, changed))
 
 
-def _resized(node: Node, automatic: NodeSize, wanted: NodeSize) -> Node:
-    """Resize a node; its preset and price then no longer apply."""
-    if NodeSize(node.sockets, node.cores_per_socket, node.memory_mib) == automatic:
-        sized = node.evolve(
-            sockets=wanted.sockets, cores_per_socket=wanted.cores_per_socket, memory_mib=wanted.memory_mib
+def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -> Design:
+    """Give it the settings of another product, and its arrays in place of those that came with a product."""
+    if (old := storage_choice_of(before)) and old.product == product:
+        return design
+    examples = {other.array for other in CHOICES}
+    arrays = tuple(
+        array.evolve(family=product.array[0], model=product.array[1])
+        if product.array and (array.family, array.model) in examples and not array.preset and array.cost is None
+        else array
+        for array in design.arrays
+    )
+    return with_advised_settings(design.evolve(arrays=arrays), product)
+
+
+def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, grows_nodes: bool) -> Design:
+    """Size the parts. The user's sizes are those of ``before`` that sizing would not have given it."""
+    usual = sized(_with_plain_lan(before, ()))
+    chosen = {
+        link.id: link.rate_mbit for name in _LINKS for link in getattr(before, name) if link != usual.find(link.id)
+    }
+    if _volumes_gib(usual) < _volumes_gib(before) <= _volumes_gib(design) and not before.cluster.automatic_csvs:
+        parts -= {SizedPart.VOLUMES}
+    fresh = sized(_with_plain_lan(design, chosen), parts)
+
+    def node_of(own: Node, new: Node) -> Node:
+        key = own.id if own.id in before.node_ids else (before.nodes_in(own.site) or before.nodes)[-1].id
+        old, automatic = before.node(key), usual.node(key)
+        if design.pools and old.drives * old.drive_gib > automatic.drives * automatic.drive_gib:
+            new = new.evolve(drives=old.drives, drive_gib=old.drive_gib)
+        if size_of(old) == size_of(automatic) and not old.preset:
+            return new
+        if not grows_nodes:
+            return new.with_fields_of(own, (*_CPUS, "memory_mib"))
+        new = new if size_of(new).cores > size_of(own).cores else new.with_fields_of(own, _CPUS)
+        return new.evolve(memory_mib=max(own.memory_mib, new.memory_mib))
+
+    nodes, links = tuple(map(node_of, design.nodes, fresh.nodes)), {}
+    for name in _LINKS:
+        links[name] = tuple(
+            link.evolve(rate_mbit=max(link.rate_mbit, chosen.get(link.id, 0))) for link in getattr(fresh, name)
         )
-    else:
-        sized = node.evolve(memory_mib=max(node.memory_mib, wanted.memory_mib))
-    return node if sized == node else sized.evolve(preset="", cost=None)
+    return with_enough_drives(fresh.evolve(nodes=nodes, **links))
 
 
-def _may_run_anywhere(design: Design, vm: VirtualMachine) -> bool:
-    group = design.group_of(vm.id)
-    mirrored = all(kind_of(design, lun).is_protected for lun in map(design.lun, vm.luns))
-    return mirrored and group is not None and (group.hosts is None or group.hosts >= design.node_ids)
+def _with_plain_lan(design: Design, keeping: Container[str]) -> Design:
+    """Give the routes the speed of a node's port, which sizing leaves to those that carry no storage traffic."""
+    port, routes = max(map(port_rate_mbit, design.nodes), default=0), site_links(design)
+    links = (
+        link.evolve(rate_mbit=port) if port and link in routes and link.id not in keeping else link
+        for link in design.network_links
+    )
+    return design.evolve(network_links=tuple(links))
 
 
-def _hosts(
-    design: Design, vms: Sequence[VirtualMachine], sites: dict[str, str], present: Sequence[VirtualMachine]
-) -> dict[str, str]:
-    """Map the VMs to the nodes of their ``sites``, which already host ``present``."""
-    used: Counter[str] = Counter()
-    for vm in present:
-        used[vm.node] += memory_need_mib(vm)
-    hosts: dict[str, str] = {}
-    for site_id in set(sites.values()):
-        loads = {vm.id: memory_need_mib(vm) for vm in vms if sites[vm.id] == site_id}
-        hosts |= balance(loads, {node.id: node.available_mib for node in design.nodes_in(site_id)}, used)
-    return hosts
+def _volumes_gib(design: Design) -> int:
+    used = {key for vm in design.vms for key in vm.luns}
+    return sum(lun.r1.size_gib for lun in design.luns if lun.csv or lun.id in used)

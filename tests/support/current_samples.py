@@ -24,6 +24,7 @@ from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlac
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.sizing.hardware import node_sizes
+from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import StorageChoice
 
@@ -55,7 +56,7 @@ class _Sample:
 
     def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
-        design = with_network(design, suitable_layout(design))
+        design = sized(with_network(design, suitable_layout(design)), {SizedPart.LINKS})
         cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
         self._designs.append(design.evolve(description=self.text(description), cluster=cluster))
 
@@ -225,8 +226,7 @@ _PRICES = {
     "server/Xeon Gold 6500/2x24/": Price(once=32_000, yearly=3000),
     "array/": Price(once=120_000, yearly=12_000),
     "switch/": Price(once=12_000),
-    "replication-link/2/64000/": Price(yearly=36_000),
-    "replication-link/2/16000/": Price(yearly=20_000),
+    "replication-link/2/8000/": Price(yearly=20_000),
     "network-link/25000/": Price(yearly=12_000),
     "network-link/500/": Price(yearly=6000),
     "licence/": Price(once=800),
@@ -331,15 +331,8 @@ def stretch_or_replicate() -> Project:
         ),
     )
     designs = distinguished(sorted(project.designs, key=lambda design: -len(design.nodes)), ENGLISH_NAMES)
-    project = project.evolve(
-        designs=tuple(_with_fitting_link(_with_manual_site_failover(design)) for design in designs)
-    )
+    project = project.evolve(designs=tuple(_with_manual_site_failover(design) for design in designs))
     return project.evolve(prices=_example_prices(project))
-
-
-def _with_fitting_link(design: Design) -> Design:
-    """Rent the replication link for the load, as the WAN is: two Fibre Channel circuits of 8 Gbit/s, not 32."""
-    return design.evolve(replication_links=tuple(link.evolve(rate_mbit=16_000) for link in design.replication_links))
 
 
 def _with_manual_site_failover(design: Design) -> Design:

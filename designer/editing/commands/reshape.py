@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import WitnessPlace, design_id_of
 from designer.planning.labels import label_beside
-from designer.planning.reshape import Shape, reshape, witness_after
+from designer.planning.reshape import Shape, witness_after
 from designer.planning.variants import variant_of
 
 
@@ -48,7 +48,7 @@ class AddShape(BaseCommand):
     def apply(self, project: Project) -> Project:
         """Refuse a design that cannot be reshaped and invalid node counts."""
         try:
-            design = reshape(project.design(self.design_id), self.shape)
+            design = variant_of(project.design(self.design_id), self.shape)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
         return AddDerivedDesign(design, self.label_text.strip() or self.shape.label).apply(project)

@@ -9,8 +9,10 @@ from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.project import Project
 from designer.planning.extent import oldest_era
+from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import StorageChoice, misfit
-from designer.planning.structure.storage_change import with_storage
+from designer.planning.structure.unstretched import with_following_targets
+from designer.planning.variants import with_product
 
 
 @record
@@ -31,10 +33,12 @@ class ChangeStorage(BaseCommand):
         if reason is not None:
             raise refusal("storage-misfit", reason, design.id)
         try:
-            changed = with_storage(design, self.choice, self.wording)
+            changed = with_product(design, self.choice, self.wording)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
         if design.platform is not None:
             changed = changed.evolve(platform=design.platform.evolve(storage=self.choice.product.id))
+        if len(project.designs) == 1:  # variants are compared by the same targets
+            changed = with_following_targets(changed, platform_of(design).product, self.choice.product)
         changed = with_following_label(project, design, changed, self.wording)
         return project if changed == design else without_stale_scenarios(project, project.with_design(changed))

@@ -21,6 +21,7 @@ from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.packing import volume_size_gib
+from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,
@@ -37,6 +38,7 @@ from designer.planning.structure.storage_change import (
     with_storage,
 )
 from designer.planning.structure.volumes import resized
+from designer.planning.variants import with_product
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.follow_vms import with_storage_following
 from designer.storage.lookup import is_replicated, kind_for
@@ -63,7 +65,11 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
     csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
     counts = node_counts(design)
     choice = usual_choice(product, counts[0], counts[-1]).keeping(None, None if place is MediatorPlace.NONE else place)
-    after = with_storage(design, replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES), words)
+    choice = replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES)
+    if product == platform_of(design).product:  # the drawing has only become complete
+        after = sized(with_storage(design, choice, words), () if design.replication_links else {SizedPart.LINKS})
+    else:
+        after = with_product(design, choice, words)
     after = after.evolve(layout=design.layout.without(frozenset(design.by_id.keys() - after.by_id.keys())))
     return with_free_positions(after, [key for key in after.by_id if key not in design.by_id])
 

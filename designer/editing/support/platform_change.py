@@ -14,6 +14,7 @@ from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
+from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import is_unstretched, mediator_places
 from designer.planning.structure import unstretched
 from designer.planning.structure.era_change import in_era
@@ -70,7 +71,7 @@ def _reshaped(design: Design, new: Platform) -> Design:
     """Give a half-drawn design the sites, clusters and links of the platform."""
     if new.product.replicates_vms:
         design = without(design, tuple(link.id for link in design.replication_links))
-        return unstretched.with_replica(design, ReplicaSettings())
+        return sized(unstretched.with_replica(design, ReplicaSettings()), {SizedPart.LINKS})
     design = unstretched.as_one_cluster(design)
     standby = design.site_with_role(SiteRole.SECONDARY)
     return without(design, (standby.id,)) if standby and new.product.is_for_one_site else design
@@ -96,8 +97,8 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
 
 
 def _settings(platform: Platform) -> ClusterSettings:
-    """Return the wizard's cluster settings, without those that depend on sites and a witness."""
-    cluster = template(platform).cluster
+    """Return the wizard's cluster settings, without those of sizing and those that depend on sites and a witness."""
+    cluster = template(platform).cluster.with_fields_of(ClusterSettings(), ("requirements", "spreads_vms"))
     return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic), replica=None)
 
 

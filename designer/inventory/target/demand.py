@@ -12,7 +12,9 @@ from designer.inventory.selection import hosts_of
 from designer.inventory.target.named_sites import NO_SITES, NamedSites, named_sites
 from designer.inventory.workload import build_workload
 from designer.model.era import Era
+from designer.model.site import SiteRole
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
+from designer.planning.blueprint import PRIMARY
 
 
 @record
@@ -65,6 +67,8 @@ def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> WorkloadDe
     hosts = (Line(Subject.HOST, host.name, reason=msg("replaced by new nodes")) for host in hosts_of(estate))
     outcomes = zip(workload.lines, estate.machines, strict=False)
     sites = named_sites({line.element_id: machine for line, machine in outcomes if line.element_id}, estate.hosts)
+    roles = {key: SiteRole.PRIMARY if site == PRIMARY else SiteRole.SECONDARY for key, site in sites.homes.items()}
+    vms = tuple(vm.evolve(home_site=roles[vm.id]) if vm.id in roles else vm for vm in vms)
     return WorkloadDemand(
         vms, workload.groups, (*hosts, *workload.lines), tuple(assumptions), estate.host_peak_mib_s, sites
     )

@@ -1,7 +1,8 @@
-"""The arithmetic of node sizes and counts for one workload on one Windows version."""
+"""Propose node counts for one workload on one Windows version, and say what load they would carry."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import cache, partial
 from math import ceil
 
 from designer.base.errors import DesignerError
@@ -11,10 +12,13 @@ from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
+from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, cpus_for, node_sizes
-from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib, surviving_nodes
+from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, node_sizes
+from designer.planning.sizing.nodes import Margins
+from designer.planning.sizing.packing import memory_need_mib, surviving_nodes
 from designer.planning.storage_choice import Variant
 
 _PROPOSALS = 3
@@ -33,6 +37,8 @@ class NodeSizing:
         self._needs = [memory_need_mib(vm) for vm in vms]
         self._vcpus, self._widest = sum(vm.vcpus for vm in vms), max(vm.vcpus for vm in vms)
         self._is_given = target.node_size is not None or target.node_memory_mib is not None
+        self._margins = Margins(target.growth_percent, target.headroom_percent, target.vcpus_per_core)
+        self._need = cache(partial(self._margins.need, vms))
         self._growth = 100 + target.growth_percent
 
     def variants(self) -> tuple[Sized, ...]:
@@ -57,40 +63,39 @@ class NodeSizing:
     def _variant(self, variant: Variant) -> Sized:
         primary, secondary, product = variant
         if secondary and not (product and product.replicates_vms):
-            return replace(self._sized(primary, secondary), product=product)
+            size = self._size(
+                min(primary, secondary), max(map(self._margins.local_mib, self._staying(product), (primary, secondary)))
+            )
+            return replace(self._sized(primary, secondary, size), product=product)
         counts = surviving_nodes(primary, secondary, is_stretched=False)[: 2 if secondary else 1]
         sites = [self._sized(count, count) for count in counts]
         memory, ratio = max(site.memory_percent for site in sites), max(site.vcpus_per_core for site in sites)
         fits = all(site.fits for site in sites)
         return Sized(primary, secondary, sites[0].size, memory, ratio, fits, product=product, standby=sites[-1].size)
 
+    def _staying(self, product: StorageProduct | None) -> list[Sequence[VirtualMachine]]:
+        """Return the VMs that must run at the primary site, and at the secondary."""
+        if product and self._target.runs_at_one_site(product):
+            return [self._vms, ()]
+        return [[vm for vm in self._vms if vm.home_site is role] for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)]
+
     def _sized(self, primary: int, secondary: int, size: NodeSize | None = None) -> Sized:
         survivors = min(primary, secondary)
         size = size or self._size(survivors)
         available = max(size.memory_mib - root_reserve_mib(size.memory_mib), 1)
         fits = (
-            available >= self._needed_mib(survivors)
-            and size.cores >= self._needed_cores(survivors)
+            available >= self._need(survivors).memory_mib
+            and size.cores >= self._need(survivors).cores()
             and self._within_host_limits(survivors, self._growth)
         )
         memory_percent = ceil(sum(self._needs) * self._growth / (survivors * available))
         ratio = round(self._vcpus * self._growth / (100 * survivors * size.cores), 2)
         return Sized(primary, secondary, size, memory_percent, ratio, fits)
 
-    def _size(self, survivors: int) -> NodeSize:
-        size = self._target.node_size
-        if size is None:
-            sockets, cores = cpus_for(self._needed_cores(survivors), self._era)
-            memory = max(memory_step_mib(self._needed_mib(survivors)), node_sizes(self._era)[0].memory_mib)
-            size = NodeSize(sockets, cores, min(memory, self._limits.max_host_memory_mib))
+    def _size(self, survivors: int, local_mib: int = 0) -> NodeSize:
+        need = self._need(survivors)
+        size = self._target.node_size or replace(need, memory_mib=max(need.memory_mib, local_mib)).size(self._era)
         return replace(size, memory_mib=self._target.node_memory_mib or size.memory_mib)
-
-    def _needed_mib(self, survivors: int) -> int:
-        return memory_for_vms_mib(self._needs, survivors, self._target.headroom_percent, self._target.growth_percent)
-
-    def _needed_cores(self, survivors: int) -> float:
-        shared = self._vcpus * self._growth / (100 * survivors * self._target.vcpus_per_core)
-        return max(shared, self._widest / THREADS_PER_CORE)
 
     def _within_host_limits(self, survivors: int, percent: int) -> bool:
         vcpus = limits.VCPUS_PER_HOST if self._limits.minimum_memory else limits.VCPUS_PER_HOST_2008R2
@@ -200,4 +205,6 @@ class NodeSizing:
 
     def _is_possible(self, survivors: int) -> bool:
         most = self._limits.max_host_memory_mib
-        return self._needed_mib(survivors) <= most - root_reserve_mib(most) and self._within_host_limits(survivors, 100)
+        return self._need(survivors).memory_mib <= most - root_reserve_mib(most) and self._within_host_limits(
+            survivors, 100
+        )

@@ -21,7 +21,6 @@ from designer.planning.advice import advised, check_fit, products_for, usual_wit
 from designer.planning.blueprint import Blueprint, site_misfit
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.storage_choice import usual_choice
-from designer.storage.lookup import kind_for
 
 
 @record
@@ -36,9 +35,7 @@ class TargetPlan:
 
     @property
     def runs_at_one_site(self) -> bool:
-        """Whether the cluster is not stretched, or all VMs share one volume that only the primary site can write."""
-        kind = kind_for(self.product)
-        return not kind.is_protected or (self.target.volumes == 1 and self.product.uses_csv and kind.has_one_source)
+        return self.target.runs_at_one_site(self.product)
 
     def of(self, sized: Sized) -> "TargetPlan":
         """Return the plan on the variant's own product."""
@@ -50,6 +47,7 @@ class TargetPlan:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""
         product = sized.product or self.product
         storage = usual_choice(product, sized.primary, sized.secondary)
+        storage = replace(storage, volumes=self.target.volumes or storage.volumes)
         blueprint = Blueprint(sized.primary, sized.secondary, vms=0, era=self.era, storage=storage)
         blueprint = replace(blueprint, witness=self.target.witness or usual_witness_of(blueprint))
         check_fit(blueprint)

@@ -126,7 +126,7 @@ def _suitable(eras: Set[Era], *, by_nodes: bool) -> NetworkLayout:
 def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -> Design:
     old = networks_for(before, layout)
     layout = suitable_layout(design) if layout is suitable_layout(before) else layout
-    if needs_of(before).is_routed != needs_of(design).is_routed:
+    if needs_of(before).is_routed != needs_of(design).is_routed or (before.replica and design.is_stretched):
         design = _with_routing(design, old, is_routed=needs_of(design).is_routed)
     changed = _with_short_dns_ttl(_with_networks(design, layout, old))
     return switching.with_fitting_pfc(before, _with_ports(changed, old, networks_for(changed, layout)))

@@ -93,10 +93,6 @@ def cpus_for(cores: float, era: Era) -> tuple[int, int]:
     return next((step for step in steps if step[0] * step[1] >= cores), steps[-1])
 
 
-def cpu_family_of(size: NodeSize, era: Era) -> str:
-    return _HARDWARE[era].cpu_family if size.cores <= node_sizes(era)[-1].cores else _LARGER_CPUS[era][0]
-
-
 def cpu_families(era: Era) -> tuple[str, str]:
     """Return the CPU family of the usual sizes, and that of larger servers."""
     return _HARDWARE[era].cpu_family, _LARGER_CPUS[era][0]

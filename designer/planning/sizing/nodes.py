@@ -48,6 +48,10 @@ class Margins:
             max((vm.vcpus for vm in vms if vm.is_vm), default=0),
         )
 
+    def local_mib(self, vms: Sequence[VirtualMachine], nodes: int) -> int:
+        """Return the memory with which a site's VMs stay there when one of its nodes fails; 0 if none would be left."""
+        return replace(self, headroom_percent=0).need(vms, nodes - 1).memory_mib if nodes > 1 else 0
+
 
 def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
     """Give all nodes of a cluster one size. A standby need not survive the loss of a node."""
@@ -64,7 +68,7 @@ def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
 
     def fitted(node: Node) -> Node:
         size = needs[node.id].size(node.os, node.reserve_mib, node.threads_per_core)
-        node = with_cpus(node, size) if cpu else node
+        node = _with_cpus(node, size) if cpu else node
         return node.evolve(memory_mib=size.memory_mib) if memory else node
 
     return design.evolve(nodes=tuple(map(fitted, design.nodes)))
@@ -74,7 +78,12 @@ def size_of(node: Node) -> NodeSize:
     return NodeSize(node.sockets, node.cores_per_socket, node.memory_mib)
 
 
-def with_cpus(node: Node, size: NodeSize) -> Node:
+def with_size(node: Node, size: NodeSize | None, memory_mib: int | None) -> Node:
+    """Apply what the user stated, if anything."""
+    return (_with_cpus(node, size) if size else node).evolve(memory_mib=memory_mib or (size or node).memory_mib)
+
+
+def _with_cpus(node: Node, size: NodeSize) -> Node:
     """The CPU family follows the number of cores, unless it was entered."""
     families, is_large = cpu_families(node.os), size.cores > node_sizes(node.os)[-1].cores
     family = families[is_large] if node.cpu_family in families else node.cpu_family
@@ -89,9 +98,8 @@ def _needs(cluster: Design, margins: Margins) -> Iterator[NodeNeed]:
         vms = [vm for others, members in confined.items() if others <= hosts for vm in members]
         yield margins.need(vms, _survivors(cluster, hosts))
     for site in cluster.sites if cluster.cluster.targets.restart_on_site else ():
-        if len(nodes := cluster.nodes_in(site.id)) > 1:
-            vms = [vm for node in nodes for vm in cluster.vms_on(node.id)]
-            yield replace(replace(margins, headroom_percent=0).need(vms, len(nodes) - 1), shared_cores=0)
+        nodes = cluster.nodes_in(site.id)
+        yield NodeNeed(margins.local_mib([vm for node in nodes for vm in cluster.vms_on(node.id)], len(nodes)), 0, 0)
 
 
 def _survivors(cluster: Design, node_ids: frozenset[str]) -> int:

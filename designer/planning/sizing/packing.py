@@ -9,23 +9,17 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from math import ceil
 
 from designer.base.ids import natural_key
-from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
-from designer.planning.sizing.hardware import GIB, THREADS_PER_CORE, NodeSize, cpus_for, hardware_of
+from designer.planning.sizing.hardware import GIB
 from designer.planning.sizing.vm_mix import is_mix
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""
-_VCPUS_PER_CORE = 4
 _MEMORY_GIB = (96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6144, 8192, 12_288, 16_384)
 _DRIVE_GIB = (1788, 3576, 7153, 14_305, 28_610)
 """Flash drives of 1.92 to 30.72 TB."""
 _FEWEST_DRIVES, _USUAL_DRIVES, _MOST_DRIVES = 4, 12, 256
-_PATH_MBIT_PER_MIB_S = 20
-"""For a write peak of 1 MiB/s, with a replication link's default margins for growth, safety and utilisation."""
-REPLICATION_PATHS = 2
-_WAN_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 100_000)
 _MOST_NEIGHBOURS = 7
 """The nodes that share a failed node's VMs. More gain little, and each owner order is a VM class to evaluate."""
 
@@ -112,11 +106,6 @@ def memory_need_mib(vm: VirtualMachine) -> int:
     return max(memory.startup_mib, min(wanted, memory.largest_mib)) + memory.overhead_mib
 
 
-def node_memory_mib(vms: Sequence[VirtualMachine], survivors: int, headroom_percent: int) -> int:
-    """Return the smallest usual memory size at which ``survivors`` equal nodes run all VMs and keep the headroom."""
-    return memory_step_mib(memory_for_vms_mib([memory_need_mib(vm) for vm in vms], survivors, headroom_percent))
-
-
 def memory_for_vms_mib(needs: Sequence[int], survivors: int, headroom_percent: int, growth_percent: int = 0) -> int:
     """Return the memory that each survivor must offer to VMs with these needs, in whatever order they start."""
     share = sum(needs) / survivors
@@ -132,16 +121,6 @@ def memory_step_mib(needed: int, reserve_mib: int | None = None) -> int:
             return size
     step = 1024 * GIB
     return ceil(needed / (step - root_reserve_mib(step))) * step
-
-
-def node_size_for(vms: Sequence[VirtualMachine], survivors: int, headroom_percent: int, era: Era) -> NodeSize:
-    """Return the node size at which ``survivors`` nodes carry all VMs, within what the Windows version supports."""
-    sizes = hardware_of(era).sizes
-    shared = min(sum(vm.vcpus for vm in vms) / survivors / _VCPUS_PER_CORE, sizes[-1].cores)
-    widest = max((vm.vcpus for vm in vms if vm.is_vm), default=0)
-    sockets, cores = cpus_for(max(shared, widest / THREADS_PER_CORE), era)
-    memory = max(sizes[0].memory_mib, node_memory_mib(vms, survivors, headroom_percent))
-    return NodeSize(sockets, cores, min(memory, facts(era).max_host_memory_mib))
 
 
 def volume_size_gib(used_gib: float, *, shared: bool) -> int:
@@ -160,16 +139,6 @@ def drives_for(volumes_gib: int, copies: int, rack_nodes: int) -> tuple[int, int
     options = [(drives_needed(volumes_gib, copies, rack_nodes, size), size) for size in _DRIVE_GIB]
     count, size = next((option for option in options if option[0] <= _USUAL_DRIVES), options[-1])
     return min(count, _MOST_DRIVES), size
-
-
-def replication_mbit(peak_mib_s: float, port_mbit: int) -> int:
-    """Return the bandwidth of a replication link, in whole ports, at which each path alone carries the write peak."""
-    return min(REPLICATION_PATHS * port_mbit * max(1, ceil(peak_mib_s * _PATH_MBIT_PER_MIB_S / port_mbit)), 10_000_000)
-
-
-def wan_mbit(needed_mbit: int) -> int:
-    """Return the lowest rate at which a WAN link is sold that is enough."""
-    return next((rate for rate in _WAN_MBIT if rate >= needed_mbit), min(needed_mbit, 10_000_000))
 
 
 def surviving_nodes(primary: int, secondary: int, *, is_stretched: bool) -> tuple[int, int]:

@@ -12,9 +12,9 @@ from designer.model.array import Array, ReplicationMode
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
 from designer.model.design_platform import Platform
-from designer.model.era import Era, facts
+from designer.model.era import facts
 from designer.model.layout import Layout
-from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, SanLink, WitnessPath
+from designer.model.link import LinkProtocol, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import remaining_waivers
@@ -25,17 +25,14 @@ from designer.model.reference import limits
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import HostPaths, StorageProduct
+from designer.model.storage.product import HostPaths
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
-from designer.model.write_load import write_load
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.layout_update import updated_layout
-from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
-from designer.planning.sizing.hardware import hardware_of
-from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
+from designer.planning.sizing.packing import drives_for, drives_needed
 from designer.planning.storage_choice import (
     MAX_VOLUMES,
     MediatorPlace,
@@ -71,8 +68,6 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
     if product.is_for_one_site or (design.platform and (is_unstretched(design) or changed.replica)):
         changed = changed.evolve(platform=Platform(era=oldest_era(design), storage=product.id))
     changed = with_following_network(start, with_enough_drives(changed))
-    if is_unstretched(design) and product in OFFERED:
-        changed = _with_lan_of(changed)
     return changed.evolve(layout=updated_layout(design, changed))
 
 
@@ -95,14 +90,6 @@ def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> 
     elif not stays:
         changed = unstretched.at_one_site(changed)
     return unstretched.with_own_disks(changed, frozenset(design.by_id if stays else ()))
-
-
-def _with_lan_of(design: Design) -> Design:
-    """Raise the links between the sites from one port's speed to what the product needs."""
-    port = max(map(port_rate_mbit, design.nodes), default=0)
-    wanted = plan_of(design).lan_mbit(max(node_counts(design)), port)
-    links = (link.evolve(rate_mbit=wanted) if link.rate_mbit == port else link for link in design.network_links)
-    return design.evolve(network_links=tuple(links))
 
 
 def with_enough_drives(design: Design) -> Design:
@@ -137,12 +124,6 @@ def remote_paths(
         for path in local
         if (partner := partners.get(path.array)) is not None
     ]
-
-
-def port_mbit(product: StorageProduct | None, era: Era) -> int:
-    """Return the speed of one replication port: a network adapter's for replication over IP, else Fibre Channel's."""
-    hardware = hardware_of(era)
-    return hardware.nic_mbit if product is not None and product.protocol in IP_PROTOCOLS else hardware.hba_mbit
 
 
 class _Change:
@@ -217,7 +198,7 @@ class _Change:
                 arrays.append(array)
                 continue
             fresh = Array(id=array.id, name=self._array_name(array), site=array.site, family=family, model=model)
-            arrays.append(fresh.evolve(usable_gib=array.usable_gib))
+            arrays.append(fresh.evolve(usable_gib=array.usable_gib, cost=array.cost))
         for letter, site in self._ends.items():
             if not self._design.arrays_in(site):
                 array_id, name = self._new_id(f"array-{letter.lower()}"), self._words.array_at(letter)
@@ -266,9 +247,8 @@ class _Change:
             links = tuple(link.evolve(a=a, b=b) for link in links)
         if any({link.a, link.b} == {a, b} for link in links):
             return links
-        rate = replication_mbit(write_load(design).whole.peak_mib_s, port_mbit(self._product, oldest_era(design)))
         link_id = self._new_id("link-replication")
-        added = ReplicationLink(id=link_id, name="Replication", a=a, b=b, rate_mbit=rate, protocol=protocol)
+        added = ReplicationLink(id=link_id, name="Replication", a=a, b=b, protocol=protocol)
         lan = next((link for link in design.network_links if {link.a, link.b} == stores.by_site.keys()), None)
         return (*links, added if lan is None else added.evolve(rtt_us=lan.rtt_us, distance_km=lan.distance_km))
 

@@ -25,10 +25,10 @@ from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
-from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, wan_mbit
+from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at
 from designer.replica.clusters import clusters_of, each_cluster, on_nodes
-from designer.replica.links import replica_links, site_links
-from designer.replica.sizing import disks_gib, replica_load
+from designer.replica.links import site_links
+from designer.replica.sizing import disks_gib
 from designer.topology.carriers import management_network
 
 
@@ -60,7 +60,7 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
     ]
     others = (link for link in design.network_links if link not in links)
     networks = tuple(network.evolve(stretched=False) for network in design.networks)
-    return with_fitting_wan(None, with_parts(changed, networks=networks, network_links=(*wan, *others)))
+    return with_parts(changed, networks=networks, network_links=(*wan, *others))
 
 
 def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
@@ -92,20 +92,6 @@ def with_following_targets(design: Design, old: StorageProduct, new: StorageProd
 def _with_usual_targets(cluster: ClusterSettings, *, has_standby: bool, has_cluster: bool = True) -> ClusterSettings:
     targets = Targets(automatic_recovery=has_cluster, restart_on_site=has_cluster, covers_site_loss=has_standby)
     return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=not has_standby))
-
-
-def with_fitting_wan(before: Design | None, design: Design) -> Design:
-    """Let the WAN of a design with Hyper-V Replica follow its VMs, if it was new or had the usual rate ``before``."""
-    if design.replica is None:
-        return design
-    usual = before and wan_mbit(replica_load(before).needed_mbit)
-    wanted, links = wan_mbit(replica_load(design).needed_mbit), replica_links(design)
-    return design.evolve(
-        network_links=tuple(
-            link.evolve(rate_mbit=wanted) if link in links and usual in {None, link.rate_mbit} else link
-            for link in design.network_links
-        )
-    )
 
 
 def at_one_site(design: Design) -> Design:

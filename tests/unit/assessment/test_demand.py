@@ -4,7 +4,6 @@ import pytest
 
 from designer.analysis.rules.links import RULES
 from designer.assessment.demand import demand_of
-from designer.planning.sizing.packing import replication_mbit
 from designer.resilience.failover.resync import write_rates
 from tests.support.designs import changed, changed_all, sound
 from tests.support.replica import replicated
@@ -38,7 +37,7 @@ def test_a_vm_on_two_luns_writes_no_more_than_on_one():
 
 def test_a_link_sized_for_many_vms_gets_no_bandwidth_finding():
     design = writing(replicated(8, 8, vms=770, volumes=4, product="activecluster"))
-    design = changed_all(design, "replication_links", rate_mbit=replication_mbit(770 * 2, port_mbit=32_000))
+    design = changed_all(design, "replication_links", rate_mbit=64_000)
 
     assert not [found for rule in RULES if rule.id in {"ST16", "ST18", "ST27"} for found in rule.findings(design)]
 

@@ -19,7 +19,8 @@ from designer.persistence.codec import decode
 from designer.planning.advice import advised, check_fit, todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape, reshape, shapes
-from designer.planning.sizing.packing import apportion, drives_for, node_memory_mib, volume_size_gib
+from designer.planning.sizing.nodes import Margins
+from designer.planning.sizing.packing import apportion, drives_for, memory_step_mib, volume_size_gib
 from designer.planning.sizing.vm_mix import GENERAL, LARGE, MEDIUM, SMALL
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
 from designer.planning.storage_plans import plan_for
@@ -200,7 +201,10 @@ def test_sizes_by_arithmetic():
 
     assert [sizes.count(size) for size in (SMALL, MEDIUM, LARGE)] == [72, 36, 12]
     # 1,248 GiB on three nodes with 10 % free are 462 GiB each.
-    assert node_memory_mib(made(ACTIVECLUSTER, vms=120, mix=GENERAL).vms, 3, 10) == 512 * 1024
+    assert (
+        memory_step_mib(Margins(0, 10, 4).need(made(ACTIVECLUSTER, vms=120, mix=GENERAL).vms, 3).memory_mib)
+        == 512 * 1024
+    )
     assert volume_size_gib(4740, shared=True) == 6000
     # Two copies of 10,000 GiB on two nodes fill six drives each, and one is spare.
     assert drives_for(10_000, 2, 2) == (7, 1788)

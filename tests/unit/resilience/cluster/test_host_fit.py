@@ -14,7 +14,7 @@ from designer.engine.run import run
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from designer.model.workload import StartPriority, VmMemory
-from designer.planning.sizing.packing import node_size_for
+from designer.planning.sizing.nodes import Margins
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.host_fit import Misfit, lowered_version, misfit
 from designer.resilience.evaluation.matrix import row
@@ -141,7 +141,7 @@ def test_the_runbook_creates_vms_that_the_older_standby_accepts():
 def test_generated_nodes_can_run_the_widest_vm():
     vms = changed(single_site(vms=3), "vms", "vm-01", vcpus=160).vms
 
-    assert node_size_for(vms, 8, 10, Era.W2025).cores >= 80
+    assert Margins(0, 10, 4).need(vms, 8).size(Era.W2025).cores >= 80
 
 
 @pytest.mark.parametrize("seed", range(6))
