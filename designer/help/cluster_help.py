@@ -45,14 +45,11 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "ReplicaSettings.history_h": Meaning(
         msg("Hourly recovery points kept besides the latest one. They take space at the standby site."), ("S270",)
     ),
-    **dict.fromkeys(
-        ("ClusterSettings.change_percent", "ReplicaSettings.change_percent"),
-        Meaning(
-            msg(
-                "The share of the VMs' disks that is written in a day. It sizes the link of every product. "
-                "Empty: the measured writes, or else an assumed share."
-            )
-        ),
+    "ClusterSettings.change_percent": Meaning(
+        msg(
+            "The share of the VMs' disks that is written in a day. It sizes the link of every product. "
+            "Empty: the measured writes, or else an assumed share."
+        )
     ),
     "ClusterSettings.host_peak_mib_s": Meaning(
         msg("The measured peak disk throughput of today's hosts, added up. It limits the estimated write peak.")
@@ -82,9 +79,6 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Targets.recovery_s": Meaning(
         msg("Recovery time objective: the longest acceptable VM downtime. Empty: not checked.")
-    ),
-    "Targets.site_targets_differ": Meaning(
-        msg("A lost site has its own RTO and RPO. Otherwise those for a failed component apply to it too.")
     ),
     "Targets.site_data_loss_s": Meaning(msg("The RPO when a site or its storage is lost. Empty: not checked.")),
     "Targets.site_recovery_s": Meaning(msg("The RTO when a site or its storage is lost. Empty: not checked.")),

@@ -16,6 +16,7 @@ from tests.support.unstretched import replicated
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
 
 from designer.analysis.sources import SOURCES
+from designer.app.modes.requirements.page_fields import FIELDS
 from designer.app.panels.fields.field_spec import EditorKind
 from designer.app.panels.fields.field_table import cluster_sections, holder_of, sections_of
 from designer.app.panels.properties.field_help import meaning_of
@@ -57,6 +58,7 @@ def test_every_field_of_the_inspector_has_a_meaning():
 
 def test_no_meaning_is_left_over():
     used = {id(meaning_of(owner, path)) for owner, path in _fields()}
+    used |= {id(CLUSTER_MEANINGS[field.meaning]) for field in FIELDS if field.meaning}
 
     assert [key for key, one in (ELEMENT_MEANINGS | CLUSTER_MEANINGS).items() if id(one) not in used] == []
 

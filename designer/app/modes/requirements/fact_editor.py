@@ -25,7 +25,7 @@ from designer.model.design_platform import Platform
 
 FIRST_VARIANT = AddEmptyDesign(platform=Platform())
 """Holds the facts of a project that has no variant yet."""
-_LABEL_WIDTH = 128
+_LABEL_WIDTH, _LEAST_WIDTH = 128, 275
 
 
 class FactEditor(QWidget):
@@ -51,6 +51,7 @@ class FactEditor(QWidget):
             self._set_up_line(self.input)
         self.setLayout(column(line, self.error, self.note, STRETCH, spacing=2))
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        self.setMinimumWidth(_LEAST_WIDTH)
         self.setToolTip(context.text(CLUSTER_MEANINGS[field.meaning].text if field.meaning else field.title))
         self.error.hide()
 
@@ -71,6 +72,7 @@ class FactEditor(QWidget):
         line.abandoned.connect(self._abandon)
         self._controller.open_field.wanted.connect(line.finish)
         self._controller.document_opened.connect(line.abandon)
+        self._controller.document_opened.connect(self._abandon)
 
     def _show(self) -> None:
         self._refuse("")

@@ -54,7 +54,7 @@ class RequirementsPage(QWidget):
         self._no_sites = styled_label(context.text(msg("Add the sites in Design, then name them here.")), role="dim")
         self._network_fold = self._fold(page_fields.NETWORKS_TITLE, column(self.networks))
         self._rare_fold = self._fold(msg("More requirements"), self._grid(page_fields.RARE))
-        self._area = scroll_area(Scrolled(self._form()), framed=False)
+        self._area = scroll_area(Scrolled(self._form()), sideways=True, framed=False)
         side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
         side.setFixedWidth(_CARDS_WIDTH)
         for area in (self._area, side):
@@ -77,7 +77,7 @@ class RequirementsPage(QWidget):
 
     def _reveal(self, widget: QWidget) -> None:
         """Scroll to the widget once the page is laid out."""
-        QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget))
+        QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget, 0, widget.height()))
 
     def _form(self) -> QLayout:
         heads = [plain_label(self._context, head, face=Face.SEMIBOLD) for head in page_fields.TARGET_HEADS]
