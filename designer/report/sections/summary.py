@@ -119,13 +119,14 @@ def _first(evidence: Evidence) -> Assessment:
 
 
 class _Page:
-    """The blocks of the summary. Those that do not depend on the architect's texts are built once."""
+    """The blocks of the summary. In the brief form, each caveat of the ranking takes the place of a risk."""
 
     def __init__(self, evidence: Evidence, reasons: tuple[Text, ...]) -> None:
         self._evidence, self._reasons = evidence, reasons
         self._chosen = chosen = evidence.chosen.assessment
         self._suggestion = evidence.compared.suggestion if evidence.is_comparison else suggestion_for((chosen,))
-        self._tables = (*_variants(evidence), *_risks(chosen))
+        self._variants = tuple(_variants(evidence))
+        self._brief_risk_count = _RISKS - len(_ranking_caveats(evidence))
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
         design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
@@ -133,7 +134,8 @@ class _Page:
             Paragraph(own.need or _need(design)),
             Paragraph("", Look.LEAD, label=self._headline()),
             Paragraph(sentences(self._site_loss(case), *case)),
-            *self._tables,
+            *self._variants,
+            *_risks(self._chosen, self._brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
 
@@ -251,18 +253,22 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     )
     rows = [_variant_row(variant, variants) for variant in variants]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
-    recommendation = evidence.compared.recommendation if evidence.is_comparison else None
     is_safe = not any(effect.rpo_s for effect in chosen.singles.of())
     note = sentences(
         times_note(chosen.design),
         msg("The prices are examples.") if cost is not None and cost.is_example else None,
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
-        differences_note([variant.design for variant in variants], with_values=1),
-        None if recommendation is None else recommendation.price_warning,
+        *_ranking_caveats(evidence),
         errors_note(chosen),
         _support_note(chosen.design, evidence.project.document.date),
     )
     yield Table("", columns, tuple(rows), note)
+
+
+def _ranking_caveats(evidence: Evidence) -> tuple[Message, ...]:
+    recommendation = evidence.compared.recommendation if evidence.is_comparison else None
+    differing = differences_note([variant.design for variant in evidence.designs], with_values=1)
+    return tuple(filter(None, (differing, None if recommendation is None else recommendation.price_warning)))
 
 
 def _support_note(design: Design, date: str) -> Message | None:
@@ -309,13 +315,13 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
     return Cell(text, Tone.BAD if worst.rto_s == inf or effect.is_harmful else Tone.PLAIN)
 
 
-def _risks(chosen: Assessment) -> Iterator[Block]:
+def _risks(chosen: Assessment, count: int) -> Iterator[Block]:
     risks = chosen.risks
     if not chosen.design.is_stretched:  # the loss of the site and that of its array read the same
         risks = tuple(
             risk for at, risk in enumerate(risks) if all(it.consequence != risk.consequence for it in risks[:at])
         )
-    shown = main_risks(risks, _RISKS)
+    shown = main_risks(risks, count)
     if not shown:
         return
     columns = (Column(msg("Risk")), Column(msg_in("risk", "Effect")), Column(msg("What helps")))

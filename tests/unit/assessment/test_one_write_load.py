@@ -118,8 +118,8 @@ def test_variants_with_different_writes_are_named_and_can_be_aligned():
     source, other = _design(ACTIVECLUSTER, {}, {"write_mib_s": 10.0}), _plain(HYPER_V_REPLICA)
     aligned = with_workload_of(other, source)
 
-    assert "Average writes" in str(differences_note([source, other]))
-    assert differences_note([source, aligned]) is None
+    assert "Average writes" in str(differences_note([source, other.evolve(id="other")]))
+    assert differences_note([source, aligned.evolve(id="other")]) is None
     assert aligned.network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 × 1.3 ÷ 0.8 = 1,636
     assert with_workload_of(aligned, source) == aligned
 

@@ -259,3 +259,19 @@ def test_synchronous_replication_over_1500_km_loses_even_to_a_manual_failover(pr
 
     assert recommendation.design == replica.id
     assert "rules out Far." in plain(recommendation.deciding)
+
+
+@pytest.mark.parametrize("demand", [{"workload_growth_percent": 200}, {"vcpus_per_core": 0.5}])
+def test_a_variant_does_not_win_by_leaving_out_the_growth_or_the_vcpu_ratio(demand):
+    """Tripled, 48 GiB of VMs exceed a site of 2 × 64 GiB; its 32 cores carry only 16 of 48 vCPUs at 0.5 each."""
+    small, large = servers(2, 16, 64, "small"), servers(2, 128, 512, "large")
+    small, large = (changed_all(design, "vms", disk_gib=1, vcpus=4) for design in (small, large))
+
+    assert recommended(small, large).design == "small"
+    assert recommended(small, with_settings(large, "requirements", **demand)).design == "large"
+
+
+def test_the_cheapest_of_undersized_variants_comes_with_a_warning():
+    designs = (with_settings(servers(count, 4, 64), "requirements", vcpus_per_core=0.5) for count in (2, 3))
+
+    assert "2+2 is too small" in plain(recommended(*designs).price_warning)

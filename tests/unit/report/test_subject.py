@@ -94,7 +94,7 @@ def test_runbook_command_names_the_variant_that_nobody_chose(tmp_path, capsys, p
 
     assert main(["runbook", str(tmp_path / "in.geocluster"), "-o", str(tmp_path / "out.md"), *options]) == 0
 
-    assert ("the first one, 1+1" in capsys.readouterr().err) is tells
+    assert ("the variant “2+1”" in capsys.readouterr().err) is tells
 
 
 def test_variants_without_nodes_have_a_short_overview_that_can_be_set():

@@ -27,7 +27,7 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
 from designer.app.services.notices import Notice, NoticeSeverity, write_failure
-from designer.app.widgets.choice_box import ChoiceBox, choose, set_choices
+from designer.app.widgets.choice_box import choose, set_choices
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import Message, msg, msg_in
@@ -54,13 +54,14 @@ class RunbookDialog(Dialog):
     def __init__(
         self, controller: DocumentController, context: AppContext, design: Design | None, parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent, "runbookDialog", context.text(msg("Runbook")), size=(900, 680))
+        super().__init__(parent, "runbookDialog", context.text(msg("Runbook")), size=(1000, 680))
         self._controller = controller
         self._context = context
         project = controller.project
         self._design = design or project.designs[0]
         self._designs = {each.id: each for each in (*project.designs, self._design)}
-        self.variant = ChoiceBox()
+        self.variant = QComboBox()
+        self.variant.setMaximumWidth(200)
         self._data = b""
         self.kind, self.dialect, self.language = QComboBox(), QComboBox(), QComboBox()
         self._fill_choices()
@@ -151,8 +152,8 @@ class RunbookDialog(Dialog):
     # Preview
 
     def _on_ranked(self, outcome: JobOutcome[Design]) -> None:
-        if outcome.value is not None and self.variant.currentIndex() < 0:
-            self._show_design(outcome.value)
+        if not outcome.is_cancelled and self.variant.currentIndex() < 0:
+            self._show_design(outcome.value or self._design)
 
     def _show_design(self, design: Design) -> None:
         self._design = design

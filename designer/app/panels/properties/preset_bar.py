@@ -20,7 +20,6 @@ from designer.editing.commands.server_model import ServerScope, UseServerModel
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
 from designer.model.design import Element
-from designer.model.link import SanProtocol
 from designer.model.node import Node
 
 _SCOPES = {
@@ -141,8 +140,7 @@ class PresetBar(QWidget):
         preset = next((candidate for candidate in self._context.presets.of(kind) if candidate.name == wanted), None)
         design_id, element_ids = self._controller.design_id, [element.id for element in self._elements]
         if preset is not None:
-            design = self._controller.project.design(design_id)
-            if design.pools or design.san is SanProtocol.ISCSI:  # HBAs would be bought, and never cabled
+            if all(isinstance(node, Node) and not node.hbas for node in self._elements):  # they would not be cabled
                 preset = replace(preset, facts=tuple(fact for fact in preset.facts if fact[0] != "hbas"))
             self._controller.run(preset.command(design_id, *element_ids))
         elif not wanted and len({element.preset for element in self._elements}) == 1:
