@@ -78,7 +78,7 @@ def _successions(before: Project, old: Design | None, design: Design) -> Iterato
     known, by_source = _kinds(sources), [*map(_parts, sources)]
     for part in (part for part in _parts(design) if part.setting is None and (old or part.kind not in known)):
         alike = ([other for other in parts if _purpose(other.kind) == _purpose(part.kind)] for parts in by_source)
-        related: Sequence[BomItem] = next(filter(None, alike), None) or _removed_earlier(before, part)
+        related = next((parts for parts in alike if parts), []) or _removed_earlier(before, part)
         formers = [other for other in related if set(other.subjects) & set(part.subjects)]
         if not formers and part.kind not in known:
             formers = [other for other in related if other.kind not in kinds]
