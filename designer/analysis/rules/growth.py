@@ -18,11 +18,11 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
     most = design.cluster.requirements.vcpus_per_core
     if most is not None and (load := worst_cpu_load(design)) and load.grown.vcpus_per_core > most:
         yield Observation(
-            load.pool.nodes,
+            load.grown.nodes,
             msg(
                 "In the worst case the VMs run on {nodes}, where the vCPUs per core reach {ratio}. The target is at "
                 "most {most}.",
-                nodes=named(design, load.pool.nodes),
+                nodes=named(design, load.grown.nodes),
                 ratio=after_growth(design, load.grown.ratio_text),
                 most=Decimal(most, 2, keep_zeros=False),
             ),

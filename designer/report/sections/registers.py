@@ -8,6 +8,7 @@ from designer.report.content import Cell, Column, Row, Section, Table, Text, Ton
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table
 from designer.report.stated_facts import printed_entries, stated_facts
+from designer.requirements.table import GROWTH
 
 KIND_TITLES: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirement"),
@@ -28,22 +29,25 @@ _FIELDS: dict[str, Message] = {
 _WIDE = frozenset({"reason", "mitigation"})
 
 
-def registers_section(evidence: Evidence, *, with_tests: bool = True) -> Section | None:
+def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: bool = False) -> Section | None:
     """The targets and how each is met, then one table per non-empty register."""
     registers = printed_entries(evidence.project, evidence.chosen.design)
     tables = [requirements_table(evidence, with_tests=with_tests)]
     by_kind = {kind: tuple(entry for entry in registers if entry.kind is kind) for kind in RegisterKind}
     for kind, entries in by_kind.items():
-        if kind is RegisterKind.ASSUMPTION and (facts := tuple(stated_facts(evidence.chosen.design))):
-            tables.append(
-                Table(
-                    "", (Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))), facts
-                )
-            )
+        if kind is RegisterKind.ASSUMPTION:
+            tables.append(_sizing_assumptions(evidence, is_brief=is_brief))
         tables.append(_table(kind, entries) if entries else None)
     tables += [_options(entry) for entry in registers if entry.options]
     shown = tuple(table for table in tables if table is not None)
     return Section(Chapter.REGISTERS.heading, shown) if shown else None
+
+
+def _sizing_assumptions(evidence: Evidence, *, is_brief: bool) -> Table | None:
+    """The builder's documents state all but the growth among the targets and the links."""
+    facts = tuple(row for row in stated_facts(evidence.chosen.design) if not is_brief or row[0] == GROWTH.title)
+    columns = Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))
+    return Table("", columns, facts) if facts else None
 
 
 def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...]) -> Table:

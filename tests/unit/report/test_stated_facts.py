@@ -6,8 +6,10 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
 from designer.inventory.formats import FORMATS
 from designer.model.era import Era
+from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.hld.servers import servers_section
 from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
 from designer.requirements.stored_texts import current_description, doubts, is_source
@@ -21,7 +23,9 @@ SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
 
 def loaded(growth, ratio=None, shape=SHAPES[0]):
     """Two nodes survive, with 8 cores and memory for 16 VMs. The 8 VMs have 16 vCPUs and fill half of their volume."""
-    design = build(Blueprint(*shape[:2], storage=shape[2], era=Era.W2025, vms=8, volumes=1))
+    design = build(
+        Blueprint(*shape[:2], storage=StorageChoice(product_named(shape[2]), volumes=1), era=Era.W2025, vms=8)
+    )
     design = changed_all(design, "nodes", sockets=1, cores_per_socket=4, memory_mib=8 * 4152 + 2048, reserve_mib=2048)
     design = changed_all(design, "vms", vcpus=2, disk_gib=100)
     (lun,) = design.luns

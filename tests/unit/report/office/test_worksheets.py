@@ -45,7 +45,7 @@ def test_the_sheets_are_named_for_their_tables(book):
 def test_every_profile_has_the_sheets_that_apply_and_are_not_omitted(profile):
     book = book_of(SMALL, "cs", profile=profile, without=(Chapter.CABLING,))
 
-    assert book.sheetnames == ["VM", "Svazky", "Adresy", "Materiál", "Testy", "Poruchy"]
+    assert book.sheetnames == ["VM", "Svazky", "Adresy", "Materiál", "Testy", "Poruchy", "Registry"]
 
 
 def test_every_vm_has_a_row(project, book):
