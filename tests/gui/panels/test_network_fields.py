@@ -21,7 +21,7 @@ from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.app.widgets.choice_box import choose
 from designer.editing.commands.network import SetNetworkLayout, SetSan
-from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.properties import SetProperty, with_setting
 from designer.model.era import Era
 from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.products import product_named
@@ -356,3 +356,22 @@ def test_an_array_shows_its_proposed_address_until_one_is_entered(inspector, con
     _type(inspector, "address", "10.0.10.200")
 
     assert controller.design.array("array-p").address == "10.0.10.200"
+
+
+def test_typing_a_bandwidth_changes_both_routes_in_one_step(inspector, controller):
+    before = controller.design
+    controller.select(("link-lan",))
+    editor = inspector.reveal_field("rate_mbit").editor
+    editor.selectAll()
+    QTest.keyClicks(editor, "40 Gbit/s")
+    QTest.keyClick(editor, Qt.Key.Key_Return)
+    assert [link.rate_mbit for link in controller.design.network_links] == [40_000, 40_000]
+    controller.undo()
+    assert controller.design == before
+
+
+@pytest.mark.parametrize("growth", [None, 20])
+def test_a_link_has_its_own_growth_only_where_none_is_stored(growth):
+    design = with_setting(_project().designs[0], "requirements.workload_growth_percent", growth)
+    paths = {spec.path for section in sections_of(design, design.replication_links[0]) for spec in section.fields}
+    assert ("growth_percent" in paths) == (growth is None)

@@ -7,10 +7,12 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import with_setting
 from designer.model.project import Project
+from designer.persistence.files import load
 from designer.planning.sizing.links import with_sized_links
 from designer.replica.sizing import replica_load
 from designer.report.sections.hld.bandwidth import bandwidth_table
 from designer.report.sections.hld.core_network import client_topics
+from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.findings import found
 from tests.support.storage_findings import on
@@ -83,3 +85,16 @@ def test_a_second_wan_is_like_the_first():
     first, second = Connect(design.id, "site-s", "site-p").apply(Project(designs=(design,))).designs[0].network_links
     assert (second.name, second.rate_mbit, second.rtt_us, second.distance_km) == ("WAN 2", 500, 900, 60)
     assert second.networks == first.networks
+
+
+def test_a_stated_rate_is_that_of_the_routes_that_carry_replication(tmp_path):
+    options = "--nodes", "2+2", "--storage", "s2d-stretch", "--network", "separate-all", "--link-mbit", "10000"
+    in_process("new", tmp_path / "a.geocluster", *options)
+    assert rates(load(tmp_path / "a.geocluster").designs[0].network_links) == [10_000, 10_000]
+
+
+@pytest.mark.parametrize(("nodes", "routes"), [("auto", 2), ("2+2", 1)])
+def test_a_proposal_has_two_routes(nodes, routes, tmp_path):
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB,Disk GB\nweb,2,8,100\nsql,4,32,500\n", encoding="utf-8")
+    in_process("import", "vms.csv", "-o", "a.geocluster", "--nodes", nodes, cwd=tmp_path)
+    assert {len(design.network_links) for design in load(tmp_path / "a.geocluster").designs} == {routes}

@@ -9,7 +9,7 @@ from designer.app.formatting.quantities import Quantity
 from designer.app.panels.fields import network_fields, product_fields, replica_fields
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options, SectionSpec
 from designer.base.texts import Message, msg, msg_in
-from designer.editing.commands.equal_routes import equal_routes, set_on_routes
+from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.switches import SetPeer, set_switch_speed
 from designer.editing.undo.command import Command
@@ -157,9 +157,6 @@ def _with_network_fields(
             sections = network_fields.switch_sections(design, element)
         case NetworkLink():
             sections = _with_identity(sections, network_fields.route_fields(design, element))
-            if equal_routes(design, element):
-                identity, capacity, *others = sections
-                sections = (identity, replace(capacity, title=msg("Capacity of each route")), *others)
         case ReplicationLink() if is_on_routes(design, element):
             identity, capacity, *others = _reduced(sections, frozenset({"route"}))
             sections = (identity, replace(capacity, fields=network_fields.carried_fields()), *others)
