@@ -15,15 +15,16 @@ from designer.planning.extent import node_counts
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.reshape import Shape, reshape, shape_of, with_quorum, witness_after
-from designer.planning.sizing.nodes import size_of
+from designer.planning.sizing.link_need import bandwidth_need
+from designer.planning.sizing.links import with_rates
+from designer.planning.sizing.nodes import node_needs, size_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.structure.storage_change import with_enough_drives, with_storage
 from designer.replica.links import site_links
+from designer.replica.sizing import replica_load
 
 _OF_NODES = frozenset((SizedPart.MEMORY, SizedPart.CPU))
-_LINKS = ("network_links", "replication_links")
-_CPUS = ("sockets", "cores_per_socket", "cpu_family")
 
 
 def variant_of(
@@ -74,41 +75,49 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
 def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, grows_nodes: bool) -> Design:
     """Size the parts. The user's sizes are those of ``before`` that sizing would not have given it."""
     usual = sized(_with_plain_lan(before, ()))
-    chosen = {
-        link.id: link.rate_mbit for name in _LINKS for link in getattr(before, name) if link != usual.find(link.id)
-    }
+    rates = _rates(usual)
+    chosen = dict(_rates(before).items() - rates.items())
     if _volumes_gib(usual) < _volumes_gib(before) <= _volumes_gib(design) and not before.cluster.automatic_csvs:
         parts -= {SizedPart.VOLUMES}
     fresh = sized(_with_plain_lan(design, chosen), parts)
+    needs = node_needs(fresh)
 
     def node_of(own: Node, new: Node) -> Node:
         key = own.id if own.id in before.node_ids else (before.nodes_in(own.site) or before.nodes)[-1].id
-        old, automatic = before.node(key), usual.node(key)
+        old, automatic, need = before.node(key), usual.node(key), needs[own.id]
         if design.pools and old.drives * old.drive_gib > automatic.drives * automatic.drive_gib:
             new = new.evolve(drives=old.drives, drive_gib=old.drive_gib)
         if size_of(old) == size_of(automatic) and not old.preset:
             return new
-        if not grows_nodes:
-            return new.with_fields_of(own, (*_CPUS, "memory_mib"))
-        new = new if size_of(new).cores > size_of(own).cores else new.with_fields_of(own, _CPUS)
-        return new.evolve(memory_mib=max(own.memory_mib, new.memory_mib))
+        if not grows_nodes or size_of(own).cores >= min(need.cores(own.threads_per_core), size_of(new).cores):
+            new = new.with_fields_of(own, ("sockets", "cores_per_socket", "cpu_family"))
+        grows = grows_nodes and own.available_mib < min(need.memory_mib, new.available_mib)
+        return new if grows else new.evolve(memory_mib=own.memory_mib)
 
-    nodes, links = tuple(map(node_of, design.nodes, fresh.nodes)), {}
-    for name in _LINKS:
-        links[name] = tuple(
-            link.evolve(rate_mbit=max(link.rate_mbit, chosen.get(link.id, 0))) for link in getattr(fresh, name)
-        )
-    return with_enough_drives(fresh.evolve(nodes=nodes, **links))
+    is_short = bool(chosen) and _lacks_bandwidth(design)
+    kept = {
+        key: chosen[key] if mbit == rates[key] and not is_short else max(mbit, chosen[key])
+        for key, mbit in _rates(fresh).items()
+        if key in chosen
+    }
+    return with_enough_drives(with_rates(fresh, kept).evolve(nodes=tuple(map(node_of, design.nodes, fresh.nodes))))
+
+
+def _rates(design: Design) -> dict[str, int]:
+    return {link.id: link.rate_mbit for link in design.network_links + design.replication_links}
+
+
+def _lacks_bandwidth(design: Design) -> bool:
+    if design.replica is not None:
+        return replica_load(design).needed_mbit > sum(link.rate_mbit for link in site_links(design))
+    links, mirrored = design.replication_links, [lun for lun in design.luns if lun.r2]
+    return bool(links) and bandwidth_need(design, links, mirrored).replication > sum(link.rate_mbit for link in links)
 
 
 def _with_plain_lan(design: Design, keeping: Container[str]) -> Design:
     """Give the routes the speed of a node's port, which sizing leaves to those that carry no storage traffic."""
-    port, routes = max(map(port_rate_mbit, design.nodes), default=0), site_links(design)
-    links = (
-        link.evolve(rate_mbit=port) if port and link in routes and link.id not in keeping else link
-        for link in design.network_links
-    )
-    return design.evolve(network_links=tuple(links))
+    port = max(map(port_rate_mbit, design.nodes), default=0)
+    return with_rates(design, {link.id: port for link in site_links(design) if port and link.id not in keeping})
 
 
 def _volumes_gib(design: Design) -> int:

@@ -29,14 +29,14 @@ def with_sized_links(design: Design) -> Design:
     for links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).values():
         for link_id, mbit in _mirror_rates(design, links):
             rates[link_id] = max(mbit, rates.get(link_id, 0))
-    return _with_rates(design, rates)
+    return with_rates(design, rates)
 
 
 def with_link_rate(design: Design, rate_mbit: int) -> Design:
     """Give replication a stated bandwidth. Where routes carry it, they are what is bought, and each gets that rate."""
     mirrors = design.replication_links
     routes = replica_links(design) if design.replica else [ln for link in mirrors for ln in carriers_of(design, link)]
-    return _with_rates(design, {link.id: rate_mbit for links in (mirrors, routes) for link in links})
+    return with_rates(design, {link.id: rate_mbit for links in (mirrors, routes) for link in links})
 
 
 def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int:
@@ -96,7 +96,7 @@ def _port_mbit(design: Design) -> int:
     return max(map(port_rate_mbit, design.nodes), default=0)
 
 
-def _with_rates(design: Design, rates: Mapping[str, int]) -> Design:
+def with_rates(design: Design, rates: Mapping[str, int]) -> Design:
     changes = {
         name: tuple(link.evolve(rate_mbit=min(rates.get(link.id, link.rate_mbit), _MOST_MBIT)) for link in links)
         for name, links in (("replication_links", design.replication_links), ("network_links", design.network_links))

@@ -53,8 +53,8 @@ class Margins:
         return replace(self, headroom_percent=0).need(vms, nodes - 1).memory_mib if nodes > 1 else 0
 
 
-def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
-    """Give all nodes of a cluster one size. A standby need not survive the loss of a node."""
+def node_needs(design: Design) -> dict[str, NodeNeed]:
+    """Return each node's need, which is the same throughout a cluster. A standby need not survive a node."""
     wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
     margins = Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
     cluster = clusters_of(design).primary if design.replica else design
@@ -65,6 +65,11 @@ def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
     }
     if standby := design.node_ids - cluster.node_ids:
         needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
+    return needs
+
+
+def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
+    needs = node_needs(design)
 
     def fitted(node: Node) -> Node:
         size = needs[node.id].size(node.os, node.reserve_mib, node.threads_per_core)

@@ -154,9 +154,9 @@ def test_any_numbers_hold_together():
 
 
 def test_nodes_grow_by_the_step_that_just_carries_all_vms() -> None:
-    """23 VMs need 23 × (4096 + 56) = 95,496 MiB; 96 GiB leaves 95,040, the next step of 16 GiB is enough."""
-    assert build(Blueprint(1, 1, vms=22)).nodes[0].memory_mib == 98_304
-    assert build(Blueprint(1, 1, vms=23)).nodes[0].memory_mib == 114_688
+    """With 10 % free, 21 VMs need 21 × (4096 + 56) ÷ 0.9 = 96,880 MiB; 96 GiB leaves 95,040."""
+    assert build(Blueprint(1, 1, vms=20)).nodes[0].memory_mib == 98_304
+    assert build(Blueprint(1, 1, vms=21)).nodes[0].memory_mib == 114_688
 
 
 @pytest.mark.parametrize(("vms", "memory"), [(6, 1 << 40), (10_000, 1 << 40)])

@@ -213,3 +213,9 @@ def test_variants_that_are_made_together_share_their_facts(network):
     draft = drafted(range(3), nodes=variants, network=network)
     assert not differences(draft.designs)
     assert not differences([generated(it.product, *it[:2], network=network, distance_km=5) for it in variants])
+
+
+def test_a_new_variant_keeps_chosen_sizes_that_are_enough():
+    design = build(Blueprint(2, 2, era=Era.W2025, node_memory_mib=40 * GIB, link_mbit=2000))
+    variant = AddVariant(design.id, 1, 1).apply(Project(title="T", designs=(design,))).designs[1]
+    assert (variant.nodes[0].memory_mib, variant.replication_links[0].rate_mbit) == (40 * GIB, 2000)

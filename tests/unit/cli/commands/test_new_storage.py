@@ -14,7 +14,7 @@ def test_advice_fills_only_what_the_user_leaves_out(tmp_path):
     design = load(path).main_design()
     link = design.replication_links[0]
     assert (design.nodes[0].os, design.witness.site, design.cluster.resiliency.period_s) == ("2025", "site-w", 10)
-    assert (link.protocol, link.rate_mbit, link.rtt_us) == ("smb", 2 * 25_000, 0)
+    assert (link.protocol, link.rate_mbit, link.rtt_us) == ("smb", 2 * 1000, 0)
 
 
 @pytest.mark.parametrize(

@@ -101,5 +101,5 @@ def test_an_inventory_is_sized_for_each_kind_of_design(tmp_path):
     assert replicated.id == "three-plus-three-hyper-v-replica"
     assert {vm.node[0] for vm in replicated.vms} == {"p"}
     assert {(lun.r1.array, lun.r2) for lun in replicated.luns} == {("array-p", None)}
-    assert replicated.network_links[0].rate_mbit == 500  # 10,737 GB need 243 Mbit/s
+    assert replicated.network_links[0].rate_mbit == 200  # 10,737 GB need 187 Mbit/s without growth
     assert (hosts.luns, len(hosts.vms)) == ((), 100)

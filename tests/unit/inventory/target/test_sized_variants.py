@@ -175,10 +175,10 @@ def test_vms_that_must_be_apart_are():
 
 
 def test_each_replication_path_carries_the_measured_writes():
-    """5 × 400 MiB/s is 16.8 Gbit/s, or 32.7 with the link's margins: two ports of 32 Gbit/s for each path."""
+    """5 × 400 MiB/s is 16.8 Gbit/s, or 30.2 with 20 % growth and the link's margins: 32 Gbit/s for each path."""
     design = drafted(equal(10, write_mib_s=40), nodes=((2, 2),)).design
 
-    assert design.replication_links[0].rate_mbit == 128_000
+    assert design.replication_links[0].rate_mbit == 64_000
     assert write_load(design).whole.average_mib_s == 400
 
 
@@ -205,12 +205,12 @@ def test_a_second_import_adds_variants_with_the_same_vm_ids():
 
 
 def test_measured_peaks_are_not_added_up():
-    """Two paths each carry 5 × 40 MiB/s × 20 Mbit/s with margins = 4,000 Mbit/s: one port of 32 Gbit/s."""
+    """Two paths each carry 5 × 40 MiB/s × 12.6 Mbit/s with margins = 2,520 Mbit/s: 4 Gbit/s."""
     measured = (vm("a", write_mib_s=30, peak_write_mib_s=1200), vm("b", write_mib_s=10, peak_write_mib_s=800))
     design = drafted(inventory((*measured, vm("c"))), nodes=((2, 2),), volumes=1, growth_percent=0).design
 
     assert write_load(design).whole.peak_mib_s == pytest.approx(200, abs=1)
-    assert [link.rate_mbit for link in design.replication_links] == [64_000]
+    assert [link.rate_mbit for link in design.replication_links] == [8000]
 
 
 def at_sites(*names):
