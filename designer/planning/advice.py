@@ -39,6 +39,7 @@ def advised(blueprint: Blueprint) -> Blueprint:
     return replace(
         blueprint,
         link_mbit=0,
+        link_sets_routes=True,
         migration_mbit=hardware_of(blueprint.era).nic_mbit,
         rtt_us=_rtt_us(blueprint.distance_km, product),
     )

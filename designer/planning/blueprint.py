@@ -121,6 +121,8 @@ class Blueprint:
     unconfigured: bool = False
     network: NetworkLayout | None = None
     san: SanProtocol = SanProtocol.FC
+    link_sets_routes: bool = False
+    """Whether ``link_mbit`` is also the rate of the routes that carry the replication."""
 
     @property
     def label(self) -> str:
@@ -170,7 +172,8 @@ def _sized(design: Design, blueprint: Blueprint) -> Design:
     design = design.evolve(
         nodes=tuple(with_size(node, blueprint.node_size, entered[node.site]) for node in design.nodes)
     )
-    return with_link_rate(design, blueprint.link_mbit) if blueprint.link_mbit and blueprint.storage else design
+    is_stated = blueprint.link_mbit and (blueprint.link_sets_routes or design.replica)
+    return with_link_rate(design, blueprint.link_mbit) if is_stated else design
 
 
 def _is_classic(blueprint: Blueprint) -> bool:

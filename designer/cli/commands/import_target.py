@@ -94,6 +94,7 @@ def target_of(arguments: Namespace) -> Target | None:
             reason=msg("each VM has its own LUN"),
         )
         raise UsageError("usage-storage", message)
+    given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
     return Target(
         nodes=nodes,
         era=Era(arguments.era) if arguments.era else usual_era(products),
@@ -106,6 +107,7 @@ def target_of(arguments: Namespace) -> Target | None:
         volumes=arguments.volumes,
         network=arguments.network and NetworkLayout(arguments.network),
         san=SanProtocol(arguments.san or usual.san),
+        confirmed=tuple(fact for fact, value in given.items() if value is not None),
     )
 
 

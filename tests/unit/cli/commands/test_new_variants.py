@@ -98,6 +98,8 @@ def test_an_inventory_is_sized_for_each_kind_of_design(tmp_path):
         return [node.memory_mib // 1024 for node in design.nodes]
 
     assert (memory(stretched), memory(replicated), memory(single)) == ([512] * 6, [768] * 3 + [512] * 3, [768] * 3)
+    wanted = single.cluster.requirements
+    assert (wanted.workload_growth_percent, wanted.vcpus_per_core, wanted.confirmed) == (0, 4, ("growth",))
     assert replicated.id == "three-plus-three-hyper-v-replica"
     assert {vm.node[0] for vm in replicated.vms} == {"p"}
     assert {(lun.r1.array, lun.r2) for lun in replicated.luns} == {("array-p", None)}
