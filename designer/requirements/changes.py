@@ -96,17 +96,16 @@ def _capacity_changes(before: Design, after: Design) -> Iterator[Message]:
 
 
 def _link_changes(before: Design, after: Design) -> Iterator[Message]:
-    old, new = (
-        {
-            link.id: (rate_text(link.rate_mbit),)
-            for link in (*design.network_links, *design.replication_links)
-            if link in design.network_links or not is_on_routes(design, link)
-        }
-        for design in (before, after)
-    )
+    old, new = _rates(before), _rates(after)
     for (was, now), ids in group_by(old | new, lambda key: (old.get(key, ()), new.get(key, ()))).items():
         if was != now:
             yield _line(", ".join(map((after if now else before).name_of, ids)), was, now)
+
+
+def _rates(design: Design) -> dict[str, _Values]:
+    carried = {link.id for link in design.replication_links if is_on_routes(design, link)}
+    links = design.network_links + design.replication_links
+    return {link.id: (msg("over the LAN") if link.id in carried else rate_text(link.rate_mbit),) for link in links}
 
 
 def _distinct(values: Iterable[_Text]) -> _Values:

@@ -1,6 +1,7 @@
 """Resize, its cards and preview, and the notices after a change of hardware."""
 
 import pytest
+from PySide6.QtCore import Qt
 
 from designer.app.dialogs.variants.resize_dialog import ResizeDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
@@ -152,19 +153,22 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
 
     (notice,) = notices
+    assert "Nodes without a vote: P2 → none." in context.text(notice.message)
     assert "Mediator: Third site → none." in context.text(notice.message)
 
 
 def test_new_arrays_and_their_protocol_are_offered_to_the_unstretched_variants(qtbot, controller, context, notices):
     controller.adopt(
-        Project(designs=(design_on(ACTIVECLUSTER), single_site(), design_on(ACTIVECLUSTER, nodes=1))), None
+        Project(designs=(design_on(ACTIVECLUSTER), single_site(), design_on(ACTIVECLUSTER, nodes=1), replicated())),
+        None,
     )
     controller.run(SetProperty(single_site().id, "array-p", "family", ArrayFamily.FLASHARRAY))
     dialog = StorageDialog(controller, context, controller.design)
     qtbot.addWidget(dialog)
     choose(dialog.storage.product, POWERSTORE_METRO.id)
     choose(dialog.san.box, SanProtocol.ISCSI.value)
-    dialog.accept()
+    dialog.show()
+    qtbot.keyClick(dialog, Qt.Key.Key_Return)
 
     notices[-1].action()
 
@@ -172,6 +176,7 @@ def test_new_arrays_and_their_protocol_are_offered_to_the_unstretched_variants(q
         ("PowerStore", SanProtocol.ISCSI),
         ("PowerStore", SanProtocol.ISCSI),
         ("FlashArray", SanProtocol.FC),
+        ("SAN", SanProtocol.ISCSI),
     ]
 
 

@@ -45,18 +45,25 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
         notice = replace(notice, message=message, severity=NoticeSeverity.WARNING, hint=changes)
     gone = {array.family for array in old.arrays} - {array.family for array in new.arrays}
     # A stretched variant's arrays belong to its own product.
-    behind = [each for each in others if is_unstretched(each) and any(array.family in gone for array in each.arrays)]
-    if not behind or not new.arrays:
-        return notice
-    steps: list[Command] = [
+    behind = [design for design in others if is_unstretched(design) and design.arrays and new.arrays]
+    steps: list[SetProperties | SetSan] = [
         SetProperties(design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in _ARRAY_FIELDS))
         for design in behind
         for array in design.arrays
         if array.family in gone
     ]
-    steps += [SetSan(design.id, new.san) for design in behind if design.san is not new.san]
-    offer = msg("Use these arrays in {labels}", labels=tuple(design.label for design in behind))
-    return replace(notice, action_text=offer, action=partial(run, MacroCommand(tuple(steps), offer)))
+    renewed = {step.design_id for step in steps}
+    steps += [
+        SetSan(design.id, new.san)
+        for design in behind
+        if design.san is not new.san and (design.id in renewed or new.san is not old.san)
+    ]
+    if not steps:
+        return notice
+    labels = tuple(design.label for design in behind if any(step.design_id == design.id for step in steps))
+    hint = sentences(notice.hint, msg("Still on the old arrays or SAN protocol: {labels}.", labels=labels))
+    command = MacroCommand(tuple(steps), msg("Change the arrays and SAN protocol of {labels}", labels=labels))
+    return replace(notice, hint=hint, action_text=msg("Change them too"), action=partial(run, command))
 
 
 def _node_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:

@@ -69,10 +69,10 @@ def free_computer_name(wanted: str, taken: Collection[str]) -> str:
 
 
 def next_node_name(peers: Sequence[Node], taken: Collection[str]) -> str | None:
-    """Continue the series of the last of a site's nodes that has a numbered name of the user's."""
-    named = (node.name for node in reversed(peers) if node.name != node.id.upper())
-    last = next((name for name in named if _NUMBERED.match(host_name(name) or name)), None)
-    return last and free_computer_name(last, taken)
+    """Continue the last numbered name of the user's, unless most of the site's nodes have none."""
+    named = (node.name for node in peers if node.name != node.id.upper())
+    series = [name for name in named if _NUMBERED.match(host_name(name) or name)]
+    return free_computer_name(series[-1], taken) if series and 2 * len(series) >= len(peers) else None
 
 
 def _free(wanted: str, taken: Collection[str], key: Callable[[str], str], *, joint: str, longest: int) -> str:

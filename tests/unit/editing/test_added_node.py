@@ -31,3 +31,12 @@ def test_an_added_node_is_named_and_owns_like_its_peers(build, add):
 
     assert after.node("p3").name == "PRG-HV10"
     assert all("p3" in group.possible_owners and "p3" in group.preferred_owners[:3] for group in after.groups)
+
+
+def test_one_renamed_node_of_three_starts_no_series():
+    design = replicated(3, 2)
+    design = design.evolve(nodes=(design.nodes[0].evolve(name="OLD-01"), *design.nodes[1:]))
+
+    (after,) = AddElement(design.id, ElementKind.NODE, inside="site-p").apply(Project(designs=(design,))).designs
+
+    assert after.node("p4").name == "P4"

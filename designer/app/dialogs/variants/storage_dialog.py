@@ -45,6 +45,8 @@ class StorageDialog(PreviewDialog):
         self.changes = plain_label(context, "", wrap=True)
         extend(self.left, form, gap(12), section_head(context, msg("What will change")), self.changes, STRETCH)
         form.changed.connect(self._update)
+        self.storage.product.setFocus()
+        self.confirm.setDefault(True)
         self.resize(1080, 600)
         self._update()
 
@@ -77,5 +79,5 @@ class StorageDialog(PreviewDialog):
             "The nodes and VMs stay. Settings of the present arrays and volumes may be replaced; Undo restores them."
         )
         if (after.is_stretched, after.is_single_site) != (self._design.is_stretched, self._design.is_single_site):
-            kept = msg("The VMs run at the primary site, and nodes keep their size. New variant also sizes the nodes.")
+            kept = msg("To keep this design as well, use New variant.")
         self.show_result(after, [[kept]])
