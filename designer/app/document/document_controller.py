@@ -236,8 +236,8 @@ class DocumentController(QObject):
             self.notify(notice)
         if revision.facts and self.project is revision.project:
             self.notify(shared_notice(revision, self._design_id, partial(self._keep_to_one_variant, revision)))
-        elif notice := hardware_notice(before, self.project, self._design_id, self.run):
-            self.notify(notice)
+        elif offer := hardware_notice(before, self.project, self._design_id, self.run):
+            self.notify(offer)
 
     def revised(self, command: Command) -> Revision:
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
