@@ -3,10 +3,10 @@
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.app.dialogs.variants.resize_dialog import ResizeDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.modes.requirements import fit_cards
 from designer.app.modes.requirements.fit_cards import FitCards
+from designer.app.modes.requirements.resize_dialog import ResizeDialog
 from designer.app.widgets.choice_box import choose
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement

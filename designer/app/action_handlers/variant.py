@@ -88,7 +88,7 @@ class VariantHandlers(WindowPart):
         self._context.tasks.submit("resize", job, done, name=msg("Resize variants"))
 
     def _preview_resize(self, assessed: "Project", outcome: "JobOutcome[dict[str, Fit]]") -> None:
-        from designer.app.dialogs.variants.resize_dialog import ResizeDialog  # noqa: PLC0415 - loads the analysis
+        from designer.app.modes.requirements.resize_dialog import ResizeDialog  # noqa: PLC0415 - loads the analysis
 
         if (fits := outcome.value) is None or assessed is not self._controller.project:
             return

@@ -4,9 +4,9 @@ from functools import partial
 
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
 
-from designer.app.dialogs.variants.resize_dialog import ResizeDialog
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row
+from designer.app.modes.requirements.resize_dialog import ResizeDialog
 from designer.app.panels.guide.failure_cards import SIGNS
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
