@@ -128,11 +128,12 @@ def _registers(project: Project, design: Design) -> Table:
         (entry.id, KIND_TITLES[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS), _options(entry))
         for entry in entries
     )
-    facts = (
-        ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin)
+    blanks: tuple[Text, ...] = ("",) * (len(titles) - 4)
+    facts: tuple[Row, ...] = tuple(
+        ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin, *blanks)
         for title, value, origin in stated_facts(design)
     )
-    return Table("", tuple(map(Column, titles)), (*rows, *((*row, *[""] * (len(titles) - len(row))) for row in facts)))
+    return Table("", tuple(map(Column, titles)), (*rows, *facts))
 
 
 def _options(entry: RegisterEntry) -> Text:
