@@ -6,7 +6,7 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.link import NetworkRole
+from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
 from designer.model.project_data.reliability import Grade, PartFigures, PartKind
 from designer.model.site import Site, SiteRole
 
@@ -38,6 +38,26 @@ def spans_racks(design: Design) -> bool:
 def has_racks(design: Design) -> bool:
     """Whether the design is a campus cluster without arrays, so that texts speak of racks instead of sites."""
     return spans_racks(design) and not design.arrays
+
+
+def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
+    """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
+    racks = {node.site for node in design.nodes if node.drives} if spans_racks(design) else set()
+    storage = {network.id for network in design.networks if NetworkRole.STORAGE in network.roles}
+    return tuple(
+        ReplicationLink(
+            **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),
+            paths=1,
+            protocol=LinkProtocol.SMB,
+        )
+        for link in design.network_links
+        if {link.a, link.b} <= racks and not (storage and link.networks and storage.isdisjoint(link.networks))
+    )
+
+
+def copies_across_racks(design: Design) -> int:
+    """Return how often a write crosses the links between the racks: once for each copy in the other rack."""
+    return 0 if design.pool is None else design.pool.copies // 2
 
 
 def site_fault_domains(design: Design) -> tuple[Site, ...]:

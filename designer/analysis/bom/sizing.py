@@ -21,11 +21,11 @@ from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
-from designer.planning.sizing.link_need import rack_links
 from designer.replica.links import replica_links
 from designer.replica.sizing import FIRST_COPY_NOTE, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
+from designer.storage.racks import rack_links
 
 
 @record

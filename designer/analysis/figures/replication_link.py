@@ -18,8 +18,8 @@ from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteRate, change_text, write_load
 from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
-from designer.planning.sizing.link_need import bandwidth_need, megabits, rack_links
-from designer.storage.racks import spans_racks
+from designer.planning.sizing.link_need import bandwidth_need, megabits
+from designer.storage.racks import copies_across_racks, rack_links, spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
 
 # --- Formulas ---------------------------------------------------------------------------------------------------------
@@ -233,7 +233,7 @@ def rack_loads(design: Design) -> tuple[LinkLoad, ...]:
     """Return the load between the racks of a pool, if any. Each write is sent once for each copy in the other rack."""
     links = rack_links(design)
     return tuple(
-        _load(design, (pool.id, pool.id), links, luns, copies=pool.copies // 2)
+        _load(design, (pool.id, pool.id), links, luns, copies=copies_across_racks(design))
         for pool in design.pools
         if links and (luns := design.luns_on(pool.id))
     )

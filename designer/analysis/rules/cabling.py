@@ -16,10 +16,9 @@ from designer.model.reference.limits import Standing
 from designer.model.switch import Port
 from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
-from designer.planning.sizing.link_need import rack_links
 from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import local_roles
+from designer.storage.racks import local_roles, rack_links
 
 
 def no_switches(design: Design) -> Iterator[Observation]:

@@ -27,9 +27,9 @@ from designer.model.products import family_of, product_for, product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
-from designer.planning.sizing.link_need import rack_links
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_for
+from designer.storage.racks import rack_links
 from designer.storage.selection import configured_kind
 from designer.topology.carriers import is_on_routes
 from designer.topology.fibre import least_rtt_us

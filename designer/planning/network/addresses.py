@@ -240,7 +240,7 @@ def _implied_subnet(design: Design, network: Network, site: str) -> Subnet | Non
     listed = (subnet for other in design.networks for subnet in other.listed_subnets)
     if network.gateways[at:] and not any(network.gateways[at] in subnet for subnet in listed):
         entered.append(str(network.gateways[at]))
-    return next(filter(None, map(_subnet_of, entered)), None)
+    return _subnet_of(" ".join(entered))
 
 
 def _subnet_of(addresses: str) -> Subnet | None:

@@ -6,10 +6,9 @@ from designer.base.record import record
 from designer.base.units import BITS_PER_MIB
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
+from designer.model.link import ReplicationLink
 from designer.model.write_load import write_load
 from designer.planning.sizing.far_paths import far_bandwidth, far_io_mib_s
-from designer.storage.racks import spans_racks
 
 
 @record
@@ -47,21 +46,6 @@ def with_margins(design: Design, link: ReplicationLink, mbit: float = 1) -> floa
     growth = design.cluster.requirements.growth_or(link.growth_percent)
     return required_mbit(
         mbit / 8, growth=growth / 100, safety=link.safety_percent / 100, utilisation=link.utilisation_percent / 100
-    )
-
-
-def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
-    """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
-    racks = {node.site for node in design.nodes if node.drives} if spans_racks(design) else set()
-    storage = {network.id for network in design.networks if NetworkRole.STORAGE in network.roles}
-    return tuple(
-        ReplicationLink(
-            **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),
-            paths=1,
-            protocol=LinkProtocol.SMB,
-        )
-        for link in design.network_links
-        if {link.a, link.b} <= racks and not (storage and link.networks and storage.isdisjoint(link.networks))
     )
 
 

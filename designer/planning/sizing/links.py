@@ -8,10 +8,11 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.far_paths import far_bandwidth
-from designer.planning.sizing.link_need import bandwidth_need, rack_links
+from designer.planning.sizing.link_need import bandwidth_need
 from designer.planning.storage_plans import plan_of
 from designer.replica.links import replica_links, site_links
 from designer.replica.sizing import replica_load
+from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carriers_of, is_on_routes
 
 _ETHERNET_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 40_000, 100_000)
@@ -85,10 +86,10 @@ def _route_mbit(design: Design, route: NetworkLink, needed_mbit: float) -> int:
 
 
 def _rack_rates(design: Design) -> Iterator[tuple[str, int]]:
-    if design.pool is not None and (links := rack_links(design)):
+    if links := rack_links(design):
         nodes = max(len(design.nodes_in(site.id)) for site in design.sites)
         ports = plan_of(design).lan_mbit(nodes, _port_mbit(design))
-        writes = bandwidth_need(design, links, design.luns_on(design.pool.id), design.pool.copies // 2).replication
+        writes = bandwidth_need(design, links, design.luns, copies_across_racks(design)).replication
         yield from ((link.id, ports if writes <= ports else usual_mbit(writes)) for link in links)
 
 

@@ -18,9 +18,10 @@ from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.write_load import BURST_FACTOR, WriteLoad, write_load
 from designer.planning.sizing.far_paths import READ_PERCENT
-from designer.planning.sizing.link_need import rack_links, with_margins
+from designer.planning.sizing.link_need import with_margins
 from designer.planning.sizing.links import with_sized_links
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
+from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carried_links, carriers_of
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
@@ -53,7 +54,7 @@ def _number(value: float, digits: int = 2) -> Decimal:
 
 
 def _need(design: Design, load: LinkLoad, links: Sequence[ReplicationLink], luns: Sequence[LunPair]) -> Iterator[_Step]:
-    copies = design.pools[0].copies // 2 if load.is_between_racks else 1
+    copies = copies_across_racks(design) if load.is_between_racks else 1
     mbit = load.peak_mbit * min(link.compression for link in links)
     rate = _peak_text(write_load(design), luns, mbit / _MBIT_PER_MIB / copies)
     if copies > 1:

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from designer.analysis.figures.replication_link import rack_links
 from designer.analysis.run import analyse
 from designer.editing.fixes import fix_for
 from designer.model.era import Era
@@ -15,6 +14,7 @@ from designer.model.switch import NetworkLayout, Port, Teaming
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.storage_choice import StorageChoice
+from designer.storage.racks import rack_links
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found
 from tests.support.network_designs import (

@@ -8,7 +8,7 @@ from designer.analysis.bom.licences import licence_counts
 from designer.analysis.bom.materials import drives
 from designer.analysis.bom.sizing import line_sizes, purchase_sizes
 from designer.analysis.caveats import caveats
-from designer.analysis.figures.replication_link import rack_links, rack_loads, write_budget
+from designer.analysis.figures.replication_link import rack_loads, write_budget
 from designer.analysis.run import analyse
 from designer.editing.fixes import fix_for
 from designer.enabler.obstacles import find_obstacles
@@ -18,6 +18,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import Switching
 from designer.planning.blueprint import WitnessPlace
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.racks import rack_links
 from tests.support.designs import changed_all
 from tests.support.findings import found
 from tests.support.storage_findings import on, preferring
