@@ -14,9 +14,11 @@ from designer.model.project import Project
 from designer.model.workload import MemoryKind, StartPriority, VirtualMachine, VmMemory
 from designer.persistence.files import load, save
 from designer.requirements.differences import differences
+from designer.requirements.table import GROWTH
 from designer.requirements.update import source_text, without_deleted_ids
 from designer.requirements.vm_placement import with_new_vms
 from tests.support.commands import in_process
+from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.workbooks import workbook
 
 HEAD = "Name,State,vCPU,Memory (GiB),Disk (GiB)\n"
@@ -153,6 +155,13 @@ def test_an_older_project_goes_by_its_summary(options):
     save(project.evolve(estate=project.estate.evolve(last_import=None)), FILE)
     add_by_hand("vm-09")
     assert names(update(SECOND)) == [["crm"], ["fax"], ["erp"]]
+
+
+def test_resizing_an_older_project_keeps_the_growth_that_it_states():
+    design = GROWTH.write(imported(FIRST).designs[0], {"": None})
+    save(with_sentences(design, growth_sentence(45)), FILE)
+    in_process("update", FILE, "-o", FILE, "--resize")
+    assert GROWTH.read(load(FILE).designs[0]) == {"": 45}
 
 
 def test_an_inventory_replaces_generated_vms():

@@ -6,7 +6,6 @@ Plain dictionaries of answers, one for each variant, say what each should then h
 from copy import deepcopy
 from functools import cache
 
-from designer.requirements.resize import Resize
 from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
@@ -35,6 +34,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences
+from designer.requirements.resize import Resize
 from tests.support.estates import PRODUCTS
 
 VMS = [f"app-{number}" for number in range(8)]

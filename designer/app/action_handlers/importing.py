@@ -125,7 +125,7 @@ class ImportHandlers(WindowPart):
                 self._controller.notify(Notice(msg("The VMs are up to date."), NoticeSeverity.DONE))
             else:
                 hint = msg("The hardware is unchanged. Requirements shows whether the variants still fit.")
-                self._controller.notify(Notice(source, NoticeSeverity.DONE, hint))
+                self._controller.notify(Notice(msg("{text}.", text=source), NoticeSeverity.DONE, hint))
             return
         self._controller.show_design(added[0].id)
         message = msg("“{label}” was added as a variant.", label=added[0].label)
