@@ -101,7 +101,7 @@ class ColumnsPage(QWidget):
         if source.encoding is not None and not self.encoding.count():
             detected = msg("{encoding} (detected)", encoding=source.encoding)
             chosen = source.chosen_encoding
-            offered = {chosen: chosen or detected, **{name: name for name in COMMON_ENCODINGS}}
+            offered = {name: name or detected for name in (chosen, *COMMON_ENCODINGS)}
             set_choices(self.encoding, self._context, offered)
         self._encoding_field.setVisible(bool(self.encoding.count()))
         rows = [
