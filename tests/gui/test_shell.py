@@ -568,7 +568,7 @@ def test_exports_dropped_with_a_project_go_into_that_one_in_turn(shell: Shell, f
     for _ in range(2):
         dialog = _import_question(shell)
         dialog.as_they_are.setChecked(True)
-        for _step in range(3):
+        for _step in range(3 - dialog.steps.currentRow()):
             dialog.next.click()
 
     projects = [workspace.controller.project for workspace in shell.workspaces]
