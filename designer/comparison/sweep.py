@@ -9,7 +9,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.downtime import SHIPPED
 from designer.base.record import record
-from designer.base.texts import Message
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import figures
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
@@ -73,7 +73,8 @@ class Sweep:
     @property
     def price_reason(self) -> Message:
         """Explanation of the cost axis."""
-        return PRICE_REASONS[self.price]
+        resized = msg("Resized parts without a price count at that of the present ones.")
+        return sentences(PRICE_REASONS[self.price], resized if self.price == COST else None)
 
 
 def evaluate_shape(

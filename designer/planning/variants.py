@@ -85,7 +85,7 @@ def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, gro
     def node_of(own: Node, new: Node) -> Node:
         key = own.id if own.id in before.node_ids else (before.nodes_in(own.site) or before.nodes)[-1].id
         old, automatic, need = before.node(key), usual.node(key), needs[own.id]
-        if design.pools and old.drives * old.drive_gib > automatic.drives * automatic.drive_gib:
+        if new.drives and old.drives * old.drive_gib > automatic.drives * automatic.drive_gib:
             new = new.evolve(drives=old.drives, drive_gib=old.drive_gib)
         if size_of(old) == size_of(automatic) and not old.preset:
             return new

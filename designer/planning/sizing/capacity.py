@@ -41,7 +41,13 @@ def with_sized_volumes(design: Design) -> Design:
 def movable_volumes(design: Design) -> frozenset[str]:
     """Return the ids of the volumes whose VMs get storage at whichever site they run."""
     csvs = _equal_csvs(design)
-    return _own_luns(design) | {lun.id for lun in csvs if len(csvs) > 1 or design.cluster.automatic_csvs}
+    packed = {lun.id for lun in csvs if len(csvs) > 1 or design.cluster.automatic_csvs}
+    return frozenset(key for key in _own_luns(design) | packed if design.lun(key).r2)
+
+
+def writable_at_both_sites(design: Design) -> frozenset[str]:
+    kinds = ((lun.id, kind_of(design, lun)) for lun in design.luns)
+    return frozenset(key for key, kind in kinds if kind.is_protected and not kind.has_one_source)
 
 
 def _own_luns(design: Design) -> frozenset[str]:

@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.sizing.capacity import writable_at_both_sites
 from designer.planning.sizing.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.sizing.vm_mix import is_mix
-from designer.storage.lookup import kind_of, kinds_of
 
 
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
@@ -59,13 +59,12 @@ def _owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
 def _sites(design: Design, movable: Collection[str]) -> dict[str, str]:
     """Return the site of each VM that has no choice."""
     sites = {vm.id: design.node(vm.node).site for vm in design.vms}
-    mirrored = {lun.id: kind for lun in design.luns if (kind := kind_of(design, lun)).is_protected}
-    anywhere = {key for key, kind in mirrored.items() if key in movable or not kind.has_one_source}
-    uses_both = len(set(sites.values())) > 1 and not any(kind.has_one_source for kind in kinds_of(design))
+    shared, uses_both = writable_at_both_sites(design), len(set(sites.values())) > 1
+    anywhere = shared.union(movable)
     for vm in (vm for vm in design.vms if vm.luns and anywhere.issuperset(vm.luns)):
         if home := vm.home_site and design.site_with_role(vm.home_site):
             sites[vm.id] = home.id
-        elif design.cluster.spreads_vms or uses_both:
+        elif design.cluster.spreads_vms or (uses_both and shared.issuperset(vm.luns)):
             del sites[vm.id]
     return sites
 
