@@ -16,7 +16,7 @@ from tests.support.unstretched import replicated
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
 
 from designer.analysis.sources import SOURCES
-from designer.app.modes.requirements.page_fields import FIELDS
+from designer.app.formatting.requirement_fields import FIELDS
 from designer.app.panels.fields.field_spec import EditorKind
 from designer.app.panels.fields.field_table import cluster_sections, holder_of, sections_of
 from designer.app.panels.properties.field_help import meaning_of

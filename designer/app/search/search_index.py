@@ -11,7 +11,7 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet, ActionSpec, key_text
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.formatting.descriptions import icon_of, kind_of, place_of, title_of
-from designer.app.modes.requirements.page_fields import FIELDS, NETWORKS_TITLE
+from designer.app.formatting.requirement_fields import FIELDS, NETWORKS_TITLE
 from designer.app.search.command_palette import PaletteEntry, folded, matching
 from designer.app.services.context import AppContext
 from designer.app.widgets.severities import severity_pixmap

@@ -338,6 +338,7 @@ class MainWindow(QMainWindow):
         self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:
+        self.pages.import_asked.connect(self.imports.ask_file)
         self.pages.update_asked.connect(self.actions_set.action("file.update").trigger)
         self.search.requirement_wanted.connect(self.pages.show_requirement)
         self.search.tree_asked.connect(self._panel.show_in_tree)

@@ -27,6 +27,7 @@ class Pages(QStackedWidget):
     compare_made = Signal(object)
     """The :class:`ComparePage`, likewise."""
     vms_asked = Signal()
+    import_asked = Signal()
     update_asked = Signal()
 
     def __init__(self, controller: DocumentController, context: AppContext, canvas: DesignCanvas) -> None:
@@ -51,6 +52,7 @@ class Pages(QStackedWidget):
 
         page = RequirementsPage(self._controller, self._context)
         page.edit_vms.clicked.connect(self.vms_asked)
+        page.import_vms.clicked.connect(self.import_asked)
         page.update_vms.clicked.connect(self.update_asked)
         self.addWidget(page)
         return page

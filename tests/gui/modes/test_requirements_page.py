@@ -151,6 +151,7 @@ def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sh
 
 def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, context):
     controller.adopt(Project(), None)
+    assert page.import_vms.isVisible()
     enter(page, "growth", "35")
     controller.run(NewClusterDialog(context, page, controller).addition())
 

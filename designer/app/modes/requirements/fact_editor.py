@@ -7,9 +7,9 @@ from PySide6.QtGui import QFocusEvent, QMouseEvent
 from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.formatting.requirement_fields import PageField
 from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.requirements.difference_note import DifferenceNote
-from designer.app.modes.requirements.page_fields import PageField
 from designer.app.panels.fields.commit_fields import CommitLine
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
@@ -36,6 +36,7 @@ class FactEditor(QWidget):
         self._controller, self._context, self.field = controller, context, field
         self.source: Design | None = None
         self._value: object = None
+        self._is_assumed = False
         label = context.text(field.label or field.fact.title)
         self.input = QCheckBox(label) if field.is_flag else _ReplacedLine()
         named(self.input, f"fact:{field.name}", context.text(field.title))
@@ -57,8 +58,9 @@ class FactEditor(QWidget):
 
     def show_first_of(self, designs: Sequence[Design]) -> None:
         """Show the value of the first design to which the fact applies."""
-        self.source = next((design for design in designs if self.field.values(design)), None)
-        value = next(iter(self.field.values(self.source).values())) if self.source else None
+        having = [(design, next(iter(values.values()))) for design in designs if (values := self.field.values(design))]
+        self.source, value = having[0] if having else (None, None)
+        self._is_assumed = all(self.field.is_assumed(design) for design, own in having if own == value)
         if value != self._value or self.error.isHidden():
             self._value = value
             self._show()
@@ -76,12 +78,11 @@ class FactEditor(QWidget):
 
     def _show(self) -> None:
         self._refuse("")
-        is_assumed = self.source is not None and self.field.is_assumed(self.source)
-        self._set_mark(is_assumed=is_assumed and not self.field.key)
+        self._set_mark(is_assumed=self._is_assumed and not self.field.key)
         if isinstance(self.input, QCheckBox):
             self.input.setChecked(bool(self._value))
         else:
-            self.input.show_text(self.field.text(self._value, self._context.translator), dim=is_assumed)
+            self.input.show_text(self.field.text(self._value, self._context.translator), dim=self._is_assumed)
 
     def _set_mark(self, *, is_assumed: bool) -> None:
         self.mark.setText(self._context.text(msg_in("origin of a value", "assumed")) if is_assumed else "")

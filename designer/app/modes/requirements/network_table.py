@@ -7,7 +7,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QHeaderView
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.modes.requirements.page_fields import NETWORKS_TITLE
+from designer.app.formatting.requirement_fields import NETWORKS_TITLE
 from designer.app.panels.tables.cell_grid import CellGrid
 from designer.app.panels.tables.cell_model import CellModel, Index
 from designer.app.panels.tables.sheet_columns import named_columns

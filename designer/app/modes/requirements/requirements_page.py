@@ -6,9 +6,9 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.formatting import requirement_fields
 from designer.app.formatting.quantities import MEMORY, SPACE
 from designer.app.layouts import STRETCH, Part, column, gap, grid, grows, row, scroll_area
-from designer.app.modes.requirements import page_fields
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
 from designer.app.modes.requirements.fit_cards import FitCards
@@ -45,15 +45,16 @@ class RequirementsPage(QWidget):
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
         self._controller, self._context = controller, context
-        self.editors = {field.name: FactEditor(controller, context, field) for field in page_fields.FIELDS}
+        self.editors = {field.name: FactEditor(controller, context, field) for field in requirement_fields.FIELDS}
         self.totals, self.source = styled_label(role="title", wrap=True), ElidedLabel(role="dim")
         self.edit_vms = push_button(context, msg("Edit VMs"))
         self.update_vms = push_button(context, msg("Update from inventory…"))
+        self.import_vms = push_button(context, msg("Import…"))
         self.vm_note, self.other_note = DifferenceNote(controller, context), DifferenceNote(controller, context)
         self.networks, self.cards = NetworkTable(controller, context), FitCards(controller, context)
         self._no_sites = styled_label(context.text(msg("Add the sites in Design, then name them here.")), role="dim")
-        self._network_fold = self._fold(page_fields.NETWORKS_TITLE, column(self.networks))
-        self._rare_fold = self._fold(msg("More requirements"), self._grid(page_fields.RARE))
+        self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, column(self.networks))
+        self._rare_fold = self._fold(msg("More requirements"), self._grid(requirement_fields.RARE))
         self._area = scroll_area(Scrolled(self._form()), sideways=True, framed=False)
         side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
         side.setFixedWidth(_CARDS_WIDTH)
@@ -80,15 +81,15 @@ class RequirementsPage(QWidget):
         QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget, 0, widget.height()))
 
     def _form(self) -> QLayout:
-        heads = [plain_label(self._context, head, face=Face.SEMIBOLD) for head in page_fields.TARGET_HEADS]
+        heads = [plain_label(self._context, head, face=Face.SEMIBOLD) for head in requirement_fields.TARGET_HEADS]
         return column(
             section_head(self._context, msg("Workload")),
-            row(grows(column(self.totals, self.source, spacing=0)), self.edit_vms, self.update_vms),
+            row(grows(column(self.totals, self.source, spacing=0)), self.edit_vms, self.update_vms, self.import_vms),
             self.vm_note,
-            self._grid(page_fields.WORKLOAD),
-            *self._section(msg("Targets"), self._grid(page_fields.TARGETS, heads)),
-            *self._section(msg("Sites"), self._no_sites, self._grid(page_fields.SITES)),
-            *self._section(msg("Network and names"), self._grid(page_fields.NAMES)),
+            self._grid(requirement_fields.WORKLOAD),
+            *self._section(msg("Targets"), self._grid(requirement_fields.TARGETS, heads)),
+            *self._section(msg("Sites"), self._no_sites, self._grid(requirement_fields.SITES)),
+            *self._section(msg("Network and names"), self._grid(requirement_fields.NAMES)),
             column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
             STRETCH,
             margins=(2 * PADDING, PADDING + UNIT, 2 * PADDING, UNIT),
@@ -98,7 +99,7 @@ class RequirementsPage(QWidget):
     def _section(self, title: Message, *parts: Part) -> tuple[Part, ...]:
         return gap(2 * UNIT), separator(self._context), gap(UNIT), section_head(self._context, title), *parts
 
-    def _grid(self, section: page_fields.Section, heads: Sequence[QWidget] = ()) -> QLayout:
+    def _grid(self, section: requirement_fields.Section, heads: Sequence[QWidget] = ()) -> QLayout:
         rows = ([self.editors[field.name] for field in fields] for fields in section)
         return grid(heads, *rows, spacing=(2 * PADDING, 2 * UNIT), shares=(1, 1, 1))
 
@@ -118,8 +119,10 @@ class RequirementsPage(QWidget):
         self.totals.setText(" · ".join(map(self._context.text, _totals(designs, self._context.translator))))
         self.source.setText(self._context.text(source_text(project) or ""))
         self.source.setVisible(project.estate is not None)
+        has_nodes = any(design.nodes for design in designs)
+        self.import_vms.setHidden(has_nodes)
         for button in (self.edit_vms, self.update_vms):
-            button.setEnabled(any(design.nodes for design in designs))
+            button.setVisible(has_nodes)
         self._no_sites.setHidden(any(design.sites for design in designs))
         self.networks.show_designs(designs)
         self._network_fold.setVisible(any(design.networks for design in designs))

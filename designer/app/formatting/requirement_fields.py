@@ -1,4 +1,4 @@
-"""The page's fields by section and row: which fact each shows, and the command that states it."""
+"""The Requirements page's fields by section and row: which fact each shows, and the command that states it."""
 
 from designer.app.formatting import quantities as q
 from designer.base.record import record
@@ -135,9 +135,12 @@ NAMES: Section = (
     (
         _FirstHost(table.HOST_NAME, label=msg("First host, primary"), key="primary"),
         _FirstHost(table.HOST_NAME, label=msg("First host, secondary"), key="secondary"),
+    ),
+    (
+        PageField(table.DOMAIN, "Requirements.domain"),
+        PageField(table.DNS, "Requirements.dns_servers"),
         PageField(table.CLUSTER_NAME),
     ),
-    (PageField(table.DOMAIN, "Requirements.domain"), PageField(table.DNS, "Requirements.dns_servers")),
 )
 RARE: Section = (
     (
