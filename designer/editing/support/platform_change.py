@@ -79,6 +79,9 @@ def _reshaped(design: Design, new: Platform) -> Design:
 
 def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
     before, after = template(old), template(new)
+    # The new template may name nodes and networks that the design lacks.
+    usual_group = after.groups[0].with_fields_of(before.groups[0], ("preferred_owners", "possible_owners"))
+    usual_link = after.network_links[0].evolve(networks=before.network_links[0].networks)
 
     def refitted(node: Node) -> Node:
         node = _rebased(node, before.nodes[0], after.nodes[0])
@@ -88,11 +91,9 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
         cluster=_rebased(design.cluster, _settings(old), _settings(new)),
         nodes=tuple(map(refitted, design.nodes)),
         vms=tuple(_rebased(vm, before.vms[0], after.vms[0].evolve(luns=before.vms[0].luns)) for vm in design.vms),
-        groups=tuple(_rebased(group, before.groups[0], after.groups[0]) for group in design.groups),
+        groups=tuple(_rebased(group, before.groups[0], usual_group) for group in design.groups),
         networks=after.networks if design.networks == before.networks else design.networks,
-        network_links=tuple(
-            _rebased(link, before.network_links[0], after.network_links[0]) for link in design.network_links
-        ),
+        network_links=tuple(_rebased(link, before.network_links[0], usual_link) for link in design.network_links),
     )
 
 

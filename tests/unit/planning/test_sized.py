@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from designer.analysis.bom.parts import parts_of
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
+from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
@@ -17,6 +18,7 @@ from designer.inventory.composition import compose
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Origin
 from designer.inventory.target_options import Target
+from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.storage.catalogue import (
@@ -219,3 +221,10 @@ def test_a_new_variant_keeps_chosen_sizes_that_are_enough():
     design = build(Blueprint(2, 2, era=Era.W2025, node_memory_mib=40 * GIB, link_mbit=2000))
     variant = AddVariant(design.id, 1, 1).apply(Project(title="T", designs=(design,))).designs[1]
     assert (variant.nodes[0].memory_mib, variant.replication_links[0].rate_mbit) == (40 * GIB, 2000)
+
+
+@pytest.mark.parametrize(("nodes", "gone"), [(1, ("p1", "s1")), (2, ("site-s",))])
+def test_a_half_drawn_design_takes_another_product(nodes, gone):
+    design = without(generated(HYPER_V_REPLICA, nodes, nodes), gone)
+    command = SetPlatform(design.id, Platform(era=Era.W2025, storage=ACTIVECLUSTER.id))
+    assert command.apply(Project(designs=(design,))).designs[0].replica is None

@@ -44,7 +44,7 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("stretch-or-replicate", "three-plus-two"): {"HR13"},
     ("stretch-or-replicate", "three-plus-zero"): {"SF02"},
     ("storage-replica", "two-plus-two"): set(),
-    ("s2d-campus", "one-plus-one"): {"QU18", "CL06", "ME11", "SD11"},
+    ("s2d-campus", "one-plus-one"): {"QU18", "CL06", "ME11", "ME14", "SD11"},  # 70 vCPUs on 16 cores
     ("s2d-campus", "two-plus-two"): {"QU18"},
     ("quorum", "one-plus-one-share"): {"CL06"},
     ("quorum", "two-plus-one-share"): {"QU03", "QU04", "QU05", "QU11", "CL05"},
