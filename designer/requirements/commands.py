@@ -126,6 +126,3 @@ class UseEverywhere(BaseCommand):
         keys = [key for key in own if key in theirs and (key == self.key or fact is HOST_NAME)]
         values = {key: theirs[key] for key in keys if theirs[key] != own[key]}
         return fact.write(design, values) if values else design
-
-
-ApplyWorkloadToAll = UseEverywhere

@@ -16,6 +16,7 @@ from designer.model.project_data.reliability import TypedReliability
 from designer.planning.sizing.sized import SizedPart, sized
 from designer.requirements.changes import part_changes
 from designer.requirements.resize import unused_nodes_text
+from designer.requirements.update import with_earlier_sizing
 
 _PART_BY_TARGET = {"headroom": SizedPart.MEMORY, "vcpu-ratio": SizedPart.CPU, "disk-space": SizedPart.VOLUMES}
 
@@ -48,11 +49,15 @@ class Fit:
 
 
 def fits_of(project: Project) -> dict[str, Fit]:
-    return {design.id: fit_of(design, project.reliability) for design in project.designs}
+    pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
+    return {design.id: fit_of(design, project.reliability, basis) for design, basis in pairs}
 
 
-def fit_of(design: Design, reliability: TypedReliability) -> Fit:
-    """A variant is too small if a target or a rule finds a part short which Resize would enlarge."""
+def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> Fit:
+    """A variant is too small if a target or a rule finds a part short which Resize would enlarge.
+
+    Resize starts from ``basis``, the design with what an older import was sized for.
+    """
     if not design.vms or missing_steps(design):
         return Fit(FitState.UNFINISHED, (msg("The design is not finished."),))
     variant = Assessment(design, reliability)
@@ -67,7 +72,7 @@ def fit_of(design: Design, reliability: TypedReliability) -> Fit:
     enlarged = growing - ({SizedPart.LINKS} - short) if short & growing else set()
     unused = unused_nodes_text(design)
     needed = enlarged | ({SizedPart.PLACEMENT} if unused or variant.idle_count else set())
-    advised, whole = sized(design, needed), sized(design)
+    advised, whole = sized(basis or design, needed), sized(basis or design)
     changes = tuple(
         PartChange(part, lines, part in needed)
         for part in SizedPart

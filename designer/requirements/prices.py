@@ -1,10 +1,10 @@
 """A part whose specification changes keeps its price, marked to be checked (docs/prices.md)."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from operator import attrgetter, is_
 
 from designer.analysis.bom.costs import cost_terms, unit_price
-from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, parts_of
+from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, array_kind, parts_of
 from designer.base.memoize import memoize
 from designer.editing.commands.prices import with_stored_price
 from designer.model.design import Design
@@ -43,7 +43,19 @@ def with_kept_prices(before: Project, after: Project) -> Project:
             if price.is_entered and origin != part.kind:
                 price = NO_PRICE if is_stored else price
                 carried.append(ListedPrice(kind=part.kind, price=price, carried_from=origin or former.kind))
-    return _with_listed(after, listed, carried)
+    return _with_listed(after, listed | dict(_refilled_arrays(old, changed, listed)), carried)
+
+
+def _refilled_arrays(
+    old: Mapping[str, Design], changed: Sequence[Design], listed: Mapping[str, ListedPrice]
+) -> Iterator[tuple[str, ListedPrice]]:
+    """An array without an entered capacity is ordered for its volumes, which its kind does not spell out."""
+    for design in (design for design in changed if design.id in old):
+        for array in (array for array in design.arrays if array.usable_gib is None):
+            was, now = (sum(lun.r1.size_gib for lun in it.luns_on(array.id)) for it in (old[design.id], design))
+            if was and now and was != now and (item := listed.get(array_kind(array))):
+                origin = item.carried_from or array_kind(array, was)
+                yield item.kind, item.evolve(carried_from=None if origin == array_kind(array, now) else origin)
 
 
 def _with_listed(after: Project, listed: dict[str, ListedPrice], carried: Sequence[ListedPrice]) -> Project:
@@ -52,8 +64,13 @@ def _with_listed(after: Project, listed: dict[str, ListedPrice], carried: Sequen
         if item.kind not in listed or not listed[item.kind].price.is_entered:
             listed[item.kind] = item
     used = _kinds(after.designs) if any(item.carried_from for item in listed.values()) else set()
-    items = tuple(item for kind, item in sorted(listed.items()) if kind in used or not item.carried_from)
+    items = tuple(item for kind, item in sorted(listed.items()) if kind in used or _is_entered_here(item))
     return after if set(items) == set(after.prices.items) else after.evolve(prices=after.prices.evolve(items=items))
+
+
+def _is_entered_here(item: ListedPrice) -> bool:
+    """Whether the price was typed for this kind, or for this array with other volumes."""
+    return item.carried_from is None or item.carried_from.rstrip("0123456789") == item.kind
 
 
 def _stores_prices(design: Design) -> bool:

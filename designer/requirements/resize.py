@@ -10,6 +10,7 @@ from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
+from designer.requirements.update import with_earlier_sizing
 
 _PLACEMENT = frozenset({SizedPart.PLACEMENT})
 
@@ -24,7 +25,7 @@ class Resize(BaseCommand):
         return msg("Resize {what}", what=labels)
 
     def apply(self, project: Project) -> Project:
-        after = project
+        after = project if self.parts == _PLACEMENT else with_earlier_sizing(project)
         for design_id in self.design_ids:
             after = in_design(after, design_id, partial(sized, parts=self.parts))
         return without_stale_scenarios(project, after)

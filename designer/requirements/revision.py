@@ -14,7 +14,7 @@ from designer.requirements.fact import Fact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
 from designer.requirements.prices import with_kept_prices
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
-from designer.requirements.update import without_deleted_ids
+from designer.requirements.update import with_earlier_sizing, without_deleted_ids
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
 
 
@@ -43,7 +43,10 @@ def revise(project: Project, command: Command, shown: str = "", continued: Revis
     ``continued``, as while a number is typed, reaches the variants that agreed before that one.
     """
     before, start = (continued.before, continued.alone) if continued else (project, project)
-    alone = _inheriting(start, command.apply(start), shown, keeps_stated=_brings_facts(command))
+    alone = command.apply(start)
+    if len(alone.designs) > len(start.designs) and (stated := with_earlier_sizing(start)) is not start:
+        start, alone = stated, command.apply(stated)
+    alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone

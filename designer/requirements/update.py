@@ -6,7 +6,7 @@ from designer.model.project_data.estate import LeftOutReason
 from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
 from designer.requirements.stored_texts import sizing_entries
-from designer.requirements.table import GROWTH, VCPU_RATIO
+from designer.requirements.table import FACT_BY_ID, GROWTH, VCPU_RATIO
 from designer.requirements.vms import by_name
 
 
@@ -46,6 +46,14 @@ def earlier_sizing(project: Project) -> dict[str, object]:
         for name, fact in (("growth", GROWTH), ("ratio", VCPU_RATIO))
         if name in stated and all(fact.read(design)[""] is None for design in project.designs)
     }
+
+
+def with_earlier_sizing(project: Project) -> Project:
+    """Store those values. Whatever sizes does so first; until then, the file's results stay as they were."""
+    for fact_id, value in earlier_sizing(project).items():
+        write = FACT_BY_ID[fact_id].write
+        project = project.evolve(designs=tuple(write(design, {"": value}) for design in project.designs))
+    return project
 
 
 def without_deleted_ids(project: Project) -> Project:

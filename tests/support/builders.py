@@ -118,7 +118,8 @@ from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.commands import ApplyWorkloadToAll
+from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
+from designer.requirements.resize import Resize, UseEmptyNodes
 from tests.support.blueprints import built
 
 
@@ -353,7 +354,12 @@ PROJECT_COMMANDS = (
     "AddDerivedDesign",
     "AddShape",
     "AddVariant",
-    "ApplyWorkloadToAll",
+    "UseEverywhere",
+    "SetFact",
+    "SetHostNames",
+    "SetWrites",
+    "Resize",
+    "UseEmptyNodes",
     "ImportDesign",
     "RecommendDesign",
     "ReorderDesigns",
@@ -476,7 +482,12 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             _labels | st.just(""),
             st.booleans(),
         ),
-        "ApplyWorkloadToAll": st.builds(ApplyWorkloadToAll, designs),
+        "UseEverywhere": st.builds(UseEverywhere, designs, st.sampled_from(("vms", "distance", "host-name"))),
+        "SetFact": st.builds(SetFact, designs, st.sampled_from(("growth", "distance", "rto")), st.integers(-1, 2000)),
+        "SetHostNames": st.builds(SetHostNames, designs, st.sampled_from(SiteRole), words),
+        "SetWrites": st.builds(SetWrites, designs, st.none() | st.floats(0, 500), st.booleans()),
+        "Resize": st.builds(Resize, st.tuples(designs)),
+        "UseEmptyNodes": st.builds(UseEmptyNodes, st.tuples(designs)),
         "ImportDesign": st.builds(
             ImportDesign, st.sampled_from(_IMPORTED), words, st.lists(words, max_size=2).map(tuple)
         ),

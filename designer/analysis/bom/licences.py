@@ -156,11 +156,10 @@ def recovery_rights_text(design: Design) -> Message | None:
 
 
 def _licensed_hosts(design: Design) -> tuple[Node, ...]:
-    if design.replica is None:
+    if design.replica is None or not design.replica.has_recovery_rights:
         return design.nodes
-    clusters, has_rights = clusters_of(design), design.replica.has_recovery_rights
-    standby = (node for node in clusters.standby.nodes if design.vms_on(node.id) or not has_rights)
-    return *clusters.primary.nodes, *standby
+    standby = clusters_of(design).standby.node_ids
+    return tuple(node for node in design.nodes if node.id not in standby or design.vms_on(node.id))
 
 
 def _served_cluster(design: Design, node: Node) -> Design:

@@ -149,10 +149,14 @@ def _servers(design: Design) -> Iterator[BomItem]:
 def _arrays(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
-        kind = spelled_kind("array", model_name(array), array.storage_processors, array.usable_gib)
+        kind = array_kind(array)
         yield BomItem(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
     for node_id, gib in own_disks_gib(design).items():
         yield BomItem(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
+
+
+def array_kind(array: Array, needed_gib: int | None = None) -> str:
+    return spelled_kind("array", model_name(array), array.storage_processors, needed_gib or array.usable_gib)
 
 
 def own_disks_text(gib: int) -> Message:

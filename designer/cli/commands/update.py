@@ -31,7 +31,7 @@ from designer.requirements.inventory_update.vm_update import HEADINGS
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
-from designer.requirements.update import earlier_sizing, last_import_of
+from designer.requirements.update import last_import_of
 
 FORMAT = "geocluster/update/1"
 _FACTS = {"growth": GROWTH, "vcpu_ratio": VCPU_RATIO, "headroom": HEADROOM, "distance_km": DISTANCE}
@@ -60,8 +60,7 @@ def run(arguments: Namespace, console: Console) -> int:
     if not before.designs:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
     update, ids = _planned(before, arguments), tuple(design.id for design in before.designs)
-    stated = earlier_sizing(before) if arguments.resize else {}
-    stated |= {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
+    stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
     commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project

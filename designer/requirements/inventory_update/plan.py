@@ -1,7 +1,6 @@
 """Bring the VMs of every variant up to date with a newer inventory (docs/importing.md)."""
 
 from collections.abc import Iterator, Sequence
-from itertools import product
 
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -24,8 +23,7 @@ from designer.model.project_data.last_import import SELECTION, ImportAnswers, La
 from designer.planning.platforms import platform_of
 from designer.requirements.inventory_update.reading_notes import with_reading_notes
 from designer.requirements.inventory_update.vm_update import VmChanges, VmUpdate, with_bare_names, with_last_sizes
-from designer.requirements.table import FACT_BY_ID
-from designer.requirements.update import earlier_sizing, last_import_of
+from designer.requirements.update import last_import_of, with_earlier_sizing
 from designer.requirements.vms import can_hold_vms
 
 
@@ -57,8 +55,7 @@ class UpdateFromInventory(BaseCommand):
         if (estate := self.update.estate) is None:
             return project
         changed = without_stale_scenarios(project, project.evolve(designs=self.update.designs))
-        for design, (fact_id, value) in product(project.designs, earlier_sizing(project).items()):
-            changed = changed.with_design(FACT_BY_ID[fact_id].write(changed.design(design.id), {"": value}))
+        changed = with_earlier_sizing(changed)
         return with_reading_notes(changed, self.update.notes, estate.source, self.languages).evolve(estate=estate)
 
 

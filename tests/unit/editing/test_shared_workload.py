@@ -13,8 +13,9 @@ from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.advice import todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import storage_choice_of
-from designer.requirements.commands import ApplyWorkloadToAll
+from designer.requirements.commands import UseEverywhere
 from designer.storage.capacity.usage import volume_usage
 
 TODAY = build(todays_blueprint())
@@ -59,11 +60,12 @@ def test_workload_reaches_a_variant_on_other_storage(product, vms):
     usual = replace(todays_blueprint(), primary=3, secondary=3, vms=vms, storage=usual_choice(product, 3, 3))
     other = build(replace(usual, node_memory_mib=512 * 1024))
 
-    after = ApplyWorkloadToAll(TODAY.id).apply(Project(designs=(TODAY, other))).design(other.id)
+    after = UseEverywhere(TODAY.id).apply(Project(designs=(TODAY, other))).design(other.id)
 
     assert [(vm.id, vm.memory, vm.disk_gib) for vm in after.vms] == [
         (vm.id, vm.memory, vm.disk_gib) for vm in TODAY.vms
     ]
     assert (after.nodes, storage_choice_of(after)) == (other.nodes, storage_choice_of(other))
+    after = sized(after)
     assert not any(usage.is_overfull for usage in volume_usage(after).values())
     assert [finding.rule for finding in analyse(after) if finding.severity == "error"] == []

@@ -18,6 +18,7 @@ from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
 from designer.requirements.fit import Fit, FitState, fit_of
+from designer.requirements.update import with_earlier_sizing
 
 _TONES = {FitState.FITS: "good", FitState.TOO_SMALL: "doubtful", FitState.MISSES: "bad", FitState.UNFINISHED: ""}
 _PENDING = Fit(FitState.UNFINISHED, (msg("Checking…"),))
@@ -64,7 +65,7 @@ class FitCards(QWidget):
             card.button.setEnabled(due is None)
         if due is not None and self._running is None:
             self._running = (due, project.reliability)
-            job = partial(fit_of, *self._running)
+            job = partial(fit_of, *self._running, with_earlier_sizing(project).design(due.id))
             self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD)
 
     def _keep(self, outcome: JobOutcome[Fit]) -> None:
