@@ -2,9 +2,11 @@
 
 from collections.abc import Sequence
 
+from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import free_computer_name
 from designer.model.design import Design
 from designer.model.requirements import Origin
+from designer.model.write_load import WriteLoad
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
@@ -57,7 +59,16 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
         return _with_workload(design, others)
     if was_rebuilt and len(before.vms) == len(design.vms):
         return VmEdit(design, before, ("guest_os",)).applied_to(design)
-    return design
+    return _with_known_disks(before, design, others)
+
+
+def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) -> Design:
+    """A new VM without a disk size would take its share of a CSV, which is another in each variant."""
+    vms = [vm for vm in design.vms if vm.disk_gib is None and vm.id not in before.by_id]
+    if not vms or not any(lun.csv for each in (design, *others) for lun in each.luns):
+        return design
+    own = WriteLoad(vms, [lun for lun in design.luns if not lun.csv]).disks_gib
+    return with_element(design, *(vm.evolve(disk_gib=round(own[vm.id])) for vm in vms))
 
 
 def _sizing_facts(design: Design) -> list[Values]:

@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.importing import ImportDesign
+from designer.editing.commands.site_roles import SwapSiteRoles
+from designer.editing.undo.macro import MacroCommand
 from designer.requirements.differences import differences
 from designer.requirements.revision import revise
 from tests.support.builders import commands
@@ -16,11 +18,18 @@ from tests.support.estates import three_architectures
 start = cache(three_architectures)
 
 
+def asks_for_a_difference(command):
+    """An imported design brings its own VMs, and which site is the primary is each variant's choice."""
+    if isinstance(command, MacroCommand):
+        return any(map(asks_for_a_difference, command.commands))
+    return isinstance(command, ImportDesign | SwapSiteRoles) or getattr(command, "path", "") == "role"
+
+
 @given(st.data())
 def test_variants_that_agreed_still_agree(data):
     project = start(3)
     for _ in range(8):
-        command = data.draw(commands(project).filter(lambda command: not isinstance(command, ImportDesign)))
+        command = data.draw(commands(project).filter(lambda command: not asks_for_a_difference(command)))
         with suppress(EditRefused):
             project = revise(project, command).project
         assert [str(difference.text) for difference in differences(project.designs)] == []

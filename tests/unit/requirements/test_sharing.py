@@ -26,9 +26,11 @@ from designer.model.write_load import write_load
 from designer.planning.advice import todays_blueprint
 from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
 from designer.requirements.differences import differences
+from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.table import HEADROOM
 from tests.support.estates import estate, three_architectures
+from tests.support.old_imports import growth_sentence, with_sentences
 
 start = cache(three_architectures)
 
@@ -196,6 +198,14 @@ def test_wizard_takes_over_what_was_stated_for_the_empty_variant_that_it_replace
 
     assert grown.cluster.requirements.workload_growth_percent == 400
     assert grown.nodes[0].memory_mib > 2 * plain.nodes[0].memory_mib
+
+
+@pytest.mark.parametrize("command", [AddVariant("single", 2, 0), Resize(("single",))], ids=["variant", "resize"])
+def test_older_import_is_sized_for_the_growth_that_its_sentence_states(command):
+    project = edited(with_sentences(start().design("single"), growth_sentence(300)), command)
+
+    # 12 × 8 GiB × 4 ÷ 0.9 = 427 GiB on the surviving node
+    assert (project.designs[-1].nodes[0].memory_mib, told(project)) == (512 * 1024, [])
 
 
 def test_imported_design_keeps_what_it_states():

@@ -11,6 +11,7 @@ from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
 from designer.requirements.prices import with_kept_prices
@@ -63,6 +64,18 @@ def test_a_price_stored_on_the_element_is_kept_and_marked_even_if_the_edit_clear
     assert "2 × 12 cores" in mark(project, "server")
     for settled in (confirmed, enter(project, "server", 100.0), edited(project, "nodes", sockets=2)):
         assert (totals(settled), mark(settled, "server")) == ([400], "")
+
+
+def test_an_array_is_marked_while_its_volumes_have_another_size():
+    start = enter(four_servers(), "array", 100.0)
+    design = start.designs[0]
+
+    grown = with_kept_prices(
+        start, start.with_design(design.evolve(luns=tuple(resized(it, 900) for it in design.luns)))
+    )
+
+    assert (totals(grown), mark(grown, "array")) == ([200], "To be checked: the price was for 200 GiB.")
+    assert with_kept_prices(grown, grown.with_design(design)) == start
 
 
 def test_a_licence_in_another_unit_keeps_its_total():
