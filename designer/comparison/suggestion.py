@@ -21,9 +21,9 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project_data.prices import PriceList
 from designer.model.site import SiteRole
+from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
-from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named

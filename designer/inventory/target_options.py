@@ -6,9 +6,9 @@ from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
+from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.labels import label_of
-from designer.planning.sizing.hardware import NodeSize
 from designer.planning.storage_choice import Variant
 from designer.storage.lookup import kind_for
 

@@ -20,8 +20,8 @@ from designer.model.array import LunCopy, LunPair
 from designer.model.era import Era
 from designer.model.site import SiteRole
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
+from designer.planning.arithmetic.packing import local_owners
 from designer.planning.blueprint import ARRAY_P, ARRAY_S, MAX_VMS
-from designer.planning.sizing.packing import local_owners
 
 _ARRAYS = {SiteRole.PRIMARY: (ARRAY_P, ARRAY_S), SiteRole.SECONDARY: (ARRAY_S, ARRAY_P)}
 _MAX_NAME, _MAX_DETAIL = 120, 80

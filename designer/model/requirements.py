@@ -12,7 +12,7 @@ MOST_GROWTH_PERCENT = 1000
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
 
 
-class Origin(StrEnum):
+class FactOrigin(StrEnum):
     """Where the value of a fact comes from."""
 
     STATED = "stated"

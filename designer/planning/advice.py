@@ -9,10 +9,10 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.storage.catalogue import CHOICES, OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.planning.arithmetic.hardware import hardware_of
+from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
-from designer.planning.sizing.hardware import hardware_of
-from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.topology.fibre import usual_rtt_us

@@ -30,23 +30,23 @@ from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine, VmMemory
+from designer.planning.arithmetic.hardware import NodeSize, hardware_of
+from designer.planning.arithmetic.packing import (
+    apportion,
+    memory_for_vms_mib,
+    surviving_nodes,
+    volume_size_gib,
+)
+from designer.planning.arithmetic.vm_mix import VmMix
 from designer.planning.auto_layout import arrange
 from designer.planning.extent import oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.network.traffic import default_networks
-from designer.planning.sizing.hardware import NodeSize, hardware_of
 from designer.planning.sizing.links import with_link_rate
 from designer.planning.sizing.nodes import with_size
-from designer.planning.sizing.packing import (
-    apportion,
-    memory_for_vms_mib,
-    surviving_nodes,
-    volume_size_gib,
-)
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
-from designer.planning.sizing.vm_mix import VmMix
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage

@@ -22,6 +22,7 @@ from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.advice import products_for, usual_witness_of, witnesses_for
+from designer.planning.arithmetic.packing import local_owners
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import (
     QUORUM_MODES,
@@ -34,7 +35,6 @@ from designer.planning.blueprint import (
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_following_network
-from designer.planning.sizing.packing import local_owners
 from designer.planning.storage_choice import (
     StorageChoice,
     host_paths,

@@ -20,7 +20,7 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.packing import rack_link_mbit
+from designer.planning.arithmetic.packing import rack_link_mbit
 from designer.storage.capacity.logs import log_volumes, possible_logs
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.pool import CampusPool

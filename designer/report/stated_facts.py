@@ -9,7 +9,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteOrigin, throughput_text, write_load
 from designer.report.content import Text
 from designer.requirements.stored_texts import (
@@ -23,11 +23,11 @@ from designer.requirements.stored_texts import (
 from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
 
 _ORIGINS = {
-    Origin.STATED: msg_in("origin of a fact", "stated"),
-    Origin.MEASURED: msg_in("origin of a fact", "measured"),
-    Origin.DEFAULT: msg_in("origin of a fact", "default"),
+    FactOrigin.STATED: msg_in("origin of a fact", "stated"),
+    FactOrigin.MEASURED: msg_in("origin of a fact", "measured"),
+    FactOrigin.DEFAULT: msg_in("origin of a fact", "default"),
 }
-_OF_WRITES = {WriteOrigin.MEASURED: Origin.MEASURED, WriteOrigin.ASSUMED: Origin.DEFAULT}
+_OF_WRITES = {WriteOrigin.MEASURED: FactOrigin.MEASURED, WriteOrigin.ASSUMED: FactOrigin.DEFAULT}
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
@@ -40,7 +40,7 @@ def stated_facts(design: Design) -> Iterator[tuple[Message, Text, Message]]:
             yield fact.title, fact.text(value), _ORIGINS[fact.origin(design)]
     if not design.is_single_site:
         writes = write_load(design).whole
-        first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, Origin.STATED)] for origin in writes.origins)
+        first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, FactOrigin.STATED)] for origin in writes.origins)
         mixed = msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
         yield msg("Average writes of all VMs"), throughput_text(writes.average_mib_s), mixed if others else first
 

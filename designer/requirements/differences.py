@@ -15,7 +15,7 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import throughput_text, write_load
-from designer.requirements.fact import Fact
+from designer.requirements.fact import ClientFact
 from designer.requirements.table import FACTS, HOST_NAME
 from designer.requirements.vms import VM_FACTS, by_name, can_hold_vms, differs, memory_size_mib
 
@@ -26,7 +26,7 @@ _OF_WRITES = {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measur
 
 
 @record
-class Difference:
+class FactDifference:
     """``values`` and ``labels`` are by the id of each design to which the fact applies."""
 
     fact: str
@@ -50,7 +50,7 @@ class Difference:
         return msg("{title}: {values}.", title=self.title, values=values)
 
 
-def differences(designs: Sequence[Design]) -> tuple[Difference, ...]:
+def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:
     """Return the workload's differences, then the others in the order of the table."""
     loaded = [design for design in designs if can_hold_vms(design)]
     of_vms = (tuple(_of_vms(loaded)) or tuple(_of_writes(loaded))) if len(loaded) > 1 else ()
@@ -63,12 +63,12 @@ def has_same_vms(design: Design, other: Design) -> bool:
 
 def _difference(
     fact: str, title: Message, designs: Sequence[Design], values: Sequence[Message | str], *, key: str = ""
-) -> Difference:
+) -> FactDifference:
     labels = {design.id: design.label for design in designs}
-    return Difference(fact, key, title, dict(zip(labels, values, strict=True)), labels)
+    return FactDifference(fact, key, title, dict(zip(labels, values, strict=True)), labels)
 
 
-def _of_fact(fact: Fact, designs: Sequence[Design]) -> Iterator[Difference]:
+def _of_fact(fact: ClientFact, designs: Sequence[Design]) -> Iterator[FactDifference]:
     """Of the host names, the first that differs stands for its site."""
     values, told = {design.id: fact.settled(design) for design in designs}, set()
     for key in dict.fromkeys(key for own in values.values() for key in own):
@@ -80,7 +80,7 @@ def _of_fact(fact: Fact, designs: Sequence[Design]) -> Iterator[Difference]:
             yield _difference(fact.id, fact.title_of(having[0], key), having, [*map(fact.text, own)], key=key)
 
 
-def _of_vms(designs: Sequence[Design]) -> Iterator[Difference]:
+def _of_vms(designs: Sequence[Design]) -> Iterator[FactDifference]:
     """Tell the number of VMs or one that some lack, and for each field the first VM that differs in it."""
     keyed = [by_name(design.vms) for design in designs]
     common = {key: [vms[key] for vms in keyed] for key in keyed[0] if all(key in vms for vms in keyed)}
@@ -99,7 +99,7 @@ def _of_vms(designs: Sequence[Design]) -> Iterator[Difference]:
             yield _difference(VMS, title, designs, [_value_text(name, value_of(vm)) for vm in first], key=name)
 
 
-def _of_writes(designs: Sequence[Design]) -> Iterator[Difference]:
+def _of_writes(designs: Sequence[Design]) -> Iterator[FactDifference]:
     rates = [write_load(design).whole for design in designs]
     for fact, title, values in (
         (WRITES, msg("Average writes"), [rate.average_mib_s for rate in rates]),

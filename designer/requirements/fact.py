@@ -6,14 +6,14 @@ from typing import Any
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 
 Values = Mapping[str, Any]
 """By site, node or network; the key of a fact with a single value is empty."""
 
 
 @record
-class Fact:
+class ClientFact:
     """``read`` leaves out what does not apply to a design, such as the distance at one site.
 
     ``write`` takes some of the keys that ``read`` gave. ``subject`` names a key.
@@ -42,6 +42,10 @@ class Fact:
     def title_of(self, design: Design, key: str) -> Message:
         return msg("{title} ({subject})", title=self.title, subject=self.subject(design, key)) if key else self.title
 
-    def origin(self, design: Design, key: str = "") -> Origin:
+    def origin(self, design: Design, key: str = "") -> FactOrigin:
         is_default = self.is_default(design, key, self.read(design).get(key))
-        return Origin.DEFAULT if is_default and self.id not in design.cluster.requirements.confirmed else Origin.STATED
+        return (
+            FactOrigin.DEFAULT
+            if is_default and self.id not in design.cluster.requirements.confirmed
+            else FactOrigin.STATED
+        )

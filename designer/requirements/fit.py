@@ -38,7 +38,7 @@ class PartChange:
 
 
 @record
-class Fit:
+class VariantFit:
     state: FitState
     lines: tuple[Message, ...]
     changes: tuple[PartChange, ...] = ()
@@ -48,18 +48,18 @@ class Fit:
         return any(change.is_needed for change in self.changes)
 
 
-def fits_of(project: Project) -> dict[str, Fit]:
+def fits_of(project: Project) -> dict[str, VariantFit]:
     pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
     return {design.id: fit_of(design, project.reliability, basis) for design, basis in pairs}
 
 
-def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> Fit:
+def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> VariantFit:
     """A variant is too small if a target or a rule finds a part short which Resize would enlarge.
 
     Resize starts from ``basis``, the design with what an older import was sized for.
     """
     if not design.vms or missing_steps(design):
-        return Fit(FitState.UNFINISHED, (msg("The design is not finished."),))
+        return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
     variant = Assessment(design, reliability)
     findings = [each for each in analyse(design) if each.severity is not Severity.INFO and not each.waived]
     short = {PART_BY_RULE[finding.rule] for finding in findings if finding.rule in PART_BY_RULE}
@@ -85,7 +85,7 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         state, texts = FitState.FITS, [msg("Meets every target.")]
     else:
         state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
-    return Fit(state, tuple(filter(None, (*texts, unused))), changes)
+    return VariantFit(state, tuple(filter(None, (*texts, unused))), changes)
 
 
 def _failings(variant: Assessment) -> tuple[int, int]:

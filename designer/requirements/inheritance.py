@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from designer.editing.support.lookups import with_element
-from designer.editing.support.naming import free_computer_name
+from designer.editing.support.naming import next_node_name
 from designer.model.design import Design
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteLoad
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
-from designer.requirements.fact import Fact, Values
+from designer.requirements.fact import ClientFact, Values
 from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
@@ -75,16 +75,14 @@ def _sizing_facts(design: Design) -> list[Values]:
     return [fact.read(design) for fact in (*SIZING, *TARGETS)]
 
 
-def _stated(fact: Fact, design: Design) -> Values:
-    return {key: value for key, value in fact.settled(design).items() if fact.origin(design, key) is Origin.STATED}
+def _stated(fact: ClientFact, design: Design) -> Values:
+    return {key: value for key, value in fact.settled(design).items() if fact.origin(design, key) is FactOrigin.STATED}
 
 
-def _inherited(fact: Fact, design: Design, new: Values, others: Sequence[Values]) -> Design:
+def _inherited(fact: ClientFact, design: Design, new: Values, others: Sequence[Values]) -> Design:
     known = {key: [values[key] for values in others if key in values] for key in new}
     taken = {key: values[0] for key, values in known.items() if values and new[key] not in values}
-    if not taken:
-        return design
-    design = fact.write(design, taken)
+    design = fact.write(design, taken) if taken else design
     return _with_continued_names(design, [key for key in new if not known[key]]) if fact is HOST_NAME else design
 
 
@@ -92,9 +90,9 @@ def _with_continued_names(design: Design, node_ids: Sequence[str]) -> Design:
     """Let the nodes that no other variant has continue the series of their site."""
     for node in map(design.node, node_ids):
         peers = design.nodes_in(node.site)
-        if (place := peers.index(node)) and HOST_NAME.is_default(design, node.id, node.name):
-            taken = [other.name for other in design.nodes if other.id != node.id]
-            design = HOST_NAME.write(design, {node.id: free_computer_name(peers[place - 1].name, taken)})
+        name = next_node_name(peers[: peers.index(node)], [other.name for other in design.nodes])
+        if name and HOST_NAME.is_default(design, node.id, node.name):
+            design = HOST_NAME.write(design, {node.id: name})
     return design
 
 

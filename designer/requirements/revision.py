@@ -10,7 +10,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.requirements.differences import VMS
-from designer.requirements.fact import Fact
+from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
 from designer.requirements.prices import with_kept_prices
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
@@ -19,7 +19,7 @@ from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
 
 
 @record
-class Revision:
+class RevisedProject:
     """An edit from ``before`` to ``project``. Had it reached no other variant, it would have left ``alone``.
 
     ``reached`` are the ids of those other variants, and ``facts`` the titles of what changed in them.
@@ -36,7 +36,9 @@ class Revision:
 
 
 @refusing
-def revise(project: Project, command: Command, shown: str = "", continued: Revision | None = None) -> Revision:
+def revise(
+    project: Project, command: Command, shown: str = "", continued: RevisedProject | None = None
+) -> RevisedProject:
     """Apply the command, share the facts that it changes, and keep the prices. Raises ``EditRefused``.
 
     Where the variants differ, what is new follows the one ``shown``. A command that goes on with the revision
@@ -50,7 +52,7 @@ def revise(project: Project, command: Command, shown: str = "", continued: Revis
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
-    return Revision(
+    return RevisedProject(
         before, alone, with_kept_prices(before, without_deleted_ids(shared)), reached, tuple(sharing.titles.values())
     )
 
@@ -111,7 +113,7 @@ class _Sharing:
                 self.project = self.project.with_design(kept_apart(other, design))
 
 
-def _agree(fact: Fact, design: Design, other: Design) -> bool:
+def _agree(fact: ClientFact, design: Design, other: Design) -> bool:
     return fact.read(design) == fact.read(other)
 
 

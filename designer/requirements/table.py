@@ -19,7 +19,7 @@ from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE
 from designer.model.site import Site
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
-from designer.requirements.fact import Fact, Values
+from designer.requirements.fact import ClientFact, Values
 
 
 def site_key(design: Design, site: Site) -> str:
@@ -33,11 +33,11 @@ def _title(path: str) -> Message:
     return label if isinstance(label, Message) else msg("{name}", name=label)
 
 
-def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str, *usual: object) -> Fact:
+def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str, *usual: object) -> ClientFact:
     """``usual`` are values that the program chooses, besides the field's default."""
     value_in = attrgetter(path)
     defaults = (value_in(ClusterSettings()), *usual)
-    return Fact(
+    return ClientFact(
         fact_id,
         _title(path),
         lambda design: {"": value_in(design.cluster)},
@@ -47,13 +47,13 @@ def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str
     )
 
 
-def _demand(fact_id: str, path: str) -> Fact:
+def _demand(fact_id: str, path: str) -> ClientFact:
     """The program drops such a target from a project in which no variant is stretched."""
     fact = _setting(fact_id, path, _yes_or_no)
     return replace(fact, is_default=lambda design, _key, value: value or not design.is_stretched)
 
 
-def _recovery(fact_id: str, title: Message, case: FailureCase, name: str) -> Fact:
+def _recovery(fact_id: str, title: Message, case: FailureCase, name: str) -> ClientFact:
     def by_case(cluster: ClusterSettings) -> dict[FailureCase, RecoveryTargets]:
         if not cluster.targets.covers_site_loss:
             cluster = cluster.evolve(targets=cluster.targets.evolve(covers_site_loss=True))
@@ -64,7 +64,7 @@ def _recovery(fact_id: str, title: Message, case: FailureCase, name: str) -> Fac
         targets[case] = replace(targets[case], **{name: values[""]})
         return design.evolve(cluster=design.cluster.with_recovery_targets(*targets.values()))
 
-    return Fact(
+    return ClientFact(
         fact_id,
         title,
         lambda design: {"": getattr(by_case(design.cluster)[case], name)},
@@ -83,7 +83,7 @@ def _with_fields(design: Design, name: str, by_id: Values) -> Design:
     return design
 
 
-def _of_sites(fact_id: str, title: Message, name: str) -> Fact:
+def _of_sites(fact_id: str, title: Message, name: str) -> ClientFact:
     def sites(design: Design) -> dict[str, Site]:
         return {site_key(design, site): site for site in design.sites}
 
@@ -91,7 +91,7 @@ def _of_sites(fact_id: str, title: Message, name: str) -> Fact:
         role = sites(design)[key].role
         return value in {"", ENGLISH_NAMES.site(role), ENGLISH_NAMES.rack(role)}
 
-    return Fact(
+    return ClientFact(
         fact_id,
         title,
         lambda design: {key: getattr(site, name) for key, site in sites(design).items()},
@@ -101,8 +101,8 @@ def _of_sites(fact_id: str, title: Message, name: str) -> Fact:
     )
 
 
-def _of_networks(fact_id: str, name: str) -> Fact:
-    return Fact(
+def _of_networks(fact_id: str, name: str) -> ClientFact:
+    return ClientFact(
         fact_id,
         _title(name),
         lambda design: {network.id: getattr(network, name) for network in design.networks},
@@ -148,7 +148,7 @@ def _number(value: float) -> Message:
 GROWTH = _setting("growth", "requirements.workload_growth_percent", percent_text, USUAL_GROWTH_PERCENT)
 VCPU_RATIO = _setting("vcpu-ratio", "requirements.vcpus_per_core", _number, USUAL_VCPUS_PER_CORE)
 HEADROOM = _setting("headroom", "targets.headroom_percent", percent_text)
-CHANGE_RATE = Fact(
+CHANGE_RATE = ClientFact(
     "change-rate",
     _title("change_percent"),
     lambda design: {"": entered_change_percent(design)},
@@ -174,7 +174,7 @@ WRITE_LATENCY = _setting("write-latency", "targets.write_ms", lambda time_ms: mi
 
 SITE_NAME = _of_sites("site-name", msg("Site name"), "name")
 SITE_PLACE = _of_sites("site-place", _title("place"), "place")
-DISTANCE = Fact(
+DISTANCE = ClientFact(
     "distance",
     _title("distance_km"),
     _distance,
@@ -186,7 +186,7 @@ DOMAIN = _setting("domain", "requirements.domain")
 DNS = _setting("dns-servers", "requirements.dns_servers")
 NAME_SERVICES = _setting("name-services-outside", "name_services_outside", _yes_or_no)
 CLUSTER_NAME = replace(_setting("cluster-name", "name"), title=msg("Cluster name"))
-HOST_NAME = Fact(
+HOST_NAME = ClientFact(
     "host-name",
     msg("Host name"),
     lambda design: {node.id: node.name for node in design.nodes},
@@ -204,7 +204,7 @@ TARGETS = (
     RTO, RPO, AUTOMATIC_RECOVERY, RESTART_ON_SITE, COVERS_SITE_LOSS, SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY,
     AVAILABILITY, BLACKOUT, WRITE_LATENCY,
 )  # fmt: skip
-CONFIRMED = Fact(
+CONFIRMED = ClientFact(
     "confirmed",
     _title("confirmed"),
     lambda design: {fact.id: fact.id in design.cluster.requirements.confirmed for fact in (*SIZING, *TARGETS)},

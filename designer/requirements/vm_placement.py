@@ -11,8 +11,8 @@ from designer.model.design import Design
 from designer.model.products import product_for
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
+from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.volumes import resized

@@ -115,7 +115,7 @@ def test_numbers_become_a_blueprint(qtbot, context):
 
     (blueprint,) = dialog.blueprints()
 
-    assert blueprint == Blueprint(3, 2, witness=blueprint.witness, vms=12, vm_memory_mib=2048)
+    assert blueprint == Blueprint(3, 2, witness=blueprint.witness, vms=12, vm_memory_mib=2048, link_sets_routes=True)
     assert blueprint.witness == "third"
     assert "6 votes" in dialog.summary.text(), "five nodes and the share"
 

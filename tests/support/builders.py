@@ -37,7 +37,14 @@ from designer.editing.commands.placement import (
     SetLocked,
     SetWaypoints,
 )
-from designer.editing.commands.prices import MarkExamplePrices, PriceChange, SetCostPeriod, SetCurrency, SetPrices
+from designer.editing.commands.prices import (
+    ConfirmPrices,
+    MarkExamplePrices,
+    PriceChange,
+    SetCostPeriod,
+    SetCurrency,
+    SetPrices,
+)
 from designer.editing.commands.properties import (
     MoveVms,
     SetClusterSetting,
@@ -51,6 +58,7 @@ from designer.editing.commands.properties import (
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVariant
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
+from designer.editing.commands.server_model import ServerScope, UseServerModel
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.switches import RemovePort, SetPeer
@@ -359,6 +367,8 @@ PROJECT_COMMANDS = (
     "SetHostNames",
     "SetWrites",
     "Resize",
+    "ConfirmPrices",
+    "UseServerModel",
     "UseEmptyNodes",
     "ImportDesign",
     "RecommendDesign",
@@ -486,6 +496,8 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "SetFact": st.builds(SetFact, designs, st.sampled_from(("growth", "distance", "rto")), st.integers(-1, 2000)),
         "SetHostNames": st.builds(SetHostNames, designs, st.sampled_from(SiteRole), words),
         "SetWrites": st.builds(SetWrites, designs, st.none() | st.floats(0, 500), st.booleans()),
+        "ConfirmPrices": st.just(ConfirmPrices(tuple(item.kind for item in project.prices.items))),
+        "UseServerModel": st.builds(UseServerModel, designs, st.just("p1"), st.sampled_from(ServerScope)),
         "Resize": st.builds(Resize, st.tuples(designs)),
         "UseEmptyNodes": st.builds(UseEmptyNodes, st.tuples(designs)),
         "ImportDesign": st.builds(

@@ -20,12 +20,12 @@ from designer.model.project_data.register import (
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
+from designer.planning.arithmetic.hardware import node_sizes
+from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
-from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.sized import SizedPart, sized
-from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import StorageChoice
 
 _Text = tuple[str, str]

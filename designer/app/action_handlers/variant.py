@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from designer.app.runtime.background import JobOutcome
     from designer.model.design import Design
     from designer.model.project import Project
-    from designer.requirements.fit import Fit
+    from designer.requirements.fit import VariantFit
 
 
 class VariantHandlers(WindowPart):
@@ -87,7 +87,7 @@ class VariantHandlers(WindowPart):
         job, done = partial(fits_of, project), partial(self._preview_resize, project)
         self._context.tasks.submit("resize", job, done, name=msg("Resize variants"))
 
-    def _preview_resize(self, assessed: "Project", outcome: "JobOutcome[dict[str, Fit]]") -> None:
+    def _preview_resize(self, assessed: "Project", outcome: "JobOutcome[dict[str, VariantFit]]") -> None:
         from designer.app.modes.requirements.resize_dialog import ResizeDialog  # noqa: PLC0415 - loads the analysis
 
         if (fits := outcome.value) is None or assessed is not self._controller.project:

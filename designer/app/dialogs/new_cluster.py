@@ -26,12 +26,12 @@ from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
 from designer.planning.advice import advised, check_fit, todays_blueprint, witnesses_for
+from designer.planning.arithmetic.hardware import node_sizes
+from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished, joined_labels
 from designer.planning.network.layouts import layout_for
-from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.sized import SizedPart, sized
-from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
 from designer.requirements.table import DISTANCE

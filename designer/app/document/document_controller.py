@@ -28,7 +28,7 @@ from designer.editing.undo.session import Session
 from designer.editing.undo.undo_selection import selection_after_undo
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.requirements.revision import Revision, revise
+from designer.requirements.revision import RevisedProject, revise
 
 if TYPE_CHECKING:
     from designer.engine.kernel.timeline import Timeline
@@ -123,7 +123,7 @@ class DocumentController(QObject):
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
         self._timeline: Timeline | None = None
         self._mode = Mode.DESIGN
-        self._revision: Revision | None = None
+        self._revision: RevisedProject | None = None
         self._release: WeakMethod[Callable[[], bool]] | None = None
         self.layers = LayerChoice(self)
         """The hidden and locked layers of the diagram."""
@@ -239,7 +239,7 @@ class DocumentController(QObject):
         elif offer := hardware_notice(before, self.project, self._design_id, self.run):
             self.notify(offer)
 
-    def revised(self, command: Command) -> Revision:
+    def revised(self, command: Command) -> RevisedProject:
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
         last = self._revision
         goes_on = last is not None and last.project is self.project and self._session.merges(command)
@@ -359,7 +359,7 @@ class DocumentController(QObject):
         """Show a notice in the message strip."""
         self.noticed.emit(notice)
 
-    def _keep_to_one_variant(self, revision: Revision) -> None:
+    def _keep_to_one_variant(self, revision: RevisedProject) -> None:
         """Take the last edit back from the other variants; it stays one undo step."""
         if self.project is revision.project:
             self._session.amend(revision.unshared())

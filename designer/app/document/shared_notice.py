@@ -4,10 +4,10 @@ from collections.abc import Callable
 
 from designer.app.services.notices import Notice
 from designer.base.texts import msg, msg_n
-from designer.requirements.revision import Revision
+from designer.requirements.revision import RevisedProject
 
 
-def shared_notice(revision: Revision, shown: str, keep_to_one: Callable[[], None]) -> Notice:
+def shared_notice(revision: RevisedProject, shown: str, keep_to_one: Callable[[], None]) -> Notice:
     """Say what was shared. The offer names the edited variant if that is not the one shown."""
     message = msg_n(
         "{facts}: also changed in {n} other variant.",

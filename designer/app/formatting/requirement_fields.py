@@ -5,20 +5,20 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.undo.command import Command
 from designer.model.design import Design
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 from designer.requirements import table
 from designer.requirements.commands import SetFact, SetHostNames, SetWrites
 from designer.requirements.differences import PEAK_WRITES, WRITES
-from designer.requirements.fact import Fact, Values
+from designer.requirements.fact import ClientFact, Values
 
 
 @record
 class PageField:
     """``meaning`` is the key of its help. Without a ``quantity`` it takes text."""
 
-    fact: Fact
+    fact: ClientFact
     meaning: str = ""
     quantity: q.Quantity | None = None
     label: Message | None = None
@@ -41,7 +41,7 @@ class PageField:
 
     def is_assumed(self, design: Design) -> bool:
         key, value = next(iter(self.values(design).items()))
-        return (self.is_flag or bool(value)) and self.fact.origin(design, key) is Origin.DEFAULT
+        return (self.is_flag or bool(value)) and self.fact.origin(design, key) is FactOrigin.DEFAULT
 
     def text(self, value: object, words: Translator) -> str:
         if self.quantity and isinstance(value, int | float) and (value or self.fact is not table.DISTANCE):
@@ -75,11 +75,11 @@ def _writes(fact_id: str, title: Message, rate: str) -> PageField:
             return load.whole.is_assumed
         return load.total(load.streams, peak_factor=1000).peak_mib_s > load.whole.peak_mib_s  # the factor decides
 
-    fact = Fact(fact_id, title, read, lambda design, _values: design, is_default=is_assumed)
+    fact = ClientFact(fact_id, title, read, lambda design, _values: design, is_default=is_assumed)
     return _Writes(fact, quantity=q.COPY_RATE)
 
 
-def _flag(fact: Fact, meaning: str, label: Message | None = None) -> PageField:
+def _flag(fact: ClientFact, meaning: str, label: Message | None = None) -> PageField:
     return PageField(fact, meaning, label=label, is_flag=True)
 
 

@@ -12,7 +12,7 @@ from designer.cli.projects import PreparedOutput, refuse_existing
 from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.model.defaults.names import DefaultNames, default_names_in
 from designer.model.design import Design
-from designer.model.era import Era
+from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named, unstretched_product
@@ -23,6 +23,7 @@ from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
 from designer.planning.advice import advised, check_fit, usual_choice, usual_era, usual_witness_of
+from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import (
     MAX_MIGRATION_MBIT,
     MAX_NODES_PER_SITE,
@@ -33,7 +34,6 @@ from designer.planning.blueprint import (
     node_ids,
 )
 from designer.planning.labels import distinguished, joined_labels
-from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.planning.storage_choice import (
     MAX_VOLUMES,
     MediatorPlace,
@@ -115,7 +115,7 @@ def add_storage_option(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     refuse_existing(arguments.out, force=arguments.force)
-    wanted, words = variants_of(arguments.nodes, arguments.storage), default_names_in(console.translator)
+    wanted, words = variants_of(arguments.nodes, _products(arguments)), default_names_in(console.translator)
     _refuse_misplaced(arguments, wanted)
     designs = distinguished([build(_blueprint(arguments, variant, words)) for variant in wanted], words)
     if arguments.unconfigured:
@@ -139,6 +139,13 @@ def run(arguments: Namespace, console: Console) -> int:
             )
         )
     return 0
+
+
+def _products(arguments: Namespace) -> Sequence[StorageProduct] | None:
+    """A project of single sites on a current Windows version needs no replicating array."""
+    is_current = arguments.era is not None and facts(Era(arguments.era)).vm_resiliency
+    is_implied = is_current and not any(secondary for _, secondary in arguments.nodes)
+    return arguments.storage or ((unstretched_product(has_standby=False),) if is_implied else None)
 
 
 def _facts(design: Design) -> dict[str, object]:
@@ -174,7 +181,7 @@ def _blueprint(arguments: Namespace, variant: Variant, words: DefaultNames) -> B
     blueprint = replace(blueprint, era=Era(arguments.era or usual_era(arguments.storage or ()) or blueprint.era))
     if storage is not None or not secondary:
         blueprint = replace(blueprint, witness=usual_witness_of(blueprint))
-    if storage is not None:
+    if arguments.storage is not None:
         blueprint = advised(blueprint)
     given = {
         "witness": arguments.witness and WitnessPlace(arguments.witness),

@@ -18,9 +18,9 @@ from designer.model.pool import StoragePool
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+from designer.planning.arithmetic.packing import volume_size_gib
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.packing import volume_size_gib
 from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,

@@ -36,8 +36,8 @@ from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
+from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.network.traffic import default_networks
-from designer.planning.sizing.packing import owners_by_turn
 from designer.storage.lookup import kinds_of
 
 

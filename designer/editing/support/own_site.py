@@ -3,7 +3,7 @@
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
-from designer.planning.sizing.packing import owners_by_turn
+from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.storage_choice import is_unstretched
 from designer.topology.carriers import management_network
 

@@ -16,9 +16,9 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, node_sizes
+from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, node_sizes
+from designer.planning.arithmetic.packing import memory_need_mib, surviving_nodes
 from designer.planning.sizing.nodes import Margins
-from designer.planning.sizing.packing import memory_need_mib, surviving_nodes
 from designer.planning.storage_choice import Variant
 
 _PROPOSALS = 3

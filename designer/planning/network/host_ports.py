@@ -8,8 +8,8 @@ from designer.model.era import Era
 from designer.model.link import NetworkRole
 from designer.model.node import Nic, Node
 from designer.model.switch import Port, Switch, Teaming
+from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.network.traffic import LayoutNetworks
-from designer.planning.sizing.hardware import hardware_of
 
 _TEAM_PORTS = 2
 _TEAMING = {

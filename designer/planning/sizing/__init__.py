@@ -1,1 +1,1 @@
-"""``sized`` and its parts (placement, capacity, nodes, links), with the usual hardware and the arithmetic."""
+"""``sized`` and its parts: placement, capacity, nodes and links."""

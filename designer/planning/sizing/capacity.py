@@ -9,8 +9,8 @@ from designer.base.grouping import multimap
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VOLUME_FILL_PERCENT
+from designer.planning.arithmetic.packing import USUAL_CSV_GIB, apportion, balance, volume_size_gib, weights
 from designer.planning.layout_update import with_parts
-from designer.planning.sizing.packing import USUAL_CSV_GIB, apportion, balance, volume_size_gib, weights
 from designer.planning.storage_choice import USUAL_VOLUMES
 from designer.planning.storage_plans import free_ids, plan_of
 from designer.planning.structure.storage_change import with_enough_drives

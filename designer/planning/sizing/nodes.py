@@ -11,8 +11,8 @@ from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.requirements import USUAL_VCPUS_PER_CORE
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
-from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
+from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.replica.clusters import clusters_of
 
 

@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
+from designer.planning.arithmetic.vm_mix import is_mix
 from designer.planning.sizing.capacity import writable_at_both_sites
-from designer.planning.sizing.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
-from designer.planning.sizing.vm_mix import is_mix
 
 
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:

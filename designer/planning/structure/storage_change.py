@@ -28,11 +28,11 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
+from designer.planning.arithmetic.packing import drives_for, drives_needed
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.layouts import with_following_network
-from designer.planning.sizing.packing import drives_for, drives_needed
 from designer.planning.storage_choice import (
     MAX_VOLUMES,
     MediatorPlace,

@@ -19,13 +19,13 @@ from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.model.write_load import entered_change_percent
+from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.layout_update import with_parts
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
-from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at
 from designer.replica.clusters import clusters_of, each_cluster, on_nodes
 from designer.replica.links import site_links
 from designer.replica.sizing import disks_gib

@@ -11,7 +11,7 @@ from designer.model.pool import StoragePool
 from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
-from designer.planning.sizing.packing import apportion, deal, volume_size_gib
+from designer.planning.arithmetic.packing import apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import free_ids, plan_for
 from designer.storage.capacity.logs import log_volumes

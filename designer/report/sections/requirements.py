@@ -4,7 +4,7 @@ from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 from designer.report.content import Cell, Column, Row, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.planned_tests import planned_tests
@@ -36,7 +36,7 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
     defaults = (
         msg("These are default targets, which the client is to confirm.")
         if variant.design.cluster.has_default_targets
-        and all(fact.origin(variant.design) is Origin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
+        and all(fact.origin(variant.design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
         else ""
     )
     return Table("", columns, rows, defaults)

@@ -30,11 +30,11 @@ from designer.model.storage.catalogue import (
 )
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
+from designer.planning.arithmetic.vm_mix import GENERAL, VM_MIXES
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.nodes import size_of
 from designer.planning.sizing.sized import SizedPart, sized
-from designer.planning.sizing.vm_mix import GENERAL, VM_MIXES
 from designer.planning.storage_choice import Variant, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import with_product

@@ -20,11 +20,11 @@ from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.model.workload import VOLUME_FILL_PERCENT, MemoryKind, VmMemory
 from designer.planning.advice import advised, usual_choice, usual_witness_of
+from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.layouts import with_following_network, with_network
 from designer.planning.platforms import platform_of
 from designer.planning.reshape import shapes
-from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.structure.era_change import in_era
 from designer.replica.clusters import clusters_of, is_single_host

@@ -20,7 +20,7 @@ from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.project import Project
-from designer.model.requirements import Origin
+from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 from designer.planning.advice import todays_blueprint
@@ -168,6 +168,12 @@ def test_typing_through_another_variants_value_does_not_capture_it():
     assert [design.vm("vm-01").vcpus for design in last.project.designs] == [16, 1, 16]
 
 
+def test_larger_variant_continues_the_names():
+    nodes = edited(stated(), AddVariant("single", 4, 3, storage="activecluster")).designs[-1].nodes
+
+    assert [node.name for node in nodes] == [*(f"PRG-HV0{n}" for n in "1234"), *(f"KOL-HV0{n}" for n in "789")]
+
+
 def test_swapping_the_sites_renames_no_other_variant():
     assert revise(stated(), SwapSiteRoles("stretched")).reached == ()
 
@@ -218,8 +224,8 @@ def test_imported_design_keeps_what_it_states():
 def test_default_that_is_typed_counts_as_stated_everywhere():
     project = edited(start(), SetFact("single", "headroom", 10))
 
-    assert {HEADROOM.origin(design) for design in start().designs} == {Origin.DEFAULT}
-    assert {HEADROOM.origin(design) for design in project.designs} == {Origin.STATED}
+    assert {HEADROOM.origin(design) for design in start().designs} == {FactOrigin.DEFAULT}
+    assert {HEADROOM.origin(design) for design in project.designs} == {FactOrigin.STATED}
 
 
 def test_stated_writes_are_every_variants_total_and_can_be_withdrawn():

@@ -37,10 +37,10 @@ from designer.model.products import product_named, unstretched_product
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import two_site_products, witnesses_for
+from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import layout_for
-from designer.planning.sizing.hardware import node_sizes
 from designer.planning.storage_choice import Variant
 from designer.report.terms import WITNESS_PLACE
 from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO

@@ -13,7 +13,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.requirements.commands import UseEverywhere
-from designer.requirements.differences import VMS, Difference, has_same_vms
+from designer.requirements.differences import VMS, FactDifference, has_same_vms
 from designer.requirements.vms import by_name
 
 
@@ -30,7 +30,7 @@ class DifferenceNote(QLabel):
         self.setStyleSheet(f"color: #{context.ink[Role.PENDING]};")
         self.linkActivated.connect(self._take_offer)
 
-    def show_differences(self, found: Sequence[Difference], designs: Sequence[Design]) -> None:
+    def show_differences(self, found: Sequence[FactDifference], designs: Sequence[Design]) -> None:
         """Offer the value of the first design that has one, but the VMs of each."""
         self._offers = []
         if found and found[0].fact == VMS:
@@ -40,7 +40,7 @@ class DifferenceNote(QLabel):
             lines = [line for difference in found for line in self._lines(difference, designs)]
         show_or_hide(self, "<br>".join(lines))
 
-    def _lines(self, difference: Difference, designs: Sequence[Design]) -> Iterator[str]:
+    def _lines(self, difference: FactDifference, designs: Sequence[Design]) -> Iterator[str]:
         values, text = difference.values, self._context.text
         source = next(design.id for design in designs if design.id in values)
         offer = msg("Use “{value}” there too", value=values[source])

@@ -17,11 +17,11 @@ from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
-from designer.requirements.fit import Fit, FitState, fit_of
+from designer.requirements.fit import FitState, VariantFit, fit_of
 from designer.requirements.update import with_earlier_sizing
 
 _TONES = {FitState.FITS: "good", FitState.TOO_SMALL: "doubtful", FitState.MISSES: "bad", FitState.UNFINISHED: ""}
-_PENDING = Fit(FitState.UNFINISHED, (msg("Checking…"),))
+_PENDING = VariantFit(FitState.UNFINISHED, (msg("Checking…"),))
 _MOST_VMS_IN_THREAD = 200
 _Question = tuple[Design, TypedReliability]
 
@@ -33,7 +33,7 @@ class FitCards(QWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._known: dict[str, tuple[_Question, Fit]] = {}
+        self._known: dict[str, tuple[_Question, VariantFit]] = {}
         self._running: _Question | None = None
         self.cards: list[FitCard] = []
         self._list = column(spacing=2 * UNIT)
@@ -45,7 +45,7 @@ class FitCards(QWidget):
         controller.document_opened.connect(self._refresh.ask)
         self._refresh.ask()
 
-    def _fits(self) -> dict[str, Fit]:
+    def _fits(self) -> dict[str, VariantFit]:
         """Return the results that still hold."""
         project = self._controller.project
         current = {design.id: (design, project.reliability) for design in project.designs}
@@ -68,10 +68,10 @@ class FitCards(QWidget):
             job = partial(fit_of, *self._running, with_earlier_sizing(project).design(due.id))
             self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD)
 
-    def _keep(self, outcome: JobOutcome[Fit]) -> None:
+    def _keep(self, outcome: JobOutcome[VariantFit]) -> None:
         question, self._running = self._running, None
         assert question is not None
-        failed = Fit(FitState.UNFINISHED, (outcome.refusal.message,) if outcome.refusal else ())
+        failed = VariantFit(FitState.UNFINISHED, (outcome.refusal.message,) if outcome.refusal else ())
         self._known[question[0].id] = question, outcome.value or failed
         self._refresh.ask()
 
@@ -93,7 +93,7 @@ class FitCard(QFrame):
         head = row(self._sign, grows(self.title), self.button, spacing=RADIUS)
         self.setLayout(column(head, self.text, margins=2 * UNIT, spacing=UNIT))
 
-    def show_fit(self, label: str, fit: Fit) -> None:
+    def show_fit(self, label: str, fit: VariantFit) -> None:
         icon, role = SIGNS[_TONES[fit.state]]
         self._sign.setPixmap(self._context.icons.pixmap(icon, role, ICON))
         tint = mixed(self._context.ink, role, Role.PANEL, 0.1)

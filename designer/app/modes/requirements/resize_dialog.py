@@ -17,7 +17,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.editing.undo.macro import MacroCommand
 from designer.planning.sizing.sized import SizedPart
 from designer.requirements.changes import part_changes
-from designer.requirements.fit import Fit
+from designer.requirements.fit import VariantFit
 from designer.requirements.resize import Resize
 
 
@@ -28,7 +28,7 @@ class ResizeDialog(Dialog):
         self,
         controller: DocumentController,
         context: AppContext,
-        fits: Mapping[str, Fit],
+        fits: Mapping[str, VariantFit],
         *,
         whole: str,
         parent: QWidget,

@@ -22,8 +22,8 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import StartPriority
 from designer.model.write_load import write_load
+from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.sizing.hardware import NodeSize
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import row
 from designer.storage.capacity.usage import volume_usage

@@ -11,8 +11,8 @@ from math import ceil
 from designer.base.ids import natural_key
 from designer.model.node import root_reserve_mib
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
-from designer.planning.sizing.hardware import GIB
-from designer.planning.sizing.vm_mix import is_mix
+from designer.planning.arithmetic.hardware import GIB
+from designer.planning.arithmetic.vm_mix import is_mix
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""

@@ -1,0 +1,1 @@
+"""Usual sizes of servers and VMs, and the arithmetic on plain values that all steps share."""
