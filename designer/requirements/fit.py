@@ -5,7 +5,7 @@ from enum import Enum, auto
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.target_texts import result_sentence
+from designer.assessment.drawbacks import drawbacks
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, enlargements
@@ -93,9 +93,6 @@ def _failings(variant: Assessment) -> tuple[int, int]:
 
 
 def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
-    return [
-        msg("Larger parts alone do not help:") if is_short else msg("Large enough, but:"),
-        *([msg("VMs cannot run")] if variant.idle_count else []),
-        *map(result_sentence, variant.missed_targets),
-        *(msg("Error: {title}.", title=title) for title in variant.errors),
-    ]
+    head = msg("Larger parts alone do not help.") if is_short else msg("Large enough, but misses a target.")
+    missed = () if variant.meets_targets else (head, *drawbacks(variant))
+    return [*missed, *(msg("Error: {title}.", title=title) for title in variant.errors)]
