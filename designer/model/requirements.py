@@ -5,6 +5,7 @@ from enum import StrEnum
 from pydantic import Field
 
 from designer.base.frozen import Frozen
+from designer.base.ids import IdText
 from designer.model.addresses import AddressText, DomainText, addresses_in
 
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
@@ -20,6 +21,15 @@ class FactOrigin(StrEnum):
     DEFAULT = "default"
 
 
+class StatedNetwork(Frozen):
+    """The client's values for a network that only switches and arrays are on, and that is therefore no element."""
+
+    id: IdText
+    vlan: int | None = Field(default=None, ge=1, le=4094)
+    subnet: str = Field(default="", max_length=80)
+    gateway_address: AddressText = ""
+
+
 class Requirements(Frozen):
     """What is None is not checked.
 
@@ -32,11 +42,15 @@ class Requirements(Frozen):
     vcpus_per_core: float | None = Field(default=None, ge=FEWEST_VCPUS_PER_CORE, le=MOST_VCPUS_PER_CORE)
     domain: DomainText = ""
     dns_servers: AddressText = ""
+    networks: tuple[StatedNetwork, ...] = Field(default=(), max_length=100)
     confirmed: tuple[str, ...] = Field(default=(), max_length=100)
 
     @property
     def dns_addresses(self) -> tuple[str, ...]:
         return tuple(map(str, addresses_in(self.dns_servers)))
+
+    def network(self, network_id: str) -> StatedNetwork:
+        return next((stated for stated in self.networks if stated.id == network_id), StatedNetwork(id=network_id))
 
     def growth_or(self, percent: int) -> int:
         """Return the stored growth, or ``percent`` where there is none."""

@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.write_load import throughput_text, write_load
 from designer.requirements.differences import VMS
-from designer.requirements.table import CHANGE_RATE, CONFIRMED, FACT_BY_ID, HOST_NAME
+from designer.requirements.table import CHANGE_RATE, CONFIRMED, FACT_BY_ID, HOST_NAME, VLAN
 from designer.requirements.vms import can_hold_vms, with_workload_of
 
 
@@ -36,6 +36,8 @@ class SetFact(DesignCommand):
         if self.key not in fact.read(design):
             return design
         design = fact.write(design, {self.key: self.value})
+        if fact is VLAN and self.value not in {None, fact.read(design)[self.key]}:
+            raise refusal("value-refused", msg("Another network already has VLAN {vlan}.", vlan=str(self.value)))
         is_markable = fact.id in CONFIRMED.read(design)
         return CONFIRMED.write(design, {fact.id: self.value is not None}) if is_markable else design
 

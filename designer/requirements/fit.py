@@ -72,7 +72,11 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     enlarged = growing - ({SizedPart.LINKS} - short) if short & growing else set()
     unused = unused_nodes_text(design)
     needed = enlarged | ({SizedPart.PLACEMENT} if unused or variant.idle_count else set())
-    advised, whole = sized(basis or design, needed), sized(basis or design)
+    whole = sized(basis or design)
+    # Volumes that still hold the disks get their usual free space back, in every variant alike.
+    is_tight = design.cluster.requirements.workload_growth_percent is not None and _gib(whole) > _gib(design)
+    needed |= {SizedPart.VOLUMES} if is_tight else set()
+    advised = sized(basis or design, needed)
     changes = tuple(
         PartChange(part, lines, part in needed)
         for part in SizedPart
@@ -85,7 +89,13 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         state, texts = FitState.FITS, [msg("Meets every target.")]
     else:
         state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
+    if is_tight and not enlarged:
+        texts.append(msg("The volumes have less than the usual free space."))
     return VariantFit(state, tuple(filter(None, (*texts, unused))), changes)
+
+
+def _gib(design: Design) -> int:
+    return sum(lun.r1.size_gib for lun in design.luns)
 
 
 def _failings(variant: Assessment) -> tuple[int, int]:

@@ -16,9 +16,10 @@ from designer.help.field_labels import field_label
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
-from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE
+from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, StatedNetwork
 from designer.model.site import Site
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
+from designer.planning.network.routing import planned_network, planned_networks
 from designer.requirements.fact import ClientFact, Values
 
 
@@ -102,11 +103,24 @@ def _of_sites(fact_id: str, title: Message, name: str) -> ClientFact:
 
 
 def _of_networks(fact_id: str, name: str) -> ClientFact:
+    def read(design: Design) -> Values:
+        networks = planned_networks(design) if name in StatedNetwork.model_fields else design.networks
+        return {network.id: getattr(network, name) for network in networks}
+
+    def write(design: Design, values: Values) -> Design:
+        for key in [key for key in values if key not in design.by_id]:
+            stated = design.cluster.requirements
+            others = (network for network in stated.networks if network.id != key)
+            own = stated.network(key).evolve(**{name: values[key]})
+            design = with_setting(design, "requirements.networks", (*others, own))
+        return _with_fields(design, name, {key: values[key] for key in values if key in design.by_id})
+
     return ClientFact(
         fact_id,
         _title(name),
-        lambda design: {network.id: getattr(network, name) for network in design.networks},
-        lambda design, values: _with_fields(design, name, values),
+        read,
+        write,
+        subject=lambda design, key: planned_network(design, key).name,
         is_optional=True,
     )
 

@@ -10,6 +10,7 @@ from designer.app.modes.requirements.resize_dialog import ResizeDialog
 from designer.app.widgets.choice_box import choose
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement
+from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.fixes import fix_for
@@ -20,6 +21,7 @@ from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POWERSTORE_METRO
 from designer.planning.sizing.sized import SizedPart
+from designer.requirements.commands import SetFact
 from tests.support.product_designs import design_on
 from tests.support.unstretched import replicated, single_site
 
@@ -158,7 +160,7 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     assert "Mediator: Third site → none." in context.text(notice.message)
 
 
-def test_new_arrays_and_their_protocol_are_offered_to_the_unstretched_variants(qtbot, controller, context, notices):
+def test_new_arrays_and_their_protocol_are_offered_to_the_other_variants(qtbot, controller, context, notices):
     controller.adopt(
         Project(designs=(design_on(ACTIVECLUSTER), single_site(), design_on(ACTIVECLUSTER, nodes=1), replicated())),
         None,
@@ -176,9 +178,30 @@ def test_new_arrays_and_their_protocol_are_offered_to_the_unstretched_variants(q
     assert [(design.arrays[0].model[:10], design.san) for design in controller.project.designs] == [
         ("PowerStore", SanProtocol.ISCSI),
         ("PowerStore", SanProtocol.ISCSI),
-        ("FlashArray", SanProtocol.FC),
-        ("SAN", SanProtocol.ISCSI),
+        ("FlashArray", SanProtocol.ISCSI),
+        ("PowerStore", SanProtocol.ISCSI),
     ]
+
+
+def test_the_protocol_alone_is_offered_too(controller, notices):
+    controller.adopt(Project(designs=(design_on(ACTIVECLUSTER), replicated())), None)
+    controller.run(SetSan(controller.design_id, SanProtocol.ISCSI))
+
+    notices[-1].action()
+
+    assert (controller.project.designs[1].san, controller.project.designs[1].arrays[0].model) == ("iscsi", "SAN")
+
+
+def test_growth_that_only_fills_the_volumes_resizes_those_of_all_variants_and_no_server(show_cards, controller):
+    cards = show_cards(one_site(3, 1024), one_site(4, 1024))
+    controller.run(SetFact(controller.design_id, "growth", 100))  # 3 × 80 GiB × 2 on each CSV of 500 GiB
+    assert texts(cards) == ["Meets every target.\nThe volumes have less than the usual free space."] * 2
+
+    cards.cards[0].button.click()
+    cards.findChild(ResizeDialog).accept()
+
+    sizes = {(each.luns[0].r1.size_gib, each.nodes[0].memory_mib) for each in controller.project.designs}
+    assert sizes == {(1000, 1024 * GIB)}
 
 
 def test_an_array_of_another_family_does_not_keep_its_model(controller):

@@ -396,7 +396,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         (),
         "database",
         needs_design,
-        also=msg("active-active, Storage Replica, S2D, arrays, CSV"),
+        also=msg("active-active, Storage Replica, S2D, arrays, CSV, iSCSI, Fibre Channel"),
     ),
     ActionSpec(
         "variant.resize",

@@ -1,4 +1,4 @@
-"""The notices after a change of product and after an added node, with the edit that usually follows."""
+"""The notices after a change of product or SAN and after an added node, with the edit that usually follows."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -12,7 +12,9 @@ from designer.editing.commands.network import SetSan
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
+from designer.model.array import ArrayFamily
 from designer.model.design import Design
+from designer.model.products import unstretched_product
 from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
@@ -30,7 +32,7 @@ def hardware_notice(before: Project, after: Project, shown: str, run: _Run) -> N
         return None
     others = [design for design in after.designs if design is not new]
     has_product = (old.luns and new.luns) or (old.platform and new.platform)
-    if has_product and platform_of(old).storage != platform_of(new).storage:
+    if has_product and (platform_of(old).storage, old.san) != (platform_of(new).storage, new.san):
         return _product_notice(old, new, others, run)
     return _node_notice(old, new, others, run) if old.node_ids < new.node_ids and new.vms else None
 
@@ -44,19 +46,22 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
         message = sentences(misfit, msg("The design now uses Fibre Channel."))
         notice = replace(notice, message=message, severity=NoticeSeverity.WARNING, hint=changes)
     gone = {array.family for array in old.arrays} - {array.family for array in new.arrays}
-    # A stretched variant's arrays belong to its own product.
-    behind = [design for design in others if is_unstretched(design) and design.arrays and new.arrays]
+    is_named = bool(gone) and any(array.family is not ArrayFamily.OTHER for array in new.arrays)
+    unnamed = unstretched_product(has_standby=True).array
+    behind = [design for design in others if design.arrays and new.arrays]
     steps: list[SetProperties | SetSan] = [
         SetProperties(design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in _ARRAY_FIELDS))
         for design in behind
+        if is_unstretched(design)  # otherwise the arrays belong to its own product
         for array in design.arrays
-        if array.family in gone
+        if array.family in gone or (is_named and (array.family, array.model) == unnamed)
     ]
     renewed = {step.design_id for step in steps}
     steps += [
         SetSan(design.id, new.san)
         for design in behind
         if design.san is not new.san and (design.id in renewed or new.san is not old.san)
+        if not iscsi_misfit(platform_of(design).product)
     ]
     if not steps:
         return notice

@@ -18,6 +18,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.network.layouts import with_network, with_san, without_network
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
+from designer.planning.sizing.links import with_rates_of_protocols
 
 
 @record
@@ -76,5 +77,8 @@ class SetReplicationCarrier(DesignCommand):
 
 
 def _recabled(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
-    before, changed = project.design(design_id), without_stale_scenarios(project, in_design(project, design_id, change))
-    return with_carried_scenarios(changed, before)
+    before, changed = (
+        project.design(design_id),
+        in_design(project, design_id, lambda design: with_rates_of_protocols(design, change(design))),
+    )
+    return with_carried_scenarios(without_stale_scenarios(project, changed), before)

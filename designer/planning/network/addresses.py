@@ -198,7 +198,7 @@ def _arbiters(design: Design) -> Iterator[tuple[Witness | Mediator, str]]:
 
 def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
     sites = dict.fromkeys([node.site for node in design.nodes] + [switch.site for switch in design.switches])
-    used = [subnet for network in design.networks for subnet in network.subnets]
+    used = [subnet for network in planned_networks(design) for subnet in network.subnets]
     implied = {(net.id, site): _implied_subnet(design, net, site) for net in design.networks for site in sites}
     used += filter(None, implied.values())
     for network in planned_networks(design):

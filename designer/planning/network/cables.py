@@ -26,6 +26,7 @@ from designer.topology.carriers import carriers_of, switch_ends
 
 PEER_CABLES = 2
 _ETHERNET_MBIT = (1000, 10_000, 25_000, 100_000, 400_000)
+_RARER_MBIT = (40_000, 50_000, 200_000)
 
 
 class CableUse(StrEnum):
@@ -70,6 +71,12 @@ class Cable:
     rate_mbit: int
     networks: tuple[str, ...]
     link: str | None = None
+
+    @property
+    def port_mbit(self) -> int:
+        """The speed of its ports. A carrier hands an Ethernet circuit over on the next standard one."""
+        is_circuit = self.use in {CableUse.ROUTE, CableUse.REPLICATION}
+        return _standard_mbit(self.rate_mbit) if is_circuit else self.rate_mbit
 
 
 def cables_of(design: Design) -> tuple[Cable, ...]:
@@ -159,6 +166,10 @@ def _wan_port_mbit(design: Design) -> int:
     """Return the standard speed at which one uplink fills the WAN of Hyper-V Replica; 0 if none is behind the core."""
     wan = max((link.rate_mbit for link in replica_links(design) if design.replica and not link.switches), default=0)
     return wan and next((rate for rate in _ETHERNET_MBIT if rate >= wan), _ETHERNET_MBIT[-1])
+
+
+def _standard_mbit(rate_mbit: int) -> int:
+    return min((rate for rate in (*_ETHERNET_MBIT, *_RARER_MBIT) if rate >= rate_mbit), default=rate_mbit)
 
 
 def _on_route(design: Design, link: NetworkLink) -> tuple[str, ...]:

@@ -64,16 +64,25 @@ def routed_by(design: Design, router: Router) -> list[Network]:
 def planned_networks(design: Design) -> tuple[Network, ...]:
     """Return the design's networks, then those of the arrays' replication and of routing, where they are needed."""
     vlans = {network.vlan for network in design.networks}
+
+    def planned(key: str, name: str, role: NetworkRole, usual_vlan: int, *, mtu: int) -> Network:
+        stated = design.cluster.requirements.network(key)
+        vlan = take_vlan(stated.vlan or usual_vlan, vlans)
+        return Network(**stated.model_dump(exclude={"vlan"}), name=name, roles=(role,), vlan=vlan, mtu=mtu)
+
     derived = []
     if _needs_array_network(design):
-        vlan = take_vlan(_ARRAY_REPLICATION_VLAN, vlans)
-        derived.append(_derived(ARRAY_REPLICATION, "Array replication", NetworkRole.REPLICATION, vlan, mtu=_JUMBO))
+        role = NetworkRole.REPLICATION
+        derived.append(planned(ARRAY_REPLICATION, "Array replication", role, _ARRAY_REPLICATION_VLAN, mtu=_JUMBO))
     routed = [network for network in design.networks if router_of(design, network) is Router.SWITCHES]
     for transit, name in TRANSITS.items():
         if mtus := [network.mtu for network in routed if transit in transits_of(design, network)]:
-            vlan = take_vlan(_TRANSIT_VLAN, vlans)
-            derived.append(_derived(transit, name, NetworkRole.MANAGEMENT, vlan, mtu=max(mtus)))
+            derived.append(planned(transit, name, NetworkRole.MANAGEMENT, _TRANSIT_VLAN, mtu=max(mtus)))
     return (*design.networks, *derived)
+
+
+def planned_network(design: Design, network_id: str) -> Network:
+    return next(network for network in planned_networks(design) if network.id == network_id)
 
 
 def carried_roles(design: Design, network: Network) -> tuple[NetworkRole, ...]:
@@ -117,7 +126,3 @@ def _replicate_over_ethernet(design: Design) -> bool:
 def _needs_array_network(design: Design) -> bool:
     has_own = any(NetworkRole.REPLICATION in network.roles for network in design.networks)
     return not has_own and _replicate_over_ethernet(design)
-
-
-def _derived(network_id: str, name: str, role: NetworkRole, vlan: int, *, mtu: int) -> Network:
-    return Network(id=network_id, name=name, roles=(role,), vlan=vlan, mtu=mtu)

@@ -69,7 +69,7 @@ def _needs(design: Design, cable: Cable) -> PortNeeds:
     networks = [network for network in planned_networks(design) if network.id in cable.networks]
     return PortNeeds(
         use=cable.use,
-        rate_mbit=cable.rate_mbit,
+        rate_mbit=cable.port_mbit,
         vlans=tuple(sorted({network.vlan for network in networks if network.vlan is not None})),
         untagged=tuple(network.id for network in networks if network.vlan is None),
         mtu=max((network.mtu for network in networks), default=1500),

@@ -189,7 +189,7 @@ def _matches(design: Design, usual: Collection[Network]) -> dict[str, Network]:
 
 def take_vlan(wanted: int, taken: set[int | None]) -> int:
     while wanted in taken:
-        wanted += 1
+        wanted = wanted % 4094 + 1
     taken.add(wanted)
     return wanted
 

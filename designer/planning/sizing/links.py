@@ -33,6 +33,18 @@ def with_sized_links(design: Design) -> Design:
     return with_rates(design, rates)
 
 
+def with_rates_of_protocols(before: Design, design: Design) -> Design:
+    """Size the replication links whose protocol has changed. One that was larger than usual keeps its bandwidth."""
+    olds = {link.id: link for link in before.replication_links}
+    was, now = ({link.id: link.rate_mbit for link in with_sized_links(it).replication_links} for it in (before, design))
+    rates = {}
+    for link in design.replication_links:
+        if (old := olds.get(link.id, link)).protocol is not link.protocol:
+            kept = link.paths * usual_mbit(link.rate_mbit / link.paths, _path_sizes(design, link))
+            rates[link.id] = kept if old.rate_mbit > was[link.id] else now[link.id]
+    return with_rates(design, rates)
+
+
 def with_link_rate(design: Design, rate_mbit: int) -> Design:
     """Give replication a stated bandwidth. Where routes carry it, they are what is bought, and each gets that rate."""
     mirrors = design.replication_links

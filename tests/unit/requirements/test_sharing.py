@@ -24,6 +24,9 @@ from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 from designer.planning.advice import todays_blueprint
+from designer.planning.network.addresses import address_plan
+from designer.planning.network.cables import cables_of
+from designer.planning.network.routing import ARRAY_REPLICATION
 from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
 from designer.requirements.differences import differences
 from designer.requirements.resize import Resize
@@ -172,6 +175,29 @@ def test_larger_variant_continues_the_names():
     nodes = edited(stated(), AddVariant("single", 4, 3, storage="activecluster")).designs[-1].nodes
 
     assert [node.name for node in nodes] == [*(f"PRG-HV0{n}" for n in "1234"), *(f"KOL-HV0{n}" for n in "789")]
+
+
+def test_iscsi_leaves_no_fibre_channel_rate_and_no_such_port():
+    project = edited(start(), SetSan("stretched", SanProtocol.ISCSI))
+    chosen = edited(project, SetProperty("stretched", "link-replication", "rate_mbit", 4000)).designs[0]
+
+    assert [it.designs[0].replication_links[0].rate_mbit for it in (start(), project)] == [2 * 4000, 2 * 1000]
+    assert {(it.rate_mbit, it.port_mbit) for it in cables_of(chosen) if it.use == "replication"} == {(2000, 10_000)}
+
+
+def test_network_of_the_arrays_replication_takes_the_clients_values():
+    project = edited(
+        start(),
+        SetSan("stretched", SanProtocol.ISCSI),
+        DuplicateDesign("stretched"),
+        SetFact("stretched", "vlan", 160, ARRAY_REPLICATION),
+        SetFact("stretched", "subnet", "172.20.6.0/24", ARRAY_REPLICATION),
+    )
+
+    ports = [it for it in address_plan(project.designs[1]).devices if it.network and it.network.vlan == 160]
+    assert {str(port.planned.address).rpartition(".")[0] for port in ports} == {"172.20.6"}
+    with pytest.raises(EditRefused, match="already has VLAN 10"):
+        edited(project, SetFact("stretched", "vlan", 10, ARRAY_REPLICATION))
 
 
 def test_swapping_the_sites_renames_no_other_variant():

@@ -20,6 +20,7 @@ from designer.base.texts import msg
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
+from designer.planning.network.routing import planned_network, planned_networks
 from designer.requirements.commands import SetFact
 from designer.requirements.table import GATEWAY, SECONDARY_SUBNET, SUBNET, VLAN
 
@@ -90,7 +91,7 @@ class _NetworkCells(CellModel):
         self._designs: Sequence[Design] = ()
 
     def show_designs(self, designs: Sequence[Design]) -> None:
-        networks = {network.id: network for design in designs for network in design.networks}
+        networks = {network.id: network for design in designs for network in planned_networks(design)}
         self._designs, self._design = designs, designs[0]
         if list(networks) != [network.id for network in self.elements]:
             self.beginResetModel()
@@ -109,7 +110,7 @@ class _NetworkCells(CellModel):
         return self._controller.run(MacroCommand(tuple(commands), msg("Change {what}", what=NETWORKS_TITLE)))
 
     def text_at(self, row: int, column: int) -> str:
-        network = self._design_at(row, column).network(self.elements[row].id)
+        network = planned_network(self._design_at(row, column), self.elements[row].id)
         value = getattr(network, self.columns[column].path)
         return "" if value is None else str(value)
 
@@ -118,13 +119,15 @@ class _NetworkCells(CellModel):
 
     def flags(self, index: Index) -> Qt.ItemFlag:
         flags = super().flags(index)
-        return flags if index.column() else flags & ~Qt.ItemFlag.ItemIsEditable
+        fact, row = _FACTS.get(self.columns[index.column()].path), index.row()
+        applies = fact and index.isValid() and self.elements[row].id in fact.read(self._design_at(row, 0))
+        return flags if applies else flags & ~Qt.ItemFlag.ItemIsEditable
 
     def _design_at(self, row: int, column: int) -> Design:
         """Return the first design that has the network, preferring one that does not leave the value open."""
         key, path = self.elements[row].id, self.columns[column].path
         having = (design for design in self._designs if key in VLAN.read(design))
-        return min(having, key=lambda design: getattr(design.network(key), path) is None)
+        return min(having, key=lambda design: getattr(planned_network(design, key), path) is None)
 
     def _command(self, row: int, column: int, text: str) -> Command:
         design, spec = self._design_at(row, column), self.columns[column]

@@ -20,9 +20,11 @@ from designer.requirements.changes import part_changes
 from designer.requirements.fit import VariantFit
 from designer.requirements.resize import Resize
 
+_OF_SERVERS = (SizedPart.MEMORY, SizedPart.CPU)
+
 
 class ResizeDialog(Dialog):
-    """Ticks every part of the variant ``whole``; if that is empty, what is needed in any variant."""
+    """Ticks what is needed in any variant, and all of the variant ``whole`` except servers from a preset."""
 
     def __init__(
         self,
@@ -43,7 +45,8 @@ class ResizeDialog(Dialog):
             for change in fits[design.id].changes:
                 tick = QCheckBox(self._tick_text(change.lines))
                 tick.setAccessibleDescription(design.label)
-                tick.setChecked(design.id == whole if whole else change.is_needed)
+                is_chosen = change.part in _OF_SERVERS and any(node.preset for node in design.nodes)
+                tick.setChecked(change.is_needed or (design.id == whole and not is_chosen))
                 tick.toggled.connect(self._update)
                 self.ticks[design.id, change.part] = tick
                 lines.addWidget(tick)

@@ -13,6 +13,7 @@ from designer.model.node import Nic, Node
 from designer.model.site import SiteRole
 from designer.model.switch import Switch, Teaming
 from designer.planning.network.addresses import address_plan
+from designer.planning.network.routing import planned_network
 from designer.topology.carriers import as_carried
 
 _NAME = FieldSpec("name", EditorKind.TEXT)
@@ -177,7 +178,7 @@ def _proposed_gateways(design: Design, network: Element) -> str:
 
 def _proposed_subnet(role: SiteRole, design: Design, network: Element) -> str:
     site = design.site_with_role(role)
-    if site is None or (role is SiteRole.SECONDARY and design.network(network.id).stretched):
+    if site is None or (role is SiteRole.SECONDARY and planned_network(design, network.id).stretched):
         return ""
     planned = address_plan(design).subnets.get((network.id, site.id))
     return str(planned.subnet) if planned and planned.is_proposed else ""

@@ -41,7 +41,7 @@ def servers_section(assessment: Assessment) -> Section | None:
 
 def _nodes_table(design: Design) -> Table:
     alike: defaultdict[tuple[Text, ...], list[str]] = defaultdict(list)
-    for node in design.nodes:
+    for node in (node for site in design.sites for node in design.nodes_in(site.id)):
         cpus = msg(
             "{sockets} × {cores} cores, {family}",
             sockets=node.sockets,

@@ -259,7 +259,7 @@ def _switches(design: Design) -> Iterator[_Item]:
     for lot in switches(design):
         ids = {switch.id for switch in lot.parts}
         rates = sorted(
-            {cable.rate_mbit for cable in ethernet_cables(design) if ids & {cable.a.element, cable.b.element}}
+            {cable.port_mbit for cable in ethernet_cables(design) if ids & {cable.a.element, cable.b.element}}
         )
         needs = ["MLAG"] if any(ids.intersection(peers) for peers in design.peer_links) else []
         needs += ["VRRP"] if any(router_of(design, net) is Router.SWITCHES for net in design.networks) else []

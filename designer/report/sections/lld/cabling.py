@@ -111,7 +111,7 @@ def _schedule(design: Design, *, compact: bool) -> Table:
                 ", ".join(dict.fromkeys(cable.a.port or "–" for cable in alike.values())),
                 names[first.b.element],
                 number_ranges(list(map(int, far))) if len(devices) > 1 else ", ".join(far),
-                rate_text(first.rate_mbit),
+                rate_text(first.port_mbit),
                 purpose,
             )
         )
