@@ -23,7 +23,7 @@ from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
+from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine, change_by_class
 from designer.replica.links import replica_links
 from designer.replica.sizing import disks_gib, history_share, replicated_vms
 
@@ -164,13 +164,14 @@ def on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
     def local(owners: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(owner for owner in owners if owner in node_ids)
 
-    return group.with_hosts(local).evolve(
+    changed = group.with_hosts(local).evolve(
         preferred_owners=local(group.preferred_owners),
         possible_owners=local(group.possible_owners) or tuple(sorted(node_ids)),
         cluster_enabler_resource=False,
         disk_depends_on_enabler=False,
         policy=None,
     )
+    return group if changed == group else changed
 
 
 class _Site:
@@ -210,7 +211,7 @@ class _Site:
             arrays=self._arrays,
             luns=tuple(luns.values()),
             vms=vms,
-            groups=tuple(on_nodes(group, self._node_ids) for group in groups),
+            groups=change_by_class(groups, lambda group: on_nodes(group, self._node_ids)),
             networks=tuple(map(self._network, whole.networks)),
             switches=tuple(
                 switch if switch.peer in switches else switch.evolve(peer=None) for switch in switches.values()

@@ -3,6 +3,7 @@
 Plain dictionaries of answers, one for each variant, say what each should then hold.
 """
 
+from collections import defaultdict
 from copy import deepcopy
 from functools import cache
 
@@ -47,6 +48,8 @@ CHOICES = {
     "replica": {"site-p": 3, "site-s": 2, "product": "hyper-v-replica", "san": "fc"},
     "single": {"site-p": 3, "site-s": 0, "product": "none", "san": "fc"},
 }
+LAYOUTS = defaultdict(lambda: NetworkLayout.CONVERGED, {"storage-replica": NetworkLayout.SEPARATE_STORAGE})
+"""The usual layout of each product, which a change of product follows."""
 EDITS = {
     "growth": ((0, 30, 150), lambda key, value: SetFact(key, "growth", value)),
     "vcpu-ratio": ((0.5, 2, 6), lambda key, value: SetFact(key, "vcpu-ratio", value)),
@@ -70,7 +73,7 @@ def fresh(key, facts, choices):
         growth_percent=facts["growth"],
         vcpus_per_core=facts["vcpu-ratio"],
         headroom_percent=facts["headroom"],
-        network=NetworkLayout.CONVERGED,
+        network=LAYOUTS[choices["product"]],
         san=SanProtocol(choices["san"]),
     )
     design = compose(Inventory(Origin("list"), machines=machines), ImportOptions(target=target), "list").design
@@ -202,7 +205,7 @@ class ChangingMinds(RuleBasedStateMachine):
         design = self.show(variant)
         self.run(MoveVms(design.id, (design.vms[0].id,), "p2"))
 
-    @rule(product=st.sampled_from(("activecluster", "powerstore-metro", "snapmirror-active-sync")))
+    @rule(product=st.sampled_from(("activecluster", "powerstore-metro", "srdf-metro", "srdf-ce", "storage-replica")))
     def change_the_product(self, product):
         self.run(SetPlatform(self.show(0).id, Platform(storage=product)))
         self.choices["stretched"]["product"] = product
@@ -246,9 +249,9 @@ class ChangingMinds(RuleBasedStateMachine):
 
     @invariant()
     def no_price_is_lost(self):
-        """Only a sort of part that no variant began with may lack a price."""
-        project, sorts = self.controller.project, {item.kind.split("/")[0] for item in first_project().prices.items}
-        parts = (part for design in project.designs for part in parts_of(design) if part.kind.split("/")[0] in sorts)
+        """Only SRDF brings parts that replace none: its licences."""
+        project = self.controller.project
+        parts = (part for design in project.designs for part in parts_of(design) if "licence/SRDF" not in part.kind)
         assert [part.kind for part in parts if not unit_price(part, project.prices).is_entered] == []
 
     def teardown(self):

@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.editing.commands.elements import AddElement
+from designer.editing.commands.elements import AddElement, renamed
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
@@ -95,6 +95,8 @@ def test_closing_asks_about_what_is_being_typed(window, controller, field) -> No
 
 @pytest.mark.parametrize("field", ["name", "description"])
 def test_it_stays_with_its_variant_when_another_is_shown(window, controller, field) -> None:
+    other = controller.project.design("one-plus-one")  # with another name, it does not share the edit
+    controller.adopt(controller.project.with_design(renamed(other, "p1", "Other")), None)
     _type(window, controller, field)
 
     controller.show_design("one-plus-one")

@@ -228,8 +228,9 @@ def _others(design: Design) -> Iterator[BomItem]:
         yield BomItem(FABRIC, PartGroup.OTHER, msg("Fibre Channel switch"), len(named))
     if design.mediator is not None:
         yield BomItem(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
-    count = sum(cluster.witness is not None for cluster in each_cluster(design))
-    if count and (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
+    witness = design.witness
+    title = None if witness is None else witness_text(witness)
+    if witness and title and (count := sum(cluster.witness is not None for cluster in each_cluster(design))):
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in design.witness_paths):
         yield BomItem("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)

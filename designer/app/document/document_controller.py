@@ -235,7 +235,8 @@ class DocumentController(QObject):
         for notice in outdated_notices(before, lambda: self.project, self.run):
             self.notify(notice)
         if revision.facts and self.project is revision.project:
-            self.notify(shared_notice(revision, self._design_id, partial(self._keep_to_one_variant, revision)))
+            shown = "" if self._mode is Mode.REQUIREMENTS else self._design_id
+            self.notify(shared_notice(revision, shown, partial(self._keep_to_one_variant, revision)))
         elif offer := hardware_notice(before, self.project, self._design_id, self.run):
             self.notify(offer)
 
