@@ -58,7 +58,7 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
 
     Resize starts from ``basis``, the design with what an older import was sized for.
     """
-    if not design.vms or missing_steps(design):
+    if not design.vms or any(step.id != "witness" for step in missing_steps(design)):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
     variant = Assessment(design, reliability)
     findings = [each for each in analyse(design) if each.severity is not Severity.INFO and not each.waived]

@@ -60,8 +60,10 @@ def _refilled_arrays(
 
 def _with_listed(after: Project, listed: dict[str, ListedPrice], carried: Sequence[ListedPrice]) -> Project:
     """Where several kinds become one, it takes the highest of their prices."""
-    for item in sorted(carried, key=lambda item: -item.price.over(cost_terms(after.designs[0], after.prices)[1])):
-        if item.kind not in listed or not listed[item.kind].price.is_entered:
+    for item in carried:
+        known, years = listed.get(item.kind), cost_terms(after.designs[0], after.prices)[1]
+        is_dearer = known and not _is_entered_here(known) and item.price.over(years) > known.price.over(years)
+        if known is None or not known.price.is_entered or is_dearer:
             listed[item.kind] = item
     used = _kinds(after.designs) if any(item.carried_from for item in listed.values()) else set()
     items = tuple(item for kind, item in sorted(listed.items()) if kind in used or _is_entered_here(item))

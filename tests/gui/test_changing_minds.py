@@ -32,6 +32,7 @@ from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.project_data.prices import Price, PriceList
 from designer.model.switch import NetworkLayout
+from designer.persistence.files import load, save
 from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences
@@ -264,3 +265,15 @@ class ChangingMinds(RuleBasedStateMachine):
 
 def test_variants_stay_on_one_basis():
     run_state_machine_as_test(ChangingMinds, settings=settings(stateful_step_count=20))
+
+
+def test_stored_variants_that_differ_open_unchanged_and_stay_so(tmp_path):
+    stored = SetMemory("single", "vm-01", 1024).apply(SetFact("replica", "distance", 200).apply(first_project()))
+    save(stored, tmp_path / "old.geocluster")
+    controller = DocumentController(load(tmp_path / "old.geocluster"))
+    assert (controller.project, controller.is_clean) == (stored, True)
+
+    controller.attempt(SetFact("stretched", "growth", 30))
+
+    assert [*map(facts_of, controller.project.designs)] == [facts_of(it) | {"growth": 30} for it in stored.designs]
+    assert [difference.fact for difference in differences(controller.project.designs)] == ["vms", "distance"]

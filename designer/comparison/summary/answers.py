@@ -6,6 +6,7 @@ from math import inf
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.bom.costs import cost_reason, money_text, unchecked_prices
+from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
@@ -17,7 +18,7 @@ from designer.assessment.target_texts import result_sentence, target_name
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import milliseconds_text, percent_text, rate_text, two_digits
+from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
 from designer.comparison.ranking.wording import status_sentence
@@ -181,7 +182,7 @@ def link_need(variant: Assessment) -> OverviewAnswer:
     need = variant.link_need
     if need is None:
         return _blank(msg("Nothing is replicated."))
-    rate, limit = rate_text(int(two_digits(need.mbit).value)), need.max_rtt_us
+    rate, limit = estimated_rate_text(need.mbit), need.max_rtt_us
     latency = msg("no latency limit")
     if limit is not None:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.value))

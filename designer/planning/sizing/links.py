@@ -34,14 +34,15 @@ def with_sized_links(design: Design) -> Design:
 
 
 def with_rates_of_protocols(before: Design, design: Design) -> Design:
-    """Size the replication links whose protocol has changed. One that was larger than usual keeps its bandwidth."""
+    """Size the replication links whose protocol has changed. A rate that the user chose is only rounded up."""
     olds = {link.id: link for link in before.replication_links}
     was, now = ({link.id: link.rate_mbit for link in with_sized_links(it).replication_links} for it in (before, design))
     rates = {}
     for link in design.replication_links:
         if (old := olds.get(link.id, link)).protocol is not link.protocol:
-            kept = link.paths * usual_mbit(link.rate_mbit / link.paths, _path_sizes(design, link))
-            rates[link.id] = kept if old.rate_mbit > was[link.id] else now[link.id]
+            sizes = _FIBRE_CHANNEL_MBIT if link.protocol is LinkProtocol.FC else _ETHERNET_MBIT
+            kept = link.paths * usual_mbit(link.rate_mbit / link.paths, sizes)
+            rates[link.id] = now[link.id] if old.rate_mbit == was[link.id] else kept
     return with_rates(design, rates)
 
 

@@ -18,6 +18,7 @@ from tests.support.designs import changed, sound
         pytest.param(60, 600, 20, 300, id="the fibre alone, shorter"),
         pytest.param(20, 2_000, 200, 2_000, id="entered and still possible"),
         pytest.param(20, 2_000, 201, 2_110, id="entered and now impossible"),
+        pytest.param(0, 1_000, 60, 700, id="the default of an unknown distance"),
         pytest.param(20, 300, 0, 300, id="distance no longer known"),
     ],
 )

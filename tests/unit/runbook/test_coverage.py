@@ -19,8 +19,10 @@ from designer.model.layout import Layout
 from designer.model.link import SanProtocol
 from designer.model.products import product_named
 from designer.model.project import Project
+from designer.model.requirements import StatedNetwork
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
 from designer.planning import blueprint
+from designer.planning.network.routing import TRANSIT
 from designer.planning.storage_choice import StorageChoice
 from designer.runbook.dialect import dialect_of
 from designer.runbook.unstretched import building_procedures
@@ -91,6 +93,10 @@ def converged() -> Design:
 
 def routed() -> Design:
     return with_two_vms("s2d-stretch", "converged")
+
+
+def transit() -> Design:
+    return with_settings(routed(), "requirements", networks=(StatedNetwork(id=TRANSIT, vlan=91, subnet="10.8.0.0/24"),))
 
 
 def two_clusters() -> Design:
@@ -179,6 +185,8 @@ COMMANDS: dict[str, Change] = {
 }
 
 MANUAL: dict[str, Change] = {
+    **_on(transit, "Requirements", networks=()),
+    **_on(transit, "StatedNetwork", vlan=more, subnet="10.7.0.0/24", gateway_address="10.8.0.254"),
     **_on(plain, "Site", fabrics=1),
     **_on(plain, "Node", edition="standard", cpu_vendor="amd", cpu_family=renamed, sockets=more),
     **_on(plain, "Node", cores_per_socket=more, threads_per_core=more, memory_mib=65536, reserve_mib=20480),

@@ -26,7 +26,7 @@ from designer.topology.carriers import carried_links, carriers_of
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
 _AMPLE = 3
-"""From this multiple of the need on, a bandwidth above the usual size is remarked on."""
+"""From this multiple of the need on, a bandwidth other than the usual size is remarked on."""
 _Step = tuple[Message, Text, Cell | Text]
 
 
@@ -159,7 +159,7 @@ def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) ->
     if load.is_between_racks or any(carriers_of(design, link) for link in links):
         return msg("Replication shares bandwidth and failures with the cluster traffic.")
     usual_mbit = sum(link.rate_mbit for link in with_sized_links(design).replication_links if link.id in load.links)
-    if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit or load.capacity_mbit <= usual_mbit:
+    if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit or load.capacity_mbit == usual_mbit:
         return None
     if load.assumed_mbit:
         return msg("Measure this before choosing a slower link.")

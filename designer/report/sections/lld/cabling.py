@@ -104,6 +104,7 @@ def _schedule(design: Design, *, compact: bool) -> Table:
     for (_, purpose), alike in series.items():
         first, devices = next(iter(alike.values())), list(dict.fromkeys(cable.a.element for cable in alike.values()))
         far = [cable.b.port or "–" for cable in alike.values()]
+        on_ports = msg("{purpose}; on {rate} ports", purpose=purpose, rate=rate_text(first.port_mbit))
         rows.append(
             (
                 Cell(number_ranges(tuple(alike)), strong=True),
@@ -111,8 +112,8 @@ def _schedule(design: Design, *, compact: bool) -> Table:
                 ", ".join(dict.fromkeys(cable.a.port or "–" for cable in alike.values())),
                 names[first.b.element],
                 number_ranges(list(map(int, far))) if len(devices) > 1 else ", ".join(far),
-                rate_text(first.port_mbit),
-                purpose,
+                rate_text(first.rate_mbit),
+                purpose if first.port_mbit == first.rate_mbit else on_ports,
             )
         )
     columns = (

@@ -10,6 +10,8 @@ from designer.editing.commands.variants import RemoveDesign
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import server_kind
+from designer.model.project_data.prices import Price
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
@@ -76,6 +78,18 @@ def test_an_array_is_marked_while_its_volumes_have_another_size():
 
     assert (totals(grown), mark(grown, "array")) == ([200], "To be checked: the price was for 200 GiB.")
     assert with_kept_prices(grown, grown.with_design(design)) == start
+
+
+def test_kinds_that_become_one_in_two_edits_take_the_higher_price():
+    project = with_second_variant(four_servers())
+    for design, amount in zip(project.designs, (100.0, 200.0), strict=True):
+        kind = server_kind(design, design.nodes[0])
+        project = project.evolve(prices=project.prices.with_price(kind, Price(once=amount)))
+
+    for at in (0, 1):
+        project = edited(project, "nodes", at, memory_mib=1024 * GIB)
+
+    assert totals(project) == [800, 800]
 
 
 def test_a_licence_in_another_unit_keeps_its_total():
