@@ -28,10 +28,10 @@ from designer.editing.undo.session import Session
 from designer.editing.undo.undo_selection import selection_after_undo
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.requirements.revision import RevisedProject, revise
 
 if TYPE_CHECKING:
     from designer.engine.kernel.timeline import Timeline
+    from designer.requirements.revision import RevisedProject
 
 
 class Mode(StrEnum):
@@ -240,8 +240,10 @@ class DocumentController(QObject):
         elif offer := hardware_notice(before, self.project, self._design_id, self.run):
             self.notify(offer)
 
-    def revised(self, command: Command) -> RevisedProject:
+    def revised(self, command: Command) -> "RevisedProject":
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
+        from designer.requirements.revision import revise  # noqa: PLC0415 - loads the analysis
+
         last = self._revision
         goes_on = last is not None and last.project is self.project and self._session.merges(command)
         return revise(self.project, command, self._design_id, last if goes_on else None)
@@ -360,7 +362,7 @@ class DocumentController(QObject):
         """Show a notice in the message strip."""
         self.noticed.emit(notice)
 
-    def _keep_to_one_variant(self, revision: RevisedProject) -> None:
+    def _keep_to_one_variant(self, revision: "RevisedProject") -> None:
         """Take the last edit back from the other variants; it stays one undo step."""
         if self.project is revision.project:
             self._session.amend(revision.unshared())

@@ -1,13 +1,16 @@
 """The notice after an edit that reached other variants."""
 
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from designer.app.services.notices import Notice
 from designer.base.texts import msg, msg_n
-from designer.requirements.revision import RevisedProject
+
+if TYPE_CHECKING:
+    from designer.requirements.revision import RevisedProject
 
 
-def shared_notice(revision: RevisedProject, shown: str, keep_to_one: Callable[[], None]) -> Notice:
+def shared_notice(revision: "RevisedProject", shown: str, keep_to_one: Callable[[], None]) -> Notice:
     """Say what was shared. The offer names the edited variant if that is not the one shown."""
     message = msg_n(
         "{facts}: also changed in {n} other variant.",
