@@ -24,6 +24,7 @@ _PART_BY_TARGET = {"headroom": SizedPart.MEMORY, "vcpu-ratio": SizedPart.CPU, "d
 class FitState(Enum):
     UNFINISHED = auto()
     FITS = auto()
+    FITS_WITH_ERRORS = auto()
     TOO_SMALL = auto()
     MISSES = auto()
 
@@ -42,6 +43,7 @@ class VariantFit:
     state: FitState
     lines: tuple[Message, ...]
     changes: tuple[PartChange, ...] = ()
+    meets_targets: bool = False
 
     @property
     def needs_resize(self) -> bool:
@@ -85,13 +87,14 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     if enlarged:
         state = FitState.TOO_SMALL
         texts = [msg("Too small."), *(line for each in changes if each.part in enlarged for line in each.lines)]
-    elif variant.meets_targets and not variant.errors:
-        state, texts = FitState.FITS, [msg("Meets every target.")]
+    elif variant.meets_targets:
+        state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
+        texts = [msg("Meets every target."), *_errors(variant)]
     else:
         state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
     if is_tight and not enlarged:
         texts.append(msg("The volumes have less than the usual free space."))
-    return VariantFit(state, tuple(filter(None, (*texts, unused))), changes)
+    return VariantFit(state, tuple(filter(None, (*texts, unused))), changes, variant.meets_targets)
 
 
 def _gib(design: Design) -> int:
@@ -104,5 +107,8 @@ def _failings(variant: Assessment) -> tuple[int, int]:
 
 def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
     head = msg("Larger parts alone do not help.") if is_short else msg("Large enough, but misses a target.")
-    missed = () if variant.meets_targets else (head, *drawbacks(variant))
-    return [*missed, *(msg("Error: {title}.", title=title) for title in variant.errors)]
+    return [head, *drawbacks(variant), *_errors(variant)]
+
+
+def _errors(variant: Assessment) -> list[Message]:
+    return [msg("Error: {title}.", title=title) for title in variant.errors]

@@ -205,3 +205,12 @@ def test_an_update_with_resize_equals_a_fresh_import(storage):
     assert design.nodes == fresh.nodes
     assert sorted(lun.r1.size_gib for lun in design.luns) == sorted(lun.r1.size_gib for lun in fresh.luns)
     assert parts_of(design) == parts_of(fresh)
+
+
+def test_a_variant_with_an_error_can_meet_its_targets_as_in_compare():
+    in_process("samples", "--copy", "article", ".")
+
+    done = in_process("update", "article.geocluster", "-o", FILE, "--distance-km", "45", "--json")
+
+    met = {variant["label"]: variant["meets_targets"] for variant in json.loads(done.stdout)["variants"]}
+    assert met == {"1+1": False, "2+2": True, "2+1": True}

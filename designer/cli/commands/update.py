@@ -77,7 +77,7 @@ def run(arguments: Namespace, console: Console) -> int:
                 "label": design.label,
                 "hardware_changes": list(map(console.text, lines)),
                 "too_small": fit.state is FitState.TOO_SMALL,
-                "meets_targets": fit.state is FitState.FITS,
+                "meets_targets": fit.meets_targets,
             }
             for design, lines, fit in variants
         ]

@@ -20,7 +20,13 @@ from designer.model.project_data.reliability import TypedReliability
 from designer.requirements.fit import FitState, VariantFit, fit_of
 from designer.requirements.update import with_earlier_sizing
 
-_TONES = {FitState.FITS: "good", FitState.TOO_SMALL: "doubtful", FitState.MISSES: "bad", FitState.UNFINISHED: ""}
+_TONES = {
+    FitState.FITS: "good",
+    FitState.FITS_WITH_ERRORS: "doubtful",
+    FitState.TOO_SMALL: "doubtful",
+    FitState.MISSES: "bad",
+    FitState.UNFINISHED: "",
+}
 _PENDING = VariantFit(FitState.UNFINISHED, (msg("Checking…"),))
 _MOST_VMS_IN_THREAD = 200
 _Question = tuple[Design, TypedReliability]
