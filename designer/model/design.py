@@ -13,6 +13,7 @@ from designer.base.frozen import Frozen
 from designer.base.grouping import group_by
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
+from designer.model.architecture import Architecture
 from designer.model.array import Array, ConsistencyGroup, LunPair
 from designer.model.classes import Classes
 from designer.model.design_platform import Platform
@@ -144,14 +145,19 @@ class Design(Frozen):
         return self.cluster.replica
 
     @property
+    def architecture(self) -> Architecture:
+        """A third site, for the witness, does not count; the two racks of a campus cluster do."""
+        if self.replica is not None:
+            return Architecture.TWO_CLUSTERS
+        return Architecture.STRETCHED if self.site_with_role(SiteRole.SECONDARY) else Architecture.ONE_SITE
+
+    @property
     def is_single_site(self) -> bool:
-        """Whether there is no secondary site. A third site, for the witness, does not count."""
-        return self.replica is None and self.site_with_role(SiteRole.SECONDARY) is None
+        return self.architecture is Architecture.ONE_SITE
 
     @property
     def is_stretched(self) -> bool:
-        """Whether one cluster spans two sites or racks."""
-        return self.replica is None and not self.is_single_site
+        return self.architecture is Architecture.STRETCHED
 
     @property
     def uses_iscsi(self) -> bool:

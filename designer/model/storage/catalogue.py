@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from designer.base.texts import msg, msg_in
+from designer.model.architecture import Architecture
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     SRDF_FAMILIES,
@@ -298,6 +299,7 @@ NO_REPLICATION = StorageProduct(
     sources=(),
     array=(ArrayFamily.OTHER, "SAN"),
     protocol=None,
+    architecture=Architecture.ONE_SITE,
 )
 """One array at a single site."""
 
@@ -307,7 +309,7 @@ HYPER_V_REPLICA = replace(
     label="Hyper-V Replica",
     sources=("S270",),
     first_era=Era.W2012,
-    replicates_vms=True,
+    architecture=Architecture.TWO_CLUSTERS,
 )
 """A cluster at each site, each on unreplicated storage. The hosts replicate VMs, so no volume has this product."""
 

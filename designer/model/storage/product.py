@@ -4,6 +4,7 @@ from enum import StrEnum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.model.architecture import Architecture
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
@@ -129,12 +130,16 @@ class StorageProduct:
     """Whether nodes can reach its arrays, if it has any, over iSCSI."""
     ip_protocol: LinkProtocol = LinkProtocol.IP
     """The transport that takes the place of Fibre Channel in a design with iSCSI."""
-    replicates_vms: bool = False
-    """Whether the hosts replicate VMs to a second cluster, and no volume has a second copy."""
+    architecture: Architecture = Architecture.STRETCHED
+
+    @property
+    def replicates_vms(self) -> bool:
+        """Whether VMs are replicated to a second cluster, and no volume has a second copy."""
+        return self.architecture is Architecture.TWO_CLUSTERS
 
     @property
     def is_for_one_site(self) -> bool:
-        return self.switching is Switching.NONE and not self.replicates_vms
+        return self.architecture is Architecture.ONE_SITE
 
     @property
     def title(self) -> Message | str:
