@@ -69,6 +69,10 @@ class Sized:
     standby: NodeSize | None = None
 
     @property
+    def variant(self) -> Variant:
+        return Variant(self.primary, self.secondary, self.product)
+
+    @property
     def meets_targets(self) -> bool | None:
         """None if it fits only as far as defaults tell."""
         return None if self.fits and self.rests_on_defaults else self.fits

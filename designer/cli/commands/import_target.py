@@ -7,6 +7,7 @@ from designer.cli.commands.new import add_storage_option, parse_variants, varian
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError
 from designer.inventory.draft import Draft
+from designer.inventory.target.by_architecture import load_title
 from designer.inventory.target_options import (
     FEWEST_VCPUS_PER_CORE,
     MOST_GROWTH_PERCENT,
@@ -148,10 +149,7 @@ def print_sizing(draft: Draft, console: Console) -> None:
                 )
             )
         return
-    is_stretched = all(sized.is_stretched for sized in draft.sizes)
-    console.say(
-        msg("Load after growth and the loss of a site:") if is_stretched else msg("Load after growth and a failure:")
-    )
+    console.say(load_title(draft.sizes))
     console.table(
         (msg("variant"), msg("node size"), msg("memory in use"), msg("vCPUs per core"), msg("targets")),
         [

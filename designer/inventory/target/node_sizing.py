@@ -8,16 +8,14 @@ from math import ceil
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
+from designer.inventory.target.by_architecture import sizing_for, sizing_of
 from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
-from designer.model.site import SiteRole
-from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, node_sizes
-from designer.planning.arithmetic.packing import memory_need_mib, surviving_nodes
+from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.sizing.nodes import Margins
 from designer.planning.storage_choice import Variant
 
@@ -25,10 +23,7 @@ _PROPOSALS = 3
 
 
 class NodeSizing:
-    """Sizes nodes so that the smaller site alone runs all VMs. ``counts`` are the nodes that a site can have.
-
-    Where the cluster is not stretched, the primary site runs them with one node down.
-    """
+    """Sizes nodes so that those left by a failure run all VMs. ``counts`` are the nodes that a site can have."""
 
     def __init__(self, vms: Sequence[VirtualMachine], target: Target, era: Era, counts: range) -> None:
         self._vms, self._target, self._era = vms, target, era
@@ -45,7 +40,8 @@ class NodeSizing:
         """Return the requested or the proposed variants. Raises ``DesignerError`` beyond the version's limits."""
         if (reason := self._unsupported()) is not None:
             raise DesignerError("sizing-unsupported", reason)
-        wanted = [Variant(*entry) for entry in self._target.nodes] or map(self._surviving, self._proposed())
+        smallest = sizing_for(self._target.storage).smallest
+        wanted = [Variant(*entry) for entry in self._target.nodes] or map(smallest, self._proposed())
         variants = dict.fromkeys(choice._replace(product=choice.product or self._target.storage) for choice in wanted)
         sized = tuple(map(self._variant, variants))
         for variant in sized:
@@ -53,34 +49,18 @@ class NodeSizing:
                 raise DesignerError("sizing-nodes", reason)
         return sized
 
-    def _surviving(self, count: int) -> Variant:
-        """Return the smallest variant in which this many nodes survive."""
-        product = self._target.storage
-        if product is None or product in OFFERED:
-            return Variant(count, count)
-        return Variant(count + 1, count if product.replicates_vms else 0)
-
     def _variant(self, variant: Variant) -> Sized:
         primary, secondary, product = variant
-        if secondary and not (product and product.replicates_vms):
-            size = self._size(
-                min(primary, secondary), max(map(self._margins.local_mib, self._staying(product), (primary, secondary)))
-            )
-            return replace(self._sized(primary, secondary, size), product=product)
-        counts = surviving_nodes(primary, secondary, is_stretched=False)[: 2 if secondary else 1]
-        sites = [self._sized(count, count) for count in counts]
+        sizing = sizing_of(variant)
+        local = max(
+            map(self._margins.local_mib, sizing.staying(self._vms, self._target, variant), (primary, secondary))
+        )
+        sites = [self._sized(count, self._size(count, local)) for _, count in sizing.clusters(variant)]
         memory, ratio = max(site.memory_percent for site in sites), max(site.vcpus_per_core for site in sites)
         fits = all(site.fits for site in sites)
         return Sized(primary, secondary, sites[0].size, memory, ratio, fits, product=product, standby=sites[-1].size)
 
-    def _staying(self, product: StorageProduct | None) -> list[Sequence[VirtualMachine]]:
-        """Return the VMs that must run at the primary site, and at the secondary."""
-        if product and self._target.runs_at_one_site(product):
-            return [self._vms, ()]
-        return [[vm for vm in self._vms if vm.home_site is role] for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)]
-
-    def _sized(self, primary: int, secondary: int, size: NodeSize | None = None) -> Sized:
-        survivors = min(primary, secondary)
+    def _sized(self, survivors: int, size: NodeSize | None) -> Sized:
         size = size or self._size(survivors)
         available = max(size.memory_mib - root_reserve_mib(size.memory_mib), 1)
         fits = (
@@ -90,7 +70,7 @@ class NodeSizing:
         )
         memory_percent = ceil(sum(self._needs) * self._growth / (survivors * available))
         ratio = round(self._vcpus * self._growth / (100 * survivors * size.cores), 2)
-        return Sized(primary, secondary, size, memory_percent, ratio, fits)
+        return Sized(survivors, 0, size, memory_percent, ratio, fits)
 
     def _size(self, survivors: int, local_mib: int = 0) -> NodeSize:
         need = self._need(survivors)
@@ -108,7 +88,7 @@ class NodeSizing:
         return next(filter(suffices, self._counts), None)
 
     def _fewest_of(self, size: NodeSize | None) -> int | None:
-        return self._fewest(lambda count: self._sized(count, count, size).fits)
+        return self._fewest(lambda count: self._sized(count, size).fits)
 
     def _proposed(self) -> list[int]:
         """Return the fewest nodes per site that do, of a usual size if possible; then counts with smaller nodes."""
@@ -175,33 +155,21 @@ class NodeSizing:
             )
         return None
 
-    def _impossible(self, variant: Sized) -> Message | None:
+    def _impossible(self, sized: Sized) -> Message | None:
         """Say why no node that the version supports would do; a size that the user gave is only reported."""
-        counts = variant.primary, variant.secondary
-        if (sum(counts) if variant.is_stretched else max(counts)) > self._limits.max_nodes:
+        sizing = sizing_of(sized)
+        totals, survivors = zip(*sizing.clusters(sized.variant), strict=True)
+        if max(totals) > self._limits.max_nodes:
             return msg(
                 "A cluster on {os} has at most {most} nodes; {label} has more.",
                 os=self._limits.label,
                 most=self._limits.max_nodes,
-                label=variant.label,
+                label=sized.label,
             )
-        survivors = surviving_nodes(*counts, is_stretched=variant.is_stretched)[: 2 if variant.secondary else 1]
         if self._is_given or self._is_possible(min(survivors)):
             return None
         fewest = self._fewest(self._is_possible)
-        if fewest is None:
-            return self._no_fit()
-        if not variant.is_stretched:
-            return msg(
-                "{label} has too few nodes: these VMs need {fewest} running.", label=variant.label, fewest=fewest
-            )
-        return msg(
-            "With {label} nodes, the loss of a site exceeds what a host on {os} supports. These VMs need at least "
-            "{fewest}+{fewest}.",
-            label=variant.label,
-            os=self._limits.label,
-            fewest=fewest,
-        )
+        return self._no_fit() if fewest is None else sizing.too_few(sized.label, fewest, self._era)
 
     def _is_possible(self, survivors: int) -> bool:
         most = self._limits.max_host_memory_mib

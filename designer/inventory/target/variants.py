@@ -4,8 +4,9 @@ from dataclasses import replace
 
 from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory
-from designer.inventory.target.assumptions import assumptions_of
-from designer.inventory.target.proposal import TargetPlan, plan_for
+from designer.inventory.target.by_architecture import assumptions_of
+from designer.inventory.target.plan import TargetPlan
+from designer.inventory.target.proposal import plan_for
 from designer.inventory.target_options import Sized
 from designer.model.design import Design
 from designer.model.requirements import Requirements
@@ -14,9 +15,11 @@ from designer.planning.blueprint import PRIMARY, SECONDARY, build
 from designer.planning.labels import distinguished
 from designer.planning.network.san import fitted_to_san
 from designer.planning.network.switching import with_second_route
+from designer.planning.platforms import platform_of
 from designer.planning.sizing.nodes import with_size
 from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.structure.volumes import Stores
+from designer.replica.clusters import each_cluster
 
 
 def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
@@ -47,7 +50,7 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
     sites = tuple(site.evolve(name=names.get(site.id) or site.name) for site in empty.sites)
     if not target.nodes:
         empty = with_second_route(empty)
-    design = sized(fitted_to_san(empty, _with_vms(empty.evolve(sites=sites, cluster=cluster), plan.of(variant))))
+    design = sized(fitted_to_san(empty, _with_vms(empty.evolve(sites=sites, cluster=cluster), plan)))
     if target.node_size or target.node_memory_mib:
         nodes = tuple(with_size(node, target.node_size, target.node_memory_mib) for node in design.nodes)
         design = sized(design.evolve(nodes=nodes), {SizedPart.PLACEMENT})
@@ -57,12 +60,13 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
 def _with_vms(empty: Design, plan: TargetPlan) -> Design:
     """Put all VMs on the first node, and on the first CSV or on LUNs of their own."""
     vms, luns = [vm.evolve(node=empty.nodes[0].id) for vm in plan.demand.vms], empty.luns
-    if plan.product.uses_csv:
+    product = platform_of(empty).product
+    if product.uses_csv:
         vms = [vm.evolve(luns=tuple(lun.id for lun in luns[:1])) for vm in vms]
     else:
-        stores = Stores.of(plan.product, (PRIMARY, SECONDARY), empty.arrays, empty.pools)
+        stores = Stores.of(product, (PRIMARY, SECONDARY), empty.arrays, empty.pools)
         luns = tuple(stores.volume(vm.luns[0], PRIMARY, 1) for vm in vms)
-    owners = tuple(node.id for node in empty.nodes if empty.is_stretched or node.site == PRIMARY)
+    owners = tuple(node.id for node in each_cluster(empty)[0].nodes)
     has_enabler = empty.nodes[0].cluster_enabler_installed
     groups = tuple(
         group.evolve(

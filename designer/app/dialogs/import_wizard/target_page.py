@@ -213,7 +213,7 @@ class TargetPage(QWidget):
 
 
 def _counts(sizes: tuple[Sized, ...]) -> tuple[Variant, ...]:
-    return tuple(Variant(sized.primary, sized.secondary, sized.product) for sized in sizes)
+    return tuple(sized.variant for sized in sizes)
 
 
 def _storage_text(draft: Draft) -> Message:
