@@ -9,34 +9,23 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.policy import FailureCase
-from designer.model.products import mediator_of, products_of
+from designer.model.products import mediator_of
 from designer.resilience.cluster.votes import initial_votes
-from designer.runbook import cmdlets, unstretched
+from designer.runbook import cmdlets
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact
 from designer.runbook.dialect import Dialect, dialect_of
-from designer.runbook.procedures.building import PRODUCT_NAMES, build, trials_of
-from designer.runbook.procedures.forcing import quorum_procedure, storage_procedure
-from designer.runbook.procedures.incident import link_failure_procedure, secondary_loss_procedure, take_over
-from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
+from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.steps import (
-    AcceptanceTest,
     Runbook,
     RunbookProcedure,
     ScriptParameter,
     is_plain_host,
-    name_of,
     own_clusters,
 )
 from designer.runbook.timing.rehearsal import (
-    RehearsedMoves,
-    SitePair,
-    cut_of,
     ends_of,
-    simulate_evacuation,
-    simulate_failback,
-    simulate_failure,
-    with_serial_migrations,
 )
 from designer.storage.selection import mirrored_volumes
 
@@ -72,53 +61,11 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
         )
     used_dialect = dialect_of(design) if dialect is None else dialect
     errors = tuple(_errors(design, used_dialect, on))
-    if not design.is_stretched:
-        return _unstretched(design, used_dialect, errors)
-    ends = ends_of(design)
-    building = build(design, used_dialect)
-    blanks = tuple(blank for blank in _BLANKS if _is_used(blank, building))
-    moving: tuple[RunbookProcedure, ...] = (_nothing_to_move(design),)
-    trials: tuple[AcceptanceTest, ...] = ()
-    if ends is not None and design.vms:
-        serial = with_serial_migrations(design)
-        moves = simulate_evacuation(serial, ends)
-        trials = trials_of(design, ends, moves)
-        loss = simulate_failure(serial, f"site:{ends.home.id}", ends.other)
-        moving = (
-            planned_migration_procedure(design, ends, used_dialect, moves),
-            take_over(design, ends, used_dialect, loss),
-            _secondary_loss(design, SitePair(ends.other, ends.home), used_dialect),
-            *_link_failure(design, ends, used_dialect),
-            quorum_procedure(design, used_dialect),
-            storage_procedure(design, ends, used_dialect),
-            failback_procedure(design, ends, used_dialect, simulate_failback(serial, loss)),
-        )
-    known = tuple(_facts(design, used_dialect, ends))
-    return Runbook(design, used_dialect, known, errors, blanks, (building, *moving), trials)
-
-
-def _unstretched(design: Design, dialect: Dialect, errors: tuple[Message, ...]) -> Runbook:
-    procedures = (*unstretched.building_procedures(design, dialect), *unstretched.operating_procedures(design, dialect))
-    offered = (*_BLANKS, *unstretched.parameters(design))
+    own = procedures_of(design, used_dialect)
+    procedures = (*own.building(), *own.operating())
+    offered = (*_BLANKS, *own.parameters())
     blanks = tuple(blank for blank in offered if any(_is_used(blank, procedure) for procedure in procedures))
-    trials = trials_of(design, None, RehearsedMoves()) if design.vms else ()
-    known = tuple(_facts(design, dialect, ends_of(design)))
-    return Runbook(design, dialect, known, errors, blanks, procedures, trials)
-
-
-def _secondary_loss(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
-    serial = with_serial_migrations(design)
-    loss = simulate_failure(serial, f"site:{ends.home.id}", ends.other)
-    return secondary_loss_procedure(design, ends, dialect, simulate_failback(serial, loss))
-
-
-def _link_failure(design: Design, ends: SitePair, dialect: Dialect) -> Iterator[RunbookProcedure]:
-    event = cut_of(design)
-    if event:
-        serial = with_serial_migrations(design)
-        yield link_failure_procedure(
-            design, ends, dialect, simulate_failback(serial, simulate_failure(serial, event, ends.home))
-        )
+    return Runbook(design, used_dialect, tuple(_facts(own)), errors, blanks, procedures, own.trials())
 
 
 def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
@@ -148,43 +95,25 @@ def _is_used(blank: ScriptParameter, procedure: RunbookProcedure) -> bool:
     return any(blank.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
 
 
-def _nothing_to_move(design: Design) -> RunbookProcedure:
-    if not design.vms:
-        why = msg("The design has no VMs, so migration, failover and failback do not apply.")
-    else:
-        why = msg(
-            "Only one site has nodes: its VMs cannot be migrated to another site or recovered after a site failure."
-        )
-    return RunbookProcedure("Move", msg("Migration, failover and failback"), (why,))
-
-
-def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[tuple[Message, Message | str]]:
-    cluster = design.cluster
-    for own in own_clusters(design):
-        if design.replica is not None:
-            yield msg("{names}", names=design.name_of(own.nodes[0].site)), name_of(own)
-        else:
-            yield msg("Host") if is_plain_host(own) else msg("Cluster"), name_of(own)
+def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
+    design, cluster = procedures.design, procedures.design.cluster
+    yield from procedures.names()
     yield msg("Variant"), design.label
     systems = tuple(dict.fromkeys(facts(node.os).label for node in design.nodes))
     yield msg("Operating system"), msg("{systems}", systems=systems)
-    yield msg("Commands for"), dialect.label
+    yield msg("Commands for"), procedures.dialect.label
     if design.arrays:
         yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
-    products = products_of(design)
-    if design.replica is not None:
-        yield msg("Replication"), "Hyper-V Replica"
-    elif labels := tuple(product.label for product in products if product.is_identified):
-        yield msg("Replication") if design.arrays else msg("Storage"), msg("{products}", products=labels)
+    yield from procedures.products()
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name
     if cluster.enabler.product in PRODUCT_NAMES:
         yield msg("Cluster Enabler"), f"{PRODUCT_NAMES[cluster.enabler.product]} {cluster.enabler.version}"
     yield from _quorum_facts(design)
-    targets = cluster.recovery_targets(FailureCase.COMPONENT if design.is_single_site else FailureCase.SITE)
+    targets = cluster.recovery_targets(procedures.worst_case)
     yield msg("RTO target"), _target_text(targets.rto_s)
     yield msg("RPO target"), _target_text(targets.rpo_s)
-    sites = single_effects(design).of(FailureKind.SITE) if ends is not None and design.vms else ()
+    sites = single_effects(design).of(FailureKind.SITE) if ends_of(design) and design.vms else ()
     if (worst := max(sites, key=lambda effect: effect.outage_s, default=None)) is not None:
         time = msg("until repair") if worst.outage_us is None else duration_text(worst.outage_us)
         yield (
@@ -193,7 +122,7 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
         )
 
 
-def _quorum_facts(design: Design) -> Iterator[tuple[Message, Message | str]]:
+def _quorum_facts(design: Design) -> Iterator[KeyFact]:
     clusters = [cluster for cluster in own_clusters(design) if not is_plain_host(cluster)]
     for cluster in clusters:
         votes = initial_votes(cluster)

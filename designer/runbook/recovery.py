@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.summary import Verdict
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANNED, name_of
@@ -13,7 +13,7 @@ from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANN
 def recovery_procedures(design: Design, verdict: Verdict) -> Iterator[Message]:
     """Yield their titles in order, for a verdict that is no race."""
     clusters = clusters_of(design)
-    standby = clusters.standby.node_ids if design.replica else frozenset()
+    standby = design.node_ids - each_cluster(design)[0].node_ids
     running = [vm for vm in verdict.vms if vm.outcome is not Outcome.O and not (vm.has_no_room or vm.uncovered)]
     local = {vm.outcome for vm in running if vm.node not in standby}
     moved = {vm.outcome for vm in running if vm.node in standby} & MANUAL

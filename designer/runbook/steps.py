@@ -201,11 +201,7 @@ class Runbook:
     @property
     def subject(self) -> str:
         """The name of the cluster, or those of both."""
-        return (
-            self.design.cluster.name
-            if self.design.is_stretched
-            else " + ".join(map(name_of, own_clusters(self.design)))
-        )
+        return " + ".join(map(name_of, own_clusters(self.design)))
 
 
 def own_clusters(design: Design) -> tuple[Design, ...]:

@@ -11,6 +11,7 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.verify.explore import MOST_VMS, Findings, explore_task, tasks, with_first_vms
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster
+from designer.replica.sizing import replicated_vms
 from designer.report.terms import RUN_OUTCOME
 
 FORMAT = "geocluster/exploration/1"
@@ -29,7 +30,7 @@ def run(arguments: Namespace, console: Console) -> int:
     clusters = tuple(map(with_first_vms, each_cluster(design)))
     vm_ids = tuple(vm.id for cluster in clusters for vm in cluster.vms)
     left_out = len(design.vms) - len(vm_ids)
-    if design.replica is not None:
+    if replicated_vms(design):
         console.note(msg("Each cluster is explored by itself; failover between the two is not."))
     if left_out:
         console.note(

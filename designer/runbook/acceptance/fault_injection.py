@@ -49,7 +49,7 @@ def fault_method(design: Design, losses: Instant) -> Message:
     steps = tuple(_on_switches(design, losses)) if design.switches else ()
     if steps:
         return sentences(*steps)
-    return _METHODS[kind] if design.is_stretched else _LOCAL_METHODS.get(kind, _METHODS[kind])
+    return _METHODS[kind] if design.replication_links else _LOCAL_METHODS.get(kind, _METHODS[kind])
 
 
 def _on_switches(design: Design, losses: Instant) -> Iterator[Message]:

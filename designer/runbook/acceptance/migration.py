@@ -11,6 +11,7 @@ from designer.model.node import Node
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import can_receive, share_out, unfit_vms
 from designer.resilience.cluster.host_fit import misfit
 
@@ -20,10 +21,11 @@ def typical_migration(design: Design) -> Scenario | None:
 
     It moves the first clustered VM of the primary site that fits on the target node, or the first VM if none fits.
     """
-    primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-    if primary is None or secondary is None or not design.is_stretched:
+    cluster = each_cluster(design)[0]
+    primary, secondary = cluster.site_with_role(SiteRole.PRIMARY), cluster.site_with_role(SiteRole.SECONDARY)
+    if primary is None or secondary is None:
         return None
-    return _migration(design, design.nodes_in(primary.id), design.nodes_in(secondary.id))
+    return _migration(cluster, cluster.nodes_in(primary.id), cluster.nodes_in(secondary.id))
 
 
 def local_migration(cluster: Design) -> Scenario | None:

@@ -1,19 +1,19 @@
 """Procedures within one cluster that has a single site: maintenance, a failed node, lost quorum and lost storage."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from designer.assessment.effects import FailureKind, single_effects
+from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE, forcing_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
-    PARTIAL,
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
@@ -26,14 +26,26 @@ _GROUPS = RunbookCommand("Get-ClusterGroup")
 _ALL_ONLINE = msg("Every VM is Online and accessible to its users.")
 
 
-def local_procedures(design: Design, clusters: Sequence[Design], dialect: Dialect) -> Iterator[RunbookProcedure]:
+@record
+class StandbyCautions:
+    """What a second cluster adds to these procedures. Only the ``computers`` may start the VMs."""
+
+    after_restart: tuple[Message, ...] = ()
+    about_quorum: tuple[Message, ...] = ()
+    before_forcing: tuple[Message, ...] = ()
+    before_starting: tuple[Message, ...] = ()
+    computers: tuple[str, ...] = ()
+
+
+def local_procedures(design: Design, dialect: Dialect, cautions: StandbyCautions) -> Iterator[RunbookProcedure]:
     """Yield what applies to each of the design's clusters; the first one runs the VMs."""
+    clusters = each_cluster(design)
     if any(len(cluster.nodes) > 1 for cluster in clusters):
         yield _maintenance(dialect)
-        yield _node_failure(design, clusters[0])
-        yield _quorum(design, dialect)
+        yield _node_failure(design, clusters[0], cautions)
+        yield _quorum(design, dialect, cautions)
     if clusters[0].vms:
-        yield _storage(design, clusters[0])
+        yield _storage(clusters[0], cautions)
 
 
 def _maintenance(dialect: Dialect) -> RunbookProcedure:
@@ -66,11 +78,10 @@ def _maintenance(dialect: Dialect) -> RunbookProcedure:
     )
 
 
-def _node_failure(design: Design, production: Design) -> RunbookProcedure:
+def _node_failure(design: Design, production: Design, cautions: StandbyCautions) -> RunbookProcedure:
     events = {f"node:{node.id}" for node in production.nodes}
     effects = (it for it in single_effects(design).of(FailureKind.NODE) if it.event in events)
     worst = max(effects, key=lambda effect: effect.outage_s, default=None) if len(events) > 1 else None
-    resync = msg("The restarted VMs are unprotected until they have been resynchronized.")
     steps = (
         RunbookStep(
             msg("Verify that the VMs are running"),
@@ -78,7 +89,7 @@ def _node_failure(design: Design, production: Design) -> RunbookProcedure:
             seen=msg("The failed node's VMs run on the other nodes."),
             notes=(
                 msg("The cluster restarts them automatically, as far as its memory allows."),
-                *((resync, *_if_no_room(design)) if design.replica else ()),
+                *cautions.after_restart,
             ),
         ),
         RunbookStep(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
@@ -87,8 +98,7 @@ def _node_failure(design: Design, production: Design) -> RunbookProcedure:
     return RunbookProcedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
 
 
-def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
-    only_here = msg("No VM has been failed over. Otherwise keep the stopped cluster's VMs cut off from the clients.")
+def _quorum(design: Design, dialect: Dialect, cautions: StandbyCautions) -> RunbookProcedure:
     steps = (
         RunbookStep(
             msg("Decide to force quorum"),
@@ -96,7 +106,7 @@ def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
             points=(
                 msg("No node of this cluster is Up, and the missing nodes or witness cannot be restored soon enough."),
                 msg("Nodes that cannot reach the chosen one are powered off, or their Cluster service is disabled."),
-                *((only_here,) if design.replica else ()),
+                *cautions.before_forcing,
             ),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
             owner=StaffRole.LEAD,
@@ -104,19 +114,11 @@ def _quorum(design: Design, dialect: Dialect) -> RunbookProcedure:
         ),
         *forcing_steps(dialect, msg("the chosen node"), msg("Every node that can reach the chosen one is Up.")),
     )
-    about = [msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")]
-    if design.replica:
-        about.append(msg("Each cluster has its own quorum, so the loss of one site does not stop the other."))
-    return RunbookProcedure("Quorum", FORCE_QUORUM, (*about, *_if_no_room(design)), steps)
+    about = msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")
+    return RunbookProcedure("Quorum", FORCE_QUORUM, (about, *cautions.about_quorum), steps)
 
 
-def _if_no_room(design: Design) -> Iterator[Message]:
-    clusters = clusters_of(design)
-    if design.replica and clusters.replicated and clusters.standby.nodes and not clusters.moves_subnet:
-        yield msg("For VMs that find no room, continue with “{procedure}”.", procedure=PARTIAL)
-
-
-def _storage(design: Design, cluster: Design) -> RunbookProcedure:
+def _storage(cluster: Design, cautions: StandbyCautions) -> RunbookProcedure:
     """A role that was stopped on purpose is Offline, not Failed, and is left to the administrator."""
     failed = RunbookCommand("Get-ClusterGroup | Where-Object { $_.State -eq 'Failed' } | Start-ClusterGroup")
     volumes = (START_VOLUMES,) if any(lun.csv for lun in cluster.luns) else ()
@@ -126,7 +128,7 @@ def _storage(design: Design, cluster: Design) -> RunbookProcedure:
             seen=msg("Every running node sees all its disks."),
             points=(
                 msg("If data is lost, restore the VMs from a backup."),
-                *((msg("No VM has been failed over; its old copy must stay off."),) if design.replica else ()),
+                *cautions.before_starting,
             ),
             owner=StaffRole.STORAGE,
             is_condition=True,
@@ -142,5 +144,4 @@ def _storage(design: Design, cluster: Design) -> RunbookProcedure:
         else RunbookStep(msg("Start the VMs that are still off"), seen=msg("Every VM is running.")),
     )
     about = WHEN_STORAGE if cluster.groups else msg("After a failure of the host or its storage.")
-    computers = tuple(node.name for node in cluster.nodes) if design.replica else ()
-    return RunbookProcedure("Storage", FORCE_STORAGE, (about,), steps, computers=computers)
+    return RunbookProcedure("Storage", FORCE_STORAGE, (about,), steps, computers=cautions.computers)

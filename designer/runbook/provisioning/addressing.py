@@ -10,6 +10,7 @@ from designer.planning.network.addresses import AddressPlan, DeviceAddress, addr
 from designer.planning.network.hosts import host_networks
 from designer.planning.network.routing import TRANSIT, Router, planned_networks, routed_by, transits_of
 from designer.replica.clusters import clusters_of
+from designer.replica.links import site_links
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
@@ -72,7 +73,7 @@ def _live_routing_step(design: Design, idle: list[Network]) -> Iterator[RunbookS
         yield RunbookStep(
             msg("Configure the gateways and routes"),
             seen=msg("Every gateway answers, also with any one switch or router turned off.")
-            if design.is_single_site
+            if not site_links(design)
             else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
             points=points,
             notes=(msg("Two devices share each address by VRRP or a similar protocol."),),
@@ -179,7 +180,7 @@ def _core_gateways(plan: AddressPlan, network: Network) -> Iterator[Message]:
 def _core_routing(design: Design, plan: AddressPlan, idle: list[Network]) -> Iterator[tuple[Message, Message]]:
     core = msg("Core routers")
     for network in (network for network in routed_by(design, Router.CORE) if network not in idle):
-        shared = msg("A router at each site holds it.") if network.stretched and design.is_stretched else None
+        shared = msg("A router at each site holds it.") if network.stretched and site_links(design) else None
         yield from ((core, sentences(text, shared)) for text in _core_gateways(plan, network))
     if reached := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:
         for (via, site), hop in plan.next_hops.items():

@@ -100,7 +100,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         seen=msg("Every LUN has one volume, labelled with its name unless another label is given."),
         points=(sentences(*labels),) if labels else (),
         notes=(
-            *(() if design.is_single_site else (presenting,)),
+            *((presenting,) if any(lun.r2 for lun in design.luns) else ()),
             how,
             msg("Formatting erases the LUN. Only relabel a LUN that already holds data."),
         ),

@@ -17,6 +17,7 @@ from designer.model.reference.limits import PORTS
 from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.routing import Router, planned_networks, router_of
+from designer.replica.links import site_links
 from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.addressing import address_points, proposal_step, routing_step
@@ -135,7 +136,7 @@ def _network(design: Design, network: Network, subnets: Collection[Subnet]) -> M
     entered = tuple(str(address) for address in network.gateways if address in address_plan(design).routers.values())
     reach = msg("One subnet spans the sites.") if network.stretched else msg("Each site has its own subnet.")
     return sentences(
-        None if design.is_single_site else reach,
+        reach if site_links(design) else None,
         msg("VLAN: {vlans}.", vlans=str(network.vlan)) if network.vlan else None,
         msg("Subnet: {subnet}.", subnet=tuple(map(str, subnets))) if subnets else None,
         msg("The VMs need a gateway on it; the nodes have no address on it.") if network.is_for_vms else None,
@@ -209,7 +210,7 @@ def _storage_points(design: Design) -> Iterator[Message]:
     luns = array_volumes(design)
     every = msg("Every LUN")
     yield from merged((_with_devices(lun), _copies(design, lun)) for lun in luns)
-    if design.is_stretched:
+    if any(lun.r2 for lun in luns):
         yield from merged(((lun.name, _replication(design, lun)) for lun in luns), every)
     yield from merged(
         (lun.name, msg("in consistency group {group}.", group=design.name_of(lun.consistency_group)))

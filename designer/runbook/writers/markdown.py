@@ -117,7 +117,7 @@ class _Writer:
             cells = (", ".join(lun.name for lun in luns), ", ".join(groups))
             rows.append((vm.name, design.name_of(vm.node), *(cell or "–" for cell in cells)))
         columns = (msg("VM") if only_vms else msg("Role"), msg("Runs on"), msg("LUNs"), msg("Consistency group"))
-        width = len(columns) if design.is_stretched else len(columns) - 1
+        width = len(columns) if any(lun.r2 for lun in design.luns) else len(columns) - 1
         yield self._table(columns[:width], (row[:width] for row in rows))
 
     def _acceptance_tests(self) -> Iterator[str]:

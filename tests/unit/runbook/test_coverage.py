@@ -24,8 +24,8 @@ from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, Re
 from designer.planning import blueprint
 from designer.planning.network.routing import TRANSIT
 from designer.planning.storage_choice import StorageChoice
+from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
-from designer.runbook.unstretched import building_procedures
 from tests.support.added_roles import project_with_roles
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.networked import with_two_vms
@@ -305,7 +305,7 @@ def _with(value: Any, field: str, change: Any) -> Any:
 
 def _written(design: Design) -> tuple[list[str], list[str]]:
     """Return the commands and the checklist items of the Build procedures."""
-    steps = [step for procedure in building_procedures(design, dialect_of(design)) for step in procedure.steps]
+    steps = [step for procedure in procedures_of(design, dialect_of(design)).building() for step in procedure.steps]
     commands = [command.text for step in steps for command in step.commands]
     return commands, [ENGLISH.render(point) for step in steps for point in step.points]
 

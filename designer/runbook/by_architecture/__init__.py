@@ -1,0 +1,1 @@
+"""Which procedures a design has: one class for each architecture, chosen in ``choice``."""

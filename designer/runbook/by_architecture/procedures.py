@@ -1,0 +1,65 @@
+"""What the runbook asks of an architecture. The defaults are those of one cluster."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import ClassVar
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.model.products import products_of
+from designer.runbook.dialect import Dialect
+from designer.runbook.procedures.building import build
+from designer.runbook.steps import (
+    AcceptanceTest,
+    RunbookProcedure,
+    ScriptParameter,
+    is_plain_host,
+    name_of,
+)
+
+KeyFact = tuple[Message, Message | str]
+
+
+@record
+class ProcedureOutline:
+    """A procedure's title, when it is used, and its expected time in words; None where no time can be given."""
+
+    title: Message
+    purpose: Message
+    time: Message | None = None
+
+
+@dataclass(frozen=True)
+class DesignProcedures(ABC):
+    design: Design
+    dialect: Dialect
+
+    worst_case: ClassVar[FailureCase] = FailureCase.SITE
+    """The failure whose targets the runbook states."""
+
+    def names(self) -> Iterator[KeyFact]:
+        yield msg("Host") if is_plain_host(self.design) else msg("Cluster"), name_of(self.design)
+
+    def products(self) -> Iterator[KeyFact]:
+        if labels := tuple(product.label for product in products_of(self.design) if product.is_identified):
+            yield msg("Replication") if self.design.arrays else msg("Storage"), msg("{products}", products=labels)
+
+    def parameters(self) -> tuple[ScriptParameter, ...]:
+        """Return those that the commands may use, besides the parameters of every cluster."""
+        return ()
+
+    def building(self) -> Iterator[RunbookProcedure]:
+        yield build(self.design, self.dialect)
+
+    @abstractmethod
+    def trials(self) -> tuple[AcceptanceTest, ...]: ...
+
+    @abstractmethod
+    def operating(self) -> Iterator[RunbookProcedure]: ...
+
+    @abstractmethod
+    def outline(self) -> Iterator[ProcedureOutline]:
+        """Yield the procedures that follow the build, without a simulation."""

@@ -1,0 +1,134 @@
+"""The procedures of one cluster over two sites or racks."""
+
+from collections.abc import Iterator
+from functools import cached_property
+
+from designer.analysis.single_verdicts import verdicts_of
+from designer.assessment.effects import effect_of
+from designer.assessment.site_link import evacuation_s
+from designer.base.texts import Message, msg
+from designer.base.units import duration_text, microseconds
+from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.runbook.by_architecture.procedures import DesignProcedures, ProcedureOutline
+from designer.runbook.procedures.building import trials_of
+from designer.runbook.procedures.forcing import WHEN_QUORUM, WHEN_STORAGE, quorum_procedure, storage_procedure
+from designer.runbook.procedures.incident import link_failure_procedure, secondary_loss_procedure, take_over
+from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
+from designer.runbook.steps import (
+    FORCE_QUORUM,
+    FORCE_STORAGE,
+    AcceptanceTest,
+    RunbookProcedure,
+)
+from designer.runbook.timing.rehearsal import (
+    RehearsedMoves,
+    Return,
+    SitePair,
+    cut_of,
+    ends_of,
+    simulate_evacuation,
+    simulate_failback,
+    simulate_failure,
+    with_serial_migrations,
+)
+from designer.storage.racks import SiteText, worded_for
+
+
+class StretchedProcedures(DesignProcedures):
+    def trials(self) -> tuple[AcceptanceTest, ...]:
+        return trials_of(self.design, self._ends, self._moves) if self._ends else ()
+
+    def operating(self) -> Iterator[RunbookProcedure]:
+        design, dialect, ends = self.design, self.dialect, self._ends
+        if ends is None:
+            yield _nothing_to_move(design)
+            return
+        loss = simulate_failure(self._serial, f"site:{ends.home.id}", ends.other)
+        yield planned_migration_procedure(design, ends, dialect, self._moves)
+        yield take_over(design, ends, dialect, loss)
+        back = self._failback(f"site:{ends.other.id}", ends)
+        yield secondary_loss_procedure(design, SitePair(ends.other, ends.home), dialect, back)
+        if cut := cut_of(design):
+            yield link_failure_procedure(design, ends, dialect, self._failback(cut, ends))
+        yield quorum_procedure(design, dialect)
+        yield storage_procedure(design, ends, dialect)
+        yield failback_procedure(design, ends, dialect, simulate_failback(self._serial, loss))
+
+    def outline(self) -> Iterator[ProcedureOutline]:
+        design, ends = self.design, self._ends
+        if ends is None:
+            return
+        home, other = ends.home.name, ends.other.name
+        moving_us = microseconds(evacuation_s(design, ends.home.id))
+        moving = duration_text(moving_us)
+        yield ProcedureOutline(
+            msg("Move the VMs to {site}", site=other),
+            msg("Before planned maintenance at {site}.", site=home),
+            msg("about {time}, one VM at a time", time=moving) if moving_us else None,
+        )
+        for site in (ends.home, ends.other):
+            yield ProcedureOutline(
+                msg("{site} fails", site=site.name),
+                worded_for(SiteText(msg("When the whole site is lost."), msg("When the whole rack is lost.")), design),
+                _outage(design, f"site:{site.id}"),
+            )
+        if cut := cut_of(design):
+            yield ProcedureOutline(
+                msg("Link failure between {home} and {other}", home=home, other=other),
+                worded_for(
+                    SiteText(
+                        msg("When both sites run but cannot reach each other."),
+                        msg("When both racks run but cannot reach each other."),
+                    ),
+                    design,
+                ),
+                _outage(design, cut),
+            )
+        yield ProcedureOutline(FORCE_QUORUM, WHEN_QUORUM)
+        yield ProcedureOutline(FORCE_STORAGE, WHEN_STORAGE)
+        yield ProcedureOutline(
+            msg("Failback to {site}", site=home),
+            msg("After the maintenance or the repair."),
+            msg("about {time}, after any resync", time=moving) if moving_us else None,
+        )
+
+    @property
+    def _ends(self) -> SitePair | None:
+        return ends_of(self.design) if self.design.vms else None
+
+    @cached_property
+    def _serial(self) -> Design:
+        return with_serial_migrations(self.design)
+
+    @cached_property
+    def _moves(self) -> RehearsedMoves:
+        return simulate_evacuation(self._serial, self._ends) if self._ends else RehearsedMoves()
+
+    def _failback(self, event: str, ends: SitePair) -> Return:
+        return simulate_failback(self._serial, simulate_failure(self._serial, event, ends.home))
+
+
+def _nothing_to_move(design: Design) -> RunbookProcedure:
+    if not design.vms:
+        why = msg("The design has no VMs, so migration, failover and failback do not apply.")
+    else:
+        why = msg(
+            "Only one site has nodes: its VMs cannot be migrated to another site or recovered after a site failure."
+        )
+    return RunbookProcedure("Move", msg("Migration, failover and failback"), (why,))
+
+
+def _outage(design: Design, event: str) -> Message:
+    (instant,) = parse_target(event, design)
+    verdict = verdicts_of(design)(instant)
+    expected, worst = _outage_text(verdict.outage_us), _outage_text(effect_of(design, (instant,), verdict).outage_us)
+    if str(expected) == str(worst):
+        return expected
+    return msg("{expected}; at worst, {worst}", expected=expected, worst=worst)
+
+
+def _outage_text(outage_us: int | None) -> Message:
+    if outage_us is None:
+        return msg("outage until the repair")
+    return msg("outage of {time}", time=duration_text(outage_us)) if outage_us else msg("no outage")

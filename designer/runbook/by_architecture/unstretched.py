@@ -1,0 +1,99 @@
+"""The procedures of clusters that have one site each."""
+
+from collections.abc import Iterator
+
+from designer.base.texts import msg
+from designer.base.units import duration_text
+from designer.model.policy import FailureCase
+from designer.replica.clusters import Clusters, clusters_of
+from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact, ProcedureOutline
+from designer.runbook.procedures.building import trials_of
+from designer.runbook.procedures.within_site import NODE, StandbyCautions, local_procedures
+from designer.runbook.provisioning.single_host import FOLDER
+from designer.runbook.steps import (
+    PARTIAL,
+    AcceptanceTest,
+    RunbookProcedure,
+    ScriptParameter,
+    name_of,
+    own_clusters,
+)
+from designer.runbook.timing.rehearsal import (
+    RehearsedMoves,
+)
+from designer.runbook.two_clusters import commands
+from designer.runbook.two_clusters.operations import console_of, replica_procedures, run_from
+from designer.runbook.two_clusters.setup import build_procedures, replication_procedure
+
+
+class OneSiteProcedures(DesignProcedures):
+    worst_case = FailureCase.COMPONENT
+
+    def parameters(self) -> tuple[ScriptParameter, ...]:
+        return FOLDER, NODE
+
+    def trials(self) -> tuple[AcceptanceTest, ...]:
+        return trials_of(self.design, None, RehearsedMoves()) if self.design.vms else ()
+
+    def operating(self) -> Iterator[RunbookProcedure]:
+        return local_procedures(self.design, self.dialect, StandbyCautions())
+
+    def outline(self) -> Iterator[ProcedureOutline]:
+        return map(_outlined, self.operating())
+
+
+class TwoClusterProcedures(OneSiteProcedures):
+    worst_case = FailureCase.SITE
+
+    def names(self) -> Iterator[KeyFact]:
+        for cluster in own_clusters(self.design):
+            yield msg("{names}", names=self.design.name_of(cluster.nodes[0].site)), name_of(cluster)
+
+    def products(self) -> Iterator[KeyFact]:
+        yield msg("Replication"), "Hyper-V Replica"
+
+    def parameters(self) -> tuple[ScriptParameter, ...]:
+        return *super().parameters(), *commands.parameters(self._clusters)
+
+    def building(self) -> Iterator[RunbookProcedure]:
+        yield from build_procedures(self._clusters, self.dialect)
+        yield from self._setting_up()
+
+    def operating(self) -> Iterator[RunbookProcedure]:
+        if self._has_replicas:
+            yield from replica_procedures(self._clusters)
+        yield from local_procedures(self.design, self.dialect, self._cautions())
+
+    def outline(self) -> Iterator[ProcedureOutline]:
+        return map(_outlined, (*self._setting_up(), *self.operating()))
+
+    @property
+    def _clusters(self) -> Clusters:
+        return clusters_of(self.design)
+
+    @property
+    def _has_replicas(self) -> bool:
+        return bool(self._clusters.replicated and self._clusters.standby.nodes)
+
+    def _setting_up(self) -> Iterator[RunbookProcedure]:
+        if self._has_replicas:
+            yield run_from(console_of(self._clusters), replication_procedure(self._clusters, self.dialect))
+
+    def _cautions(self) -> StandbyCautions:
+        partial = msg("For VMs that find no room, continue with “{procedure}”.", procedure=PARTIAL)
+        no_room = (partial,) if self._has_replicas and not self._clusters.moves_subnet else ()
+        own_quorum = msg("Each cluster has its own quorum, so the loss of one site does not stop the other.")
+        return StandbyCautions(
+            after_restart=(msg("The restarted VMs are unprotected until they have been resynchronized."), *no_room),
+            about_quorum=(own_quorum, *no_room),
+            before_forcing=(
+                msg("No VM has been failed over. Otherwise keep the stopped cluster's VMs cut off from the clients."),
+            ),
+            before_starting=(msg("No VM has been failed over; its old copy must stay off."),),
+            computers=tuple(node.name for node in self._clusters.primary.nodes),
+        )
+
+
+def _outlined(procedure: RunbookProcedure) -> ProcedureOutline:
+    time = msg("about {time}", time=duration_text(procedure.time_us)) if procedure.time_us else None
+    return ProcedureOutline(procedure.title, procedure.about[0], time)
