@@ -16,7 +16,8 @@ from designer.engine.replica.run import TwoClusters
 from designer.engine.step import react
 from designer.engine.transfer.bandwidth import sent_part
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import MovementKind, Scenario
+from designer.resilience.cluster.fault_syntax import replica_needed
 from designer.storage.pair import COPYING
 
 STEP_LIMIT = 1_000_000
@@ -157,6 +158,8 @@ def _was_interrupted(vm: VmState, result: RunOutcome) -> bool:
 def _steps(plan: Plan, start: ClusterState, scenario: Scenario) -> Iterator[Step]:
     agenda = EventQueue(due_at_start(start))
     schedule = Schedule(plan, scenario, agenda)
+    if scenario.movement and scenario.movement.kind is MovementKind.PLANNED_FAILOVER:
+        raise replica_needed(plan.design)
     state, next_n, now = start, 1, 0
     idle: set[tuple[int, Event]] = set()  # evaluations that found nothing to do in this state
     while next_n <= STEP_LIMIT:

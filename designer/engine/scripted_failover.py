@@ -6,6 +6,7 @@ from designer.engine.run import iterate
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.replica.clusters import clusters_of
+from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import evaluate
@@ -13,10 +14,11 @@ from designer.resilience.evaluation.verdict import evaluate
 
 def with_failover(design: Design, scenario: Scenario) -> Scenario:
     """Add the failover to a scenario of one failure, after the design's decision time. Any other stays as it is."""
-    if design.replica is None or scenario.movement or [action.kind for action in scenario.actions] != [ActionKind.FAIL]:
+    replicated = {vm.id for vm in replicated_vms(design)}
+    if not replicated or scenario.movement or [action.kind for action in scenario.actions] != [ActionKind.FAIL]:
         return scenario
     (failure,), clusters = scenario.actions, clusters_of(design)
-    instants, replicated = parse_target(failure.target, design), {vm.id for vm in clusters.replicated}
+    instants = parse_target(failure.target, design)
     moved = [
         vm for vm in evaluate(design, instants).vms if vm.vm in replicated and vm.node in clusters.standby.node_ids
     ]

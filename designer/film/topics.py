@@ -247,7 +247,9 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
         topic = None if movement is None else _topic_in_move(step, movement, several=moving > 1)
         is_switch = step.time_us in switch_times and step.subject in pairs and _is_swap(step)
         topics.append(Topic.VOLUME_SWITCH if is_switch else topic or _topic(step, before, vms))
-    if timeline.start.replica is not None and not moving:
+    if not moving and any(
+        step.kind in {StepKind.FAILOVER_STARTED, StepKind.PLANNED_FAILOVER_STARTED} for step in steps
+    ):
         _join_failover(topics, steps)
     _join_bulk(topics, steps, vms, pairs)
 

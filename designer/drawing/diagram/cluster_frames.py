@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import msg, msg_n
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -16,25 +17,16 @@ from designer.drawing.symbols.pill import label, label_height
 from designer.drawing.symbols.site import RADIUS
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.site import Site, SiteRole
+from designer.model.site import Site
 from designer.planning.auto_layout import CLUSTER_HEAD, SITE_HEAD, SITE_PADDING
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.replica.clusters import clusters_of
 
 _MEMBERS = Style(11.5, role=Role.DIM)
 
 
-def site_caption(design: Design, site: Site) -> Message | None:
-    """Return what a site's header says in place of its nodes and votes; None to keep those."""
-    if design.is_stretched or site.role is SiteRole.THIRD:
-        return None
-    if design.replica is None:
-        return msg("single host") if is_single_host(design) else None
-    return msg_in("a site", "production") if site.role is SiteRole.PRIMARY else msg_in("a site", "standby")
-
-
 def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
-    if design.replica is None or not (clusters := clusters_of(design)).standby.nodes:
+    if not (clusters := clusters_of(design)).replicated or not clusters.standby.nodes:
         return Counter()
     homes, standby = {vm.id: vm.node for vm in clusters.failed_over.vms}, clusters.standby.node_ids
     moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}
@@ -43,8 +35,7 @@ def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
 
 def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
     """Return the frame round the nodes of a site's own cluster, with a head where there is room."""
-    nodes = design.nodes_in(site.id)
-    if design.replica is None or site.role is SiteRole.THIRD or not nodes[1:]:
+    if not (nodes := architecture_look(design).framed_nodes(site)):
         return None
     box = _around_nodes(nodes, placing).grown(SITE_PADDING / 2)
     top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, placing.sites[site.id].y + SITE_HEAD))
@@ -74,15 +65,9 @@ def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, let
         yield lettering.line(members, Point(cards.right, y), _MEMBERS, anchor="end")
 
 
-def hosts_on_own_disks(design: Design) -> tuple[Node, ...]:
-    """Return the single hosts that keep their VMs or replicas on disks of their own."""
-    clusters = each_cluster(design) if design.vms and not design.is_stretched and not design.pools else ()
-    return tuple(cluster.nodes[0] for cluster in clusters if is_single_host(cluster) and not cluster.arrays)
-
-
 def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
     """Yield a label below each host that uses its own disks."""
-    for host in hosts_on_own_disks(design):
+    for host in architecture_look(design).hosts_on_own_disks():
         card, half = placing.cards[host.id], label_height(lettering) / 2
         at = Point(card.centre.x, min(card.bottom + SITE_PADDING + half, placing.sites[host.site].bottom - half - 2))
         stem = Path(polyline((Point(at.x, card.bottom), at)), None, stroke_of(LinkKind.DRIVES, weight=lettering.weight))

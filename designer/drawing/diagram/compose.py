@@ -7,8 +7,9 @@ from functools import cached_property, lru_cache
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
-from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, replicas_off, site_caption
+from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, replicas_off
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.link_cache import wired
@@ -108,7 +109,7 @@ def compose(
     artist = _SceneBuilder(design, placing, condition, lettering, options, groups)
     wiring = wired(design, placing, condition, lettering, revealed=details_among(design, options.revealed))
     items = [*artist.sites(), *wiring.items, *artist.cards()]
-    items += (*disk_items(design, placing, lettering), *arrow_items(wiring))
+    items += (*disk_items(design, placing, lettering), *arrow_items(wiring, condition))
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:
@@ -154,7 +155,7 @@ class _SceneBuilder:
                 votes=self._votes_at(site, self.votes),
                 configured=self._votes_at(site, self.configured),
                 health=self._site_health(site),
-                caption=site_caption(self.design, site),
+                caption=architecture_look(self.design).site_caption(site),
             )
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)

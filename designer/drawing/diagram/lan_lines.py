@@ -7,8 +7,8 @@ from itertools import chain
 
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.links import BUS_RISE, LinkPainter, down_texts, link_hint
-from designer.drawing.diagram.replica_arrow import carrying_link
 from designer.drawing.graphics.geometry import (
     Point,
     Rect,
@@ -44,7 +44,7 @@ def wire_lan(wiring: LinkPainter) -> None:
     """Draw the routes between two sites as one line, unless they differ in what the picture has to show."""
     between: dict[frozenset[str], list[NetworkLink]] = {}
     for link in wiring.design.network_links:
-        if link is not carrying_link(wiring.design):
+        if link is not architecture_look(wiring.design).arrow_link():
             between.setdefault(frozenset((link.a, link.b)), []).append(link)
     for links in between.values():
         looks = {(link.id in wiring.revealed, wiring.is_down(link.id), wiring.waypoints(link.id)) for link in links}
@@ -63,7 +63,7 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
         wiring.router.take(crossing)
     else:
         crossing = wiring.router.route([(start, end)])
-    gates = () if wiring.design.replica else ((link.a, start), (link.b, end))
+    gates = [(site, start if site == link.a else end) for site in architecture_look(wiring.design).wired_sites(link)]
     inner = [piece for site, gate in gates for piece in _bus(wiring, site, gate)] if lane == 0 else []
     if lane and link.switches and start.side in LEVEL_SIDES:
         inner = [_to_bus(wiring, site, gate) for site, gate in gates if wiring.design.nodes_in(site)]

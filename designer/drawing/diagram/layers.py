@@ -5,7 +5,7 @@ from dataclasses import replace
 from enum import StrEnum
 
 from designer.base.texts import Message, msg, msg_in
-from designer.drawing.diagram.replica_arrow import carrying_link
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.model.array import Array, ConsistencyGroup, LunPair
 from designer.model.design import Design, Element
@@ -75,7 +75,7 @@ def elements_in_layers(design: Design, layers: Iterable[Layer]) -> frozenset[str
     wanted = frozenset(layers)
     if not wanted:
         return frozenset()
-    arrow = carrying_link(design)
+    arrow = architecture_look(design).arrow_link()
     layers_of = (
         (element, Layer.REPLICATION if element is arrow else layer_of(element)) for element in design.elements()
     )

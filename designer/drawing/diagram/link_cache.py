@@ -3,10 +3,10 @@
 Most edits change only a name or a value, and routing and label placement dominate the cost of a diagram.
 """
 
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.lan_lines import wire_lan
 from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.placement import Placing
-from designer.drawing.diagram.replica_arrow import carrying_link
 from designer.drawing.diagram.replication_lines import wire_replication
 from designer.drawing.diagram.san_lines import wire_sans
 from designer.drawing.diagram.storage_links import wire_storage
@@ -63,7 +63,7 @@ def wire(wiring: LinkPainter) -> None:
 
 def _link_states(condition: DisplayState) -> tuple[object, ...]:
     """Return the part of a condition that links show; most steps of a simulation change only VMs."""
-    return condition.health, condition.pairs, condition.progress, condition.replica
+    return condition.health, condition.pairs, condition.progress
 
 
 def _routing_inputs(design: Design) -> tuple[object, ...]:
@@ -75,7 +75,7 @@ def _routing_inputs(design: Design) -> tuple[object, ...]:
         design.san_links,
         design.network_links,
         design.networks,
-        carrying_link(design),
+        architecture_look(design).arrow_link(),
         carried_links(design),
         bool(design.switches),
         design.witness_paths,

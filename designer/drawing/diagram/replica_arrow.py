@@ -5,6 +5,7 @@ from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import exact_duration_text, microseconds, rate_text
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.links import LinkPainter, link_hint
 from designer.drawing.graphics.geometry import Point, Rect, around, distance, point_along, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role
@@ -12,6 +13,7 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_side, port, port_towards, through
+from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.design import Design
@@ -19,15 +21,9 @@ from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
 from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of
-from designer.replica.links import replica_links
 from designer.replica.sizing import replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
-
-
-def carrying_link(design: Design) -> NetworkLink | None:
-    """Return the link that is drawn as the arrow: the fastest, as in the sizing."""
-    return max(replica_links(design), key=lambda link: link.rate_mbit, default=None) if design.replica else None
 
 
 def interval_texts(design: Design) -> tuple[Message, Message]:
@@ -37,15 +33,15 @@ def interval_texts(design: Design) -> tuple[Message, Message]:
     return msg("every {time}", time=time), time
 
 
-def arrow_items(wiring: LinkPainter) -> Iterator[SceneItem]:
+def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneItem]:
     """Yield the line and its label: the product above, the interval or state on it, and the link below."""
-    design, lettering, state = wiring.design, wiring.lettering, wiring.condition.replica
-    if (link := carrying_link(design)) is None:
+    design, lettering, state = wiring.design, wiring.lettering, condition.replica
+    if (link := architecture_look(design).arrow_link()) is None:
         return
     points = _route(wiring, link)
     is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
     flows = state.is_flowing and not wiring.is_down(link.id, link.a, link.b)
-    stroke = wiring.stroke(LinkKind.REPLICATION, wiring.condition.health_of(link.id), replicating=flows)
+    stroke = wiring.stroke(LinkKind.REPLICATION, condition.health_of(link.id), replicating=flows)
     is_forward = (design.site(link.a).role is SiteRole.PRIMARY) != state.is_reversed
     marks = directed(points, stroke, forward=flows and is_forward, backward=flows and not is_forward)
     hint, curve = link_hint(link.name, link.rate_mbit, link.rtt_us), rounded_polyline(points, CORNER)

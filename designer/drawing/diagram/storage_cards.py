@@ -6,6 +6,7 @@ from functools import cached_property, lru_cache
 
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Rect
@@ -72,9 +73,8 @@ class StorageCards:
         health = self.condition.health_of(array.id)
         logs, data = [lun for lun in luns if lun.id in self._logs], [lun for lun in luns if lun.id not in self._logs]
         facts, volumes = arrays.array_facts(array, len(data), len(logs)), arrays.volumes_text(len(data), len(logs))
-        if data and not whole.is_stretched and all(lun.csv for lun in luns):
-            volumes = msg_n("{n} CSV", "{n} CSVs", len(data))
-            facts = arrays.with_model(array, volumes)
+        if data and all(lun.csv for lun in luns) and (csvs := architecture_look(whole).csvs_text(len(data))):
+            facts, volumes = arrays.with_model(array, csvs), csvs
         is_even = all(look_of(self.design, lun).is_two_way for lun in data)
         role = "" if is_even else role_label(self.design, array.id, self.condition)
         look = arrays.ArrayLook(array.name, facts, role, health, volumes)

@@ -7,7 +7,7 @@ from functools import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
-from designer.drawing.diagram.cluster_frames import site_caption
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Curve, Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
@@ -105,7 +105,7 @@ class Frame:
         is_lost = nodes and all(map(self.is_down, inside))
         health = Health.DOWN if is_lost else self.condition.health_of(site.id)
         look = sites.SiteLook(site.name, site.place, site.role, rect.width, rect.height, 0, 0, 0, health)
-        look = replace(look, caption=site_caption(self.design, site))
+        look = replace(look, caption=architecture_look(self.design).site_caption(site))
         marks, hint = sites.site_container(look, self.lettering), sites.title_text(site.name, site.place)
         return placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
 

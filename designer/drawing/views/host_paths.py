@@ -6,7 +6,7 @@ from functools import cached_property
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
-from designer.drawing.diagram.cluster_frames import hosts_on_own_disks
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
@@ -178,7 +178,7 @@ class HostPathPainter:
     def _hardware(self, node: Node) -> Message:
         if node.id in self.frame.design.pool_by_node:
             return msg("{n}\u00a0× {facts}", n=node.drives, facts=size_text(node.drive_gib))
-        if node in hosts_on_own_disks(self.frame.design):
+        if node in architecture_look(self.frame.design).hosts_on_own_disks():
             return msg("own disks")
         if self.frame.design.uses_iscsi:
             cables = [cable for switch in self._switches for cable in _own(switch.hosts, node.id)]

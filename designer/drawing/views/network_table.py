@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
-from typing import TypeVar
 
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Point, Rect, polyline
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -18,21 +18,24 @@ from designer.model.link import Network, Rdma
 from designer.planning.network.addresses import AddressPlan, address_plan
 from designer.planning.network.routing import (
     TRANSITS,
-    Router,
     carried_roles,
-    moves_at_failover,
     planned_networks,
-    router_of,
 )
 
 _ROW, _GAP = 21.0, 14.0
 _HEAD = Style(11, Face.SEMIBOLD, Role.FAINT)
 _PROPOSED = "*"
 _NONE = "–"
-_FIELDS = ("name", "vlan", "subnet", "mtu", "stretched", "roles")
-"""The field of a network that each column shows."""
+_HEADINGS: dict[str, Message | str] = {
+    "name": msg("Network"),
+    "vlan": "VLAN",
+    "subnet": msg("Subnet"),
+    "mtu": "MTU",
+    "stretched": msg("Between the sites"),
+    "roles": msg("Carries"),
+}
+"""The columns, by the field of a network that each shows."""
 
-_Cell = TypeVar("_Cell", bound=Message | str)
 _Cells = Sequence[Message | str]
 
 
@@ -41,9 +44,10 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
     design, lettering, plan = frame.design, frame.lettering, address_plan(frame.design)
     if not design.networks:
         return
-    head = _shown(design, (msg("Network"), "VLAN", msg("Subnet"), "MTU", msg("Between the sites"), msg("Carries")))
     networks = planned_networks(design)
-    rows = [_shown(design, _cells(design, network, plan)) for network in networks]
+    by_field = [_cells(design, network, plan) for network in networks]
+    fields, rows = list(by_field[0]), [list(cells.values()) for cells in by_field]
+    head = [_HEADINGS[path] for path in fields]
     needed = [
         max(lettering.width(title, _HEAD), *(lettering.width(cell, PLAIN) for cell in cells)) + _GAP
         for title, *cells in zip(head, *rows, strict=True)
@@ -56,17 +60,10 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
         marks = (line(polyline((Point(0, 0), Point(width, 0))), Role.LINE), *_row(lettering, cells, widths, PLAIN))
         element_id = network.id if network.id in design.by_id else ""
         item = placed(network.id, marks, rect, 0, element_id=element_id, hint=msg("{items}", items=tuple(cells)))
-        yield replace(item, spots=tuple(_spots(rect, widths, _shown(design, _FIELDS))))
+        yield replace(item, spots=tuple(_spots(rect, widths, fields)))
     if any(planned.is_proposed for planned in plan.subnets.values()):
         note = msg("{sign} Proposed, because no subnet is entered.", sign=_PROPOSED)
         yield placed("networks:note", _row(lettering, (note,), (width,), DIM), rect.moved(0, _ROW), 0, element_id="")
-
-
-def _shown(design: Design, columns: Sequence[_Cell]) -> list[_Cell]:
-    """Leave out the column about the other site where there is none."""
-    return [
-        cell for cell, path in zip(columns, _FIELDS, strict=True) if path != "stretched" or not design.is_single_site
-    ]
 
 
 def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterator[Spot]:
@@ -74,7 +71,7 @@ def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterato
         yield Spot(Rect(left, row.y, width, row.height), path)
 
 
-def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
+def _cells(design: Design, network: Network, plan: AddressPlan) -> dict[str, Message | str]:
     planned = dict.fromkeys(subnet for (owner, _), subnet in plan.subnets.items() if owner == network.id)
     subnets = ", ".join(f"{subnet.subnet}{_PROPOSED * subnet.is_proposed}" for subnet in planned)
     carried = msg("{items}", items=tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
@@ -82,21 +79,9 @@ def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
         carried = msg("Routed traffic")
     if network.rdma is not Rdma.NONE:
         carried = msg("{name} · {facts}", name=carried, facts=name_of_choice(network.rdma))
-    is_routed = network.is_routed and not (design.replica and router_of(design, network) is Router.NONE)
-    apart = msg_in("a network", "routed") if is_routed else msg_in("a network", "not connected")
-    if network.is_routed and router_of(design, network) is Router.SWITCHES:
-        apart = msg("routed by switches")
-    if moves_at_failover(design, network):
-        apart = msg_in("a network", "moved at failover")
-    reach = msg_in("a network", "stretched") if network.stretched else apart
-    return (
-        network.name,
-        str(network.vlan or _NONE),
-        subnets or network.subnet or _NONE,
-        str(network.mtu),
-        "WAN" if design.replica and network.id in TRANSITS else reach,
-        carried,
-    )
+    cells = (network.name, str(network.vlan or _NONE), subnets or network.subnet or _NONE, str(network.mtu))
+    reach = architecture_look(design).reach_text(network)
+    return {path: cell for path, cell in zip(_HEADINGS, (*cells, reach, carried), strict=True) if cell is not None}
 
 
 def _fitted(needed: Sequence[float], room: float) -> list[float]:

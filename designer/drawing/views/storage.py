@@ -8,8 +8,9 @@ from itertools import zip_longest
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import sites_of_pool
-from designer.drawing.diagram.replica_arrow import carrying_link, interval_texts
+from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Point, Rect, point_along, polyline, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -205,7 +206,7 @@ class _StorageView:
     def _tile(self, volumes: VolumeSet, shelf: _Shelf, rect: Rect) -> SceneItem:
         lettering, store_id = self.frame.lettering, shelf.store.id
         box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
-        if not volumes.look.is_protected and self.frame.design.is_stretched:
+        if volumes.lacks_second_copy:
             role, face = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
         elif volumes.is_written_at(store_id):
             role, face = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
@@ -246,8 +247,8 @@ class _StorageView:
 
     def _replica_arrow(self) -> Iterator[SceneItem]:
         """Yield Hyper-V Replica at the level of the nodes, because the hosts replicate and the arrays do not."""
-        design, lettering, link = self.frame.design, self.frame.lettering, carrying_link(self.frame.design)
-        if link is None:
+        design, lettering = self.frame.design, self.frame.lettering
+        if (link := architecture_look(design).arrow_link()) is None:
             return
         left, right, *_ = self._boxes.values()
         points, room = (Point(left.right, _REPLICA_Y), Point(right.x, _REPLICA_Y)), self._gap - 10

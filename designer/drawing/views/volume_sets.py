@@ -50,6 +50,11 @@ class VolumeSet:
     def pair(self) -> PairLook:
         return self.frame.condition.pair_of(self.first)
 
+    @property
+    def lacks_second_copy(self) -> bool:
+        """Whether the volume is at one site only, although its cluster is at two."""
+        return self.frame.design.is_stretched and not self.look.is_protected
+
     def is_written_at(self, store_id: str) -> bool:
         return self.first.r2 is None or store_id in self.look.written_at(self.pair)
 
@@ -61,7 +66,7 @@ class VolumeSet:
         if self.look.has_equal_copies:
             return msg_in("role of a volume", "Active")
         if self.first.r2 is None:
-            return msg_in("role of a volume", "Not replicated") if design.is_stretched else ""
+            return msg_in("role of a volume", "Not replicated") if self.lacks_second_copy else ""
         words = words_of(design, self.first)
         return words.source if self.look.leading_store(self.pair) == store_id else words.target
 

@@ -24,6 +24,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
+from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.isolation import (
     explain_isolated_pause,
     explain_isolation,
@@ -31,7 +32,6 @@ from designer.engine.narration.isolation import (
     explain_quarantine,
     explain_quarantine_end,
     explain_resumption,
-    explain_unmonitored,
 )
 from designer.resilience.cluster.isolation import isolation_us, most_quarantined, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
@@ -136,13 +136,8 @@ def isolate(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     node = procedure.subject
     condition = context.state.node(node).condition
     if condition is not NodeCondition.ISOLATED:
-        context.record_stage(
-            explain_unmonitored(
-                context.plan.name(node), stage.duration_us, is_stretched=context.plan.design.is_stretched
-            ),
-            stage,
-            subject=node,
-        )
+        narration = narrator_for(context.plan.design).unmonitored(context.plan.name(node), stage.duration_us)
+        context.record_stage(narration, stage, subject=node)
         return
     narration = explain_isolation(context.plan.name(node), stage.duration_us)
     context.record_stage(narration, stage, subject=node, before="up", after="isolated")

@@ -35,12 +35,11 @@ from designer.engine.kernel.state import (
     Stage,
     Waiting,
 )
+from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.quorum import (
     explain_arbitration,
     explain_forced_quorum,
     explain_forced_quorum_refusal,
-    explain_intervention_on_site,
-    explain_manual_intervention,
     explain_manual_start,
     explain_missed_heartbeats,
     explain_prevent_quorum,
@@ -218,9 +217,7 @@ def _backdate_outages(context: EventContext, regrouping: Procedure, members: tup
 def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
     if count.standings and not any(reach_in(context.plan.design, context.down).worth_forcing.values()):
         return explain_wait_for_switch()
-    if context.plan.design.is_single_site:
-        return explain_intervention_on_site(has_nodes=bool(count.standings))
-    return explain_manual_intervention()
+    return narrator_for(context.plan.design).lost_quorum(has_nodes=bool(count.standings))
 
 
 def _keep_off(context: EventContext) -> None:

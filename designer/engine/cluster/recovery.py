@@ -25,6 +25,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
+from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.waiting import (
     STAYS_OFF,
     explain_decision,
@@ -35,7 +36,6 @@ from designer.engine.narration.waiting import (
     explain_restart_in_place,
     explain_resync_wait,
     explain_storage_claim,
-    explain_unreachable_disk,
 )
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
 from designer.model.era import facts
@@ -279,8 +279,8 @@ def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting)
     plan = context.plan
     if reason is Waiting.STORAGE and not vm.luns:
         return explain_local_disks(vm.name, plan.name(vm.node))
-    if reason is Waiting.STORAGE and plan.design.is_single_site and not plan.design.pools:
-        return explain_unreachable_disk(vm.name)
+    if reason is Waiting.STORAGE and not plan.design.pools and (words := narrator_for(plan.design).lost_array(vm.name)):
+        return words
     if reason not in {Waiting.STORAGE, *map(Waiting, Misfit)} or vm.id not in plan.bonds.of:
         return None
     claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.living)

@@ -24,7 +24,6 @@ from designer.resilience.cluster.fault_syntax import (
     Instant,
     LossKind,
     parse_target,
-    replica_needed,
 )
 
 _MANUAL_REPAIRS = ONLY_REPAIRS | {LossKind.PAIR}
@@ -64,15 +63,12 @@ class Schedule:
         if movement.kind is MovementKind.FAILBACK:
             self._failback = RequestMovement(movement)
             return
-        if movement.kind is MovementKind.PLANNED_FAILOVER:
-            if plan.design.replica is None:
-                raise replica_needed(plan.design)
-        elif movement.kind is MovementKind.DRAIN:
+        if movement.kind is MovementKind.DRAIN:
             plan.design.node(movement.node or "")
         elif movement.kind is MovementKind.MOVE_VOLUME:
             plan.design.lun(movement.lun or "")
             plan.design.node(movement.to or "")
-        else:
+        elif movement.kind is not MovementKind.PLANNED_FAILOVER:
             plan.design.vm(movement.vm or "")
             plan.design.node(movement.to or "")
         agenda.enter(0, Priority.WORKLOAD, RequestMovement(movement))

@@ -40,18 +40,3 @@ def explain_delayed_failback(vm: str, node: str) -> Narration:
         "docs/model/storage.md, docs/model/failover.md; S21",
         StepKind.FAILBACK_DEFERRED,
     )
-
-
-def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool, is_stretched: bool = True) -> Narration:
-    why = msg("Automatic failback is disabled, so an administrator starts it when replication has caught up.")
-    if not is_stretched:
-        why = msg("Automatic failback is disabled, so an administrator starts it.")
-    if skips_window:
-        why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
-    return Narration(
-        msg("Failback: {vms}", vms=vms),
-        why,
-        msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
-        "docs/model/failover.md, docs/model/storage.md; S6, S21",
-        StepKind.FAILBACK_REQUESTED,
-    )

@@ -21,22 +21,6 @@ def explain_isolation(node: str, time_us: int) -> Narration:
     )
 
 
-def explain_unmonitored(node: str, time_us: int, *, is_stretched: bool = True) -> Narration:
-    time = seconds_text(time_us / US_PER_S, 0)
-    return Narration(
-        msg("The cluster waits {time} for {node}; its VMs are Unmonitored", node=node, time=time),
-        msg(
-            "From Windows Server 2016 on, the survivors wait for ResiliencyDefaultPeriod before they fail over: they "
-            "cannot tell a dead node from an isolated one."
-        ),
-        msg("With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters.")
-        if is_stretched
-        else msg("With a period of 0 the VMs would restart at once."),
-        "S7, S56",
-        StepKind.NODE_AWAITED,
-    )
-
-
 def explain_isolated_pause(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),

@@ -38,7 +38,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.narration.failback import explain_manual_failback
+from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.group import explain_stop
 from designer.engine.narration.movement import (
     explain_all_home,
@@ -341,11 +341,8 @@ def _failback(context: EventContext) -> None:
     for procedure in waiting:
         context.drop(procedure)
     if away:
-        narration = explain_manual_failback(
-            tuple(map(context.plan.name, away)),
-            skips_window=bool(waiting),
-            is_stretched=context.plan.design.is_stretched,
-        )
+        names = tuple(map(context.plan.name, away))
+        narration = narrator_for(context.plan.design).manual_failback(names, skips_window=bool(waiting))
     else:
         narration = explain_all_home()
     context.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")

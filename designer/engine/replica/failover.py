@@ -43,6 +43,7 @@ class ReplicaFailovers:
         self._run, self._protection = run, protection
         self._site = run.clusters.standby.sites[0].name
         self._queued: set[str] = set()
+        self._old_copies: list[str] = []
         self._is_need_told = self._is_return_told = False
 
     def follow(self) -> None:
@@ -59,10 +60,10 @@ class ReplicaFailovers:
     def keep_old_copies_off(self) -> None:
         """After a repair: tell that the primary could run the failed-over VMs again, and must not."""
         run, primary = self._run, self._run.primary
-        old = (primary.vm(vm_id) for vm_id, _ in run.replica.lost)
+        old = map(primary.vm, self._old_copies)
         if not self._is_return_told and any(has_storage(primary.plan, primary.state, vm.id, vm.node) for vm in old):
             self._is_return_told = True
-            run.tell(narration.explain_old_copies(len(run.replica.lost)), Phase.RESTART)
+            run.tell(narration.explain_old_copies(len(self._old_copies)), Phase.RESTART)
 
     def unplanned(self) -> Story:
         """Start the replicas of the VMs that are down."""
@@ -87,9 +88,9 @@ class ReplicaFailovers:
                     _hold_off(context, start.vm)
                     run.begin(self._fail_over(start, start.reachable_us - start.booted_us), start.failed_over_us)
         if lost:
-            run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost.items()))
-            self._protection.hand_over(lost, ReplicaStatus.FAILED_OVER)
-            run.tell(narration.explain_failover(len(lost), self._site, run.replica.most_lost_us), Phase.MANUAL)
+            self._old_copies += lost
+            most_lost_us = self._protection.write_off(lost)
+            run.tell(narration.explain_failover(len(lost), self._site, most_lost_us), Phase.MANUAL)
         self._tell_misfits(starts, Phase.MANUAL)
 
     def planned(self) -> None:

@@ -90,6 +90,13 @@ class Protection:
             self._broken.add(vm.id)
         self._spared.discard(vm.id)
 
+    def write_off(self, lost_us: dict[str, int | None]) -> int | None:
+        """Record what the VMs of an unplanned failover lose, and return the most that any has lost so far."""
+        run = self._run
+        run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost_us.items()))
+        self.hand_over(lost_us, ReplicaStatus.FAILED_OVER)
+        return run.replica.most_lost_us
+
     def hand_over(self, vm_ids: Collection[str], status: ReplicaStatus) -> None:
         """Stop following VMs that go to the standby."""
         replica = self._run.replica

@@ -277,16 +277,15 @@ def explore_task(task: Task, *, merging: bool = True) -> Findings:
 
 
 def _movements(design: Design) -> Iterator[Movement]:
-    """Yield the movements to the first node of another site or, at a single site, to the next node.
+    """Yield the movements to the first node of another site or, if there is none, to the next node.
 
     They are a live migration of the first VM, or a move of another role, and a move of its CSV if the direction of
     replication follows the volume's owner.
     """
     for vm in design.vms[:1]:
         site = design.node(vm.node).site
-        others = [
-            node.id for node in design.nodes if node.site != site or (design.is_single_site and node.id != vm.node)
-        ]
+        far = [node.id for node in design.nodes if node.site != site]
+        others = far or [node.id for node in design.nodes if node.id != vm.node]
         if others and design.group_of(vm.id) is not None:
             yield Movement(kind=MovementKind.LIVE if vm.is_vm else MovementKind.MOVE, vm=vm.id, to=others[0])
             volumes = (lun for lun in map(design.lun, vm.luns) if kind_of(design, lun).stays_behind(lun))

@@ -1,0 +1,70 @@
+"""The step explanations that depend on whether a cluster spans sites."""
+
+from designer.base.texts import msg
+from designer.base.units import US_PER_S, seconds_text
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.quorum import explain_intervention_on_site, explain_manual_intervention
+from designer.engine.narration.waiting import explain_unreachable_disk
+from designer.model.architecture import Architecture
+from designer.model.design import Design
+
+
+class ClusterNarrator:
+    """Words the steps of a cluster at one site."""
+
+    _without_period = msg("With a period of 0 the VMs would restart at once.")
+    _failback_reason = msg("Automatic failback is disabled, so an administrator starts it.")
+
+    def unmonitored(self, node: str, time_us: int) -> Narration:
+        time = seconds_text(time_us / US_PER_S, 0)
+        return Narration(
+            msg("The cluster waits {time} for {node}; its VMs are Unmonitored", node=node, time=time),
+            msg(
+                "From Windows Server 2016 on, the survivors wait for ResiliencyDefaultPeriod before they fail over: "
+                "they cannot tell a dead node from an isolated one."
+            ),
+            self._without_period,
+            "S7, S56",
+            StepKind.NODE_AWAITED,
+        )
+
+    def manual_failback(self, vms: tuple[str, ...], *, skips_window: bool) -> Narration:
+        at_once = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
+        return Narration(
+            msg("Failback: {vms}", vms=vms),
+            at_once if skips_window else self._failback_reason,
+            msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
+            "docs/model/failover.md, docs/model/storage.md; S6, S21",
+            StepKind.FAILBACK_REQUESTED,
+        )
+
+    def lost_quorum(self, *, has_nodes: bool) -> Narration:
+        return explain_intervention_on_site(has_nodes=has_nodes)
+
+    def lost_array(self, vm: str) -> Narration | None:
+        """Explain why the VM stays off; None leaves that to the storage failover's decision."""
+        return explain_unreachable_disk(vm)
+
+
+class _Stretched(ClusterNarrator):
+    _without_period = msg(
+        "With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters."
+    )
+    _failback_reason = msg(
+        "Automatic failback is disabled, so an administrator starts it when replication has caught up."
+    )
+
+    def lost_quorum(self, *, has_nodes: bool) -> Narration:  # noqa: ARG002 - shared signature
+        return explain_manual_intervention()
+
+    def lost_array(self, vm: str) -> None:  # noqa: ARG002 - shared signature
+        return None
+
+
+_NARRATORS = {Architecture.ONE_SITE: ClusterNarrator(), Architecture.STRETCHED: _Stretched()}
+
+
+def narrator_for(cluster: Design) -> ClusterNarrator:
+    """Return the narrator of one cluster. Each of two clusters runs as a design with one site."""
+    return _NARRATORS[cluster.architecture]
