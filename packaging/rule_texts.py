@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import cache
 from types import ModuleType
 
+from designer.analysis import by_architecture
 from designer.analysis.rule import Rule
 
 _TEXT_ARGUMENT = {"msg": 0, "msg_n": 1, "msg_in": 1}
@@ -87,12 +88,22 @@ def _sentences(node: ast.AST, scope: _Scope, seen: set[ast.AST]) -> Iterator[str
                 yield from _sentences(word.value, scope, seen)
     elif (other := _lookup(node, scope[0])) is not None:
         yield from _sentences(other[1], other, seen)
+    elif isinstance(node, ast.Attribute) and ast.unparse(node.value) in {"analysis", "analysis_of(design)"}:
+        for member in _members(node.attr):
+            yield from _sentences(member, (by_architecture, member), seen)
     elif isinstance(node, ast.Name):
         for value in _assigned(node.id, scope[1]):
             yield from _sentences(value, scope, seen)
     else:
         for child in ast.iter_child_nodes(node):
             yield from _sentences(child, scope, seen)
+
+
+def _members(name: str) -> Iterator[ast.AST]:
+    """Yield each architecture's method or attribute of this name."""
+    tree = ast.parse(inspect.getsource(by_architecture))
+    yield from (node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef) and node.name == name)
+    yield from _assigned(name, tree)
 
 
 def _assigned(name: str, function: ast.AST) -> Iterator[ast.AST]:

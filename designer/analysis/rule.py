@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Finding, Severity
 from designer.base.record import record
 from designer.base.texts import Message
@@ -47,7 +48,7 @@ Check = Callable[[Design], Iterable[Observation]]
 
 @record
 class Rule:
-    """A design rule. ``check`` accepts any valid design, however incomplete, and never raises.
+    """A design rule. ``check`` accepts any design that the rule applies to, however incomplete, and never raises.
 
     ``eras`` are the Windows versions that the rule applies to; it is skipped if no node runs one of them. ``heeds``
     lists the :data:`FIGURES` that ``check`` reads; edits to the others do not change its result. ``judges_names`` is
@@ -70,7 +71,7 @@ class Rule:
         """Run the check, without applying waivers."""
         if self.eras is not EVERY_ERA and not any(node.os in self.eras for node in design.nodes):
             return
-        for observation in self.check(design):
+        for observation in self.check(design) if analysis_of(design).applies(self.id) else ():
             yield Finding(
                 rule=self.id,
                 severity=observation.severity or self.severity,

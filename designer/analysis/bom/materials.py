@@ -5,6 +5,7 @@ from collections.abc import Callable, Hashable, Iterable
 from math import ceil
 from typing import Generic, TypeVar
 
+from designer.analysis.by_architecture import analysis_of
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.array import Array
@@ -18,7 +19,7 @@ from designer.model.switch import Switch
 from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.replica.clusters import each_cluster
 from designer.replica.sizing import LOG_LIMIT_PERCENT, disks_gib, history_share, replicated_vms
 from designer.topology.carriers import carriers_of
 
@@ -150,13 +151,13 @@ def own_disks_gib(design: Design) -> dict[str, int]:
 
     At the primary, that includes the replication logs at their limit.
     """
-    if design.is_stretched or all(len(design.nodes_in(node.site)) > 1 for node in design.nodes):
+    if not (hosts := tuple(analysis_of(design).single_hosts())):
         return {}
     disks, sizes_gib = disks_gib(design), {}
     history = {vm.id: history_share(design, vm) for vm in design.vms}
     logs = {vm.id: LOG_LIMIT_PERCENT / 100 for vm in replicated_vms(design)}
-    for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
-        local = (vm for vm in host.vms if not vm.luns) if is_single_host(host) else ()
+    for host in hosts:
+        local = (vm for vm in host.vms if not vm.luns)
         used = sum(
             disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0)) for vm in local
         )

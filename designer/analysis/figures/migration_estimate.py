@@ -11,6 +11,7 @@ from designer.base.units import US_PER_MS, seconds
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.host_fit import incompatibility
@@ -148,11 +149,10 @@ def moves_of(design: Design) -> Moves:
 
 def _route(design: Design, vm: VirtualMachine, *, crosses: bool, any_cpu: bool = False) -> _Route | None:
     """Find the route to the first reachable possible owner with a compatible CPU, at another site or the same."""
-    if crosses and design.replica is not None:
-        return None
     group, source = design.group_of(vm.id), design.node(vm.node)
+    members = next(cluster.node_ids for cluster in each_cluster(design) if source.id in cluster.node_ids)
     for target in owners(design, group) if group is not None and vm.luns and vm.is_vm else ():
-        is_wanted = target.id != source.id and (target.site != source.site) is crosses
+        is_wanted = target.id in members and target.id != source.id and (target.site != source.site) is crosses
         is_wanted = is_wanted and not incompatibility(design, target, vm)
         is_wanted = is_wanted and (any_cpu or cpu_obstacle(source, target) is None)
         way = path_between(design, Down(), vm, ends=(source, target)) if is_wanted else None

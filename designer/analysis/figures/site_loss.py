@@ -5,17 +5,16 @@ from designer.analysis.lookups import ids
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import Share, share_out
 
 
 def lost_site(design: Design, node: Node) -> str | None:
-    """Return the opposite site (primary or secondary), whose VMs the node would host; None if it has no nodes."""
+    """Return the opposite site whose VMs the node would host; None if the production cluster has no nodes there."""
     home = design.site(node.site).role
-    if design.replica is not None and home is not SiteRole.SECONDARY:
-        return None  # nothing fails over from the standby
     other = SiteRole.SECONDARY if home is SiteRole.PRIMARY else SiteRole.PRIMARY
     site = design.site_with_role(other)
-    return None if site is None or not design.nodes_in(site.id) else site.id
+    return None if site is None or not each_cluster(design)[0].nodes_in(site.id) else site.id
 
 
 def carried_after_loss(design: Design, node: Node, lost: str) -> tuple[tuple[Share, ...], tuple[str, ...]]:

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule, eras_before
@@ -27,9 +28,7 @@ def no_switches(design: Design) -> Iterator[Observation]:
         yield Observation(
             (),
             msg("The design has no switches, so it has no cable schedule and switch failures are not evaluated."),
-            msg("Choose a network layout to add switches, ports, VLANs and a second route.")
-            if design.is_stretched
-            else msg("Choose a network layout to add switches, ports and VLANs."),
+            analysis_of(design).switches_remedy,
         )
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import combinations
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import groups_with_vm, ids, is_stretched, owner_sites, owners
+from designer.analysis.lookups import groups_with_vm, ids, owner_sites, owners
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
@@ -61,8 +61,6 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
 
 def no_peer_owner(design: Design) -> Iterator[Observation]:
     """CL10: a group whose possible owners are all at one site cannot leave it."""
-    if not is_stretched(design):
-        return
     held = [group for group in design.groups if not _crosses(design, group)]
     if held:
         yield Observation(

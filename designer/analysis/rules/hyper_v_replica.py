@@ -42,15 +42,15 @@ _ONLY_INTERVAL_2012_S = 300
 _CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
 
 
-def _with_replica(check: Callable[[Design, Clusters], Iterator[Observation]]) -> Check:
+def _with_clusters(check: Callable[[Design, Clusters], Iterator[Observation]]) -> Check:
     @wraps(check)
     def checked(design: Design) -> Iterator[Observation]:
-        return iter(()) if design.replica is None else check(design, clusters_of(design))
+        return check(design, clusters_of(design))
 
     return checked
 
 
-@_with_replica
+@_with_clusters
 def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR01: replication needs a node at each site, and the management network between them."""
     ends = (clusters.primary.node_ids, clusters.standby.node_ids)
@@ -70,7 +70,7 @@ def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
         )
 
 
-@_with_replica
+@_with_clusters
 def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR02: if the VMs change more than the link can send, the backlog and the RPO grow without bound."""
     load = replica_load(design)
@@ -87,7 +87,7 @@ def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation
         )
 
 
-@_with_replica
+@_with_clusters
 def link_below_need(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR03: the link should carry the peak change rate after growth. Both are the program's assumptions."""
     load = replica_load(design)
@@ -108,7 +108,7 @@ def _more_bandwidth(needed_mbit: int) -> Message:
     return msg("Provide {needed}, replicate fewer VMs, or enter a measured change rate.", needed=rate_text(needed_mbit))
 
 
-@_with_replica
+@_with_clusters
 def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR04: all replicas must start at the standby site, beside its own VMs. It need not survive a node as well."""
     site, nodes = design.site_with_role(SiteRole.PRIMARY), clusters.standby.nodes
@@ -127,7 +127,7 @@ def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observa
         )
 
 
-@_with_replica
+@_with_clusters
 def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR05: a standby cluster needs storage that all its nodes reach, with space for the replicas and their history.
 
@@ -158,7 +158,7 @@ def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observ
             )
 
 
-@_with_replica
+@_with_clusters
 def little_log_space(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR06: the logs lie beside the VMs' disks and grow while the link is down. A volume should hold those of a day."""
     if short := tuple(key for key, time_s in seconds_until_full(design).items() if time_s < DAY_S):
@@ -172,7 +172,7 @@ def little_log_space(design: Design, _clusters: Clusters) -> Iterator[Observatio
         )
 
 
-@_with_replica
+@_with_clusters
 def without_replica(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR07: what has no replica must be restored from backup after a site loss. Only VMs can have one."""
     production = production_vms(design)
@@ -195,7 +195,7 @@ def without_replica(design: Design, _clusters: Clusters) -> Iterator[Observation
         )
 
 
-@_with_replica
+@_with_clusters
 def disks_at_other_site(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR08: the two clusters share no storage."""
     if vms := ids(vm for vm in design.vms if vm.luns and _own_luns(clusters, vm.node, vm.id) != vm.luns):
@@ -215,7 +215,7 @@ def _own_luns(clusters: Clusters, node_id: str, vm_id: str) -> tuple[str, ...]:
     return clusters.cluster_of(node_id).vm(vm_id).luns
 
 
-@_with_replica
+@_with_clusters
 def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR09: Hyper-V Replica exists from Windows Server 2012 on; other intervals and a day of history need 2012 R2."""
     if old := [node for node in design.nodes if node.os in eras_before(Era.W2012)]:
@@ -246,7 +246,7 @@ def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]
         )
 
 
-@_with_replica
+@_with_clusters
 def stretched_leftovers(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR10: storage replication, a mediator, host paths to the other site and Cluster Enabler change no result."""
     mirrored = (lun for lun in design.luns if lun.r2 is not None)
@@ -264,7 +264,7 @@ def stretched_leftovers(design: Design, _clusters: Clusters) -> Iterator[Observa
         )
 
 
-@_with_replica
+@_with_clusters
 def rights_with_running_vms(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR11: disaster-recovery rights are understood to cover only hosts that run no VMs of their own."""
     if clusters.settings.has_recovery_rights and (vms := clusters.standby.vms):
@@ -281,7 +281,7 @@ def rights_with_running_vms(design: Design, clusters: Clusters) -> Iterator[Obse
         )
 
 
-@_with_replica
+@_with_clusters
 def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR12: an unplanned failover loses one interval, the time to send its log, and any backlog."""
     target, load = design.cluster.recovery_targets(FailureCase.SITE).rpo_s, replica_load(design)
@@ -297,7 +297,7 @@ def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
         )
 
 
-@_with_replica
+@_with_clusters
 def unencrypted(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR13: with Kerberos, replication runs over HTTP; certificates use HTTPS."""
     links = ids(replica_links(design))
@@ -309,7 +309,7 @@ def unencrypted(design: Design, clusters: Clusters) -> Iterator[Observation]:
         )
 
 
-@_with_replica
+@_with_clusters
 def no_standby_controller(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR14: a failover needs logons and DNS before the replicas run."""
     controllers = ids(vm for vm in design.vms if vm.service_role in _CONTROLLERS)
@@ -322,7 +322,7 @@ def no_standby_controller(design: Design, clusters: Clusters) -> Iterator[Observ
         )
 
 
-@_with_replica
+@_with_clusters
 def slow_host_ports(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR15: a host sends or receives the changes of its own VMs or replicas through its management adapter."""
     network, replicated, needs = management_network(design), set(ids(clusters.replicated)), {}
@@ -345,7 +345,7 @@ def slow_host_ports(design: Design, clusters: Clusters) -> Iterator[Observation]
         )
 
 
-@_with_replica
+@_with_clusters
 def unused_replication_network(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR16: replication goes to the name of the host or the broker, which is on the management network."""
     if unused := ids(network for network in design.networks if carried_roles(design, network) != network.roles):
@@ -360,7 +360,7 @@ def unused_replication_network(design: Design, _clusters: Clusters) -> Iterator[
         )
 
 
-@_with_replica
+@_with_clusters
 def port_closed(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR17: a firewall between the sites must allow TCP 80 for Kerberos, or TCP 443 for certificates."""
     for link in replica_links(design) if clusters.replicated else ():

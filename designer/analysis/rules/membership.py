@@ -2,17 +2,16 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ids, site_pairs
+from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import VOTES, Observation, Rule
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import msg, sentences
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.votes import initial_quorum, is_witness_unreachable
-from designer.resilience.evaluation.name_lists import named, nodes_text
+from designer.resilience.evaluation.name_lists import nodes_text
 from designer.resilience.evaluation.vote_texts import quorum_text
-from designer.topology.down import Down
-from designer.topology.links import connected_sites
 
 
 def unreachable_witness(design: Design) -> Iterator[Observation]:
@@ -27,9 +26,7 @@ def unreachable_witness(design: Design) -> Iterator[Observation]:
             ),
             msg("Put the witness disk on an array that the nodes have paths to.")
             if witness.kind is WitnessKind.DISK
-            else msg("Give each site its own path to the witness.")
-            if design.is_stretched
-            else msg("Give the cluster a path to the witness."),
+            else analysis_of(design).witness_path_remedy,
         )
 
 
@@ -59,19 +56,10 @@ def cluster_cannot_form(design: Design) -> Iterator[Observation]:
             else None,
             None if quorum.winners else sentences(msg("The cluster cannot start."), quorum_text(design, quorum)),
         ),
-        _how_to_connect(design)
+        analysis_of(design).partition_remedy()
         if apart
         else msg("Make the witness reachable, or change the votes or the quorum model."),
     )
-
-
-def _how_to_connect(design: Design) -> Message:
-    if not design.is_stretched:
-        return msg("Give every node an adapter in the same cluster network.")
-    for sites in map(ids, site_pairs(design)):
-        if not connected_sites(design, Down(), *sites):
-            return msg("Draw a LAN link between {sites}.", sites=named(design, sites))
-    return msg("Give every node an adapter in a cluster network, and let the inter-site LAN carry that network.")
 
 
 RULES: tuple[Rule, ...] = (

@@ -6,6 +6,7 @@ The network and DNS rules of this family (MG04, MG07 to MG09) are in :mod:`desig
 from collections.abc import Iterator
 from itertools import combinations, combinations_with_replacement
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.figures.migration_estimate import migration_mbit, moves_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, swaps_roles
@@ -109,12 +110,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
                 "There is no common live migration network between {nodes}. Running VMs cannot be migrated.",
                 nodes=named(design, concerned),
             ),
-            msg(
-                "Provide a live migration network of at least {needed} on these nodes and on the inter-site link.",
-                needed=needed,
-            )
-            if design.is_stretched
-            else msg("Provide a live migration network of at least {needed} on these nodes.", needed=needed),
+            analysis_of(design).migration_remedy(needed),
         )
 
 

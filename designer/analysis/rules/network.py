@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ip_between, is_stretched, networks_with, oldest_era, site_pairs
+from designer.analysis.lookups import cluster_sites, ip_between, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
@@ -138,9 +138,7 @@ def _port_text(use: PortUse) -> Message:
 
 
 def _routed_networks(design: Design, role: NetworkRole) -> tuple[str, ...]:
-    """Return the networks of this role with a separate subnet per site; none for a single-site cluster."""
-    if not is_stretched(design):
-        return ()
+    """Return the networks of this role with a separate subnet per site."""
     return tuple(network.id for network in design.networks if role in network.roles and not network.stretched)
 
 

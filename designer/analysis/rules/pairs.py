@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.bom.materials import needed_gib
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
@@ -70,9 +71,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
                 len(bare_vms),
                 vms=named(design, ids(bare_vms)),
             ),
-            msg("Give every VM of the cluster a LUN that is replicated to the other site.")
-            if design.is_stretched
-            else msg("Give every VM of the cluster a LUN."),
+            analysis_of(design).vm_lun_remedy,
         )
     held = {lun.id: kind_of(design, lun).sites_with_copy(design, lun) for lun in design.luns}
     for group, vm in groups_with_vm(design):

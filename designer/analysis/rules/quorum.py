@@ -6,7 +6,7 @@ Votes are counted by :mod:`designer.resilience.cluster.votes`.
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ids, is_stretched, main_sites
+from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
 from designer.base.record import record
@@ -82,7 +82,7 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
 def witness_at_a_site(design: Design) -> Iterator[Observation]:
     """QU02: a witness at a cluster site fails with that site, which matters if the other nodes lack a majority."""
     site = _witness_site(design) if witness_mirror(design) is None else _site_that_takes_the_mirror(design)
-    if site is None or not _failover_wanted(design) or not witness_vote_configured(design) or not is_stretched(design):
+    if site is None or not _failover_wanted(design) or not witness_vote_configured(design):
         return
     if site not in {cluster_site.id for cluster_site in cluster_sites(design)} or design.witness is None:
         return
@@ -238,7 +238,7 @@ def equal_votes_proposed(design: Design) -> Iterator[Observation]:
 def disk_witness_across_sites(design: Design) -> Iterator[Observation]:
     """QU06: a disk witness must be writable from every site, which only an active-active volume is."""
     witness = _voting_witness(design, WitnessKind.DISK)
-    if witness is not None and is_stretched(design) and witness_mirror(design) is None:
+    if witness is not None and witness_mirror(design) is None:
         yield Observation(
             (witness.id,),
             msg(
@@ -311,7 +311,7 @@ def poor_witness_connectivity(design: Design) -> Iterator[Observation]:
             msg("Move the witness closer, or use a lower-latency link."),
         )
     bare = [site for site in cluster_sites(design) if not _reaches(design, site, witness)]
-    if bare and is_stretched(design) and not is_witness_unreachable(design):
+    if bare and not is_witness_unreachable(design):
         yield Observation(
             (witness.id, *ids(bare)),
             msg(

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
@@ -96,9 +97,7 @@ def missing_disks(design: Design) -> Iterator[Observation]:
                 "No LUN is assigned to {roles}. A file server or SQL Server instance keeps its data on cluster disks.",
                 roles=named(design, lacking),
             ),
-            msg("Assign a replicated LUN to each of these roles.")
-            if design.is_stretched
-            else msg("Assign a LUN to each of these roles."),
+            analysis_of(design).role_lun_remedy,
         )
 
 

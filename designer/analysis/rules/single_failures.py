@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import cache
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.design_cache import same_except
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
@@ -24,15 +25,17 @@ from designer.analysis.rules import (
     products,
     quorum,
 )
-from designer.analysis.rules.site_losses import missed_recovery, unsurvivable
 from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.node import Node
+from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing
+from designer.model.site import Site
 from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict, affected
@@ -87,8 +90,8 @@ def outage_after_node_failure(design: Design) -> Iterator[Observation]:
     """
     failures = (failure for failure in _failures(design) if isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.ERROR)
-    nodes = (element for element in unsurvivable(design) if isinstance(element, Node))
-    yield from missed_recovery(design, nodes, Severity.WARNING if is_unstretched(design) else Severity.ERROR)
+    nodes = (element for element in analysis_of(design).unsurvivable() if isinstance(element, Node))
+    yield from _missed_recovery(design, nodes, Severity.WARNING if is_unstretched(design) else Severity.ERROR)
 
 
 def outage_after_other_failure(design: Design) -> Iterator[Observation]:
@@ -99,7 +102,8 @@ def outage_after_other_failure(design: Design) -> Iterator[Observation]:
     """
     failures = (failure for failure in _failures(design) if not isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.WARNING)
-    yield from missed_recovery(design, (element for element in unsurvivable(design) if not isinstance(element, Node)))
+    others = (element for element in analysis_of(design).unsurvivable() if not isinstance(element, Node))
+    yield from _missed_recovery(design, others, Severity.WARNING)
 
 
 def writes_lost_after_failure(design: Design) -> Iterator[Observation]:
@@ -127,6 +131,20 @@ def _outages(design: Design, failures: Iterable[SingleFailure], severity: Severi
         yield _observation(design, harm, sentences(outage, harm.explanation))
 
 
+def _missed_recovery(design: Design, elements: Iterable[Element], severity: Severity) -> Iterator[Observation]:
+    """Failures that follow from the choice of architecture are findings only where they miss a target."""
+    analysis, failed, stopped = analysis_of(design), list[str](), set[str]()
+    for element in elements:
+        case = FailureCase.SITE if isinstance(element, Site | Array) else FailureCase.COMPONENT
+        down = (vm for failure in single_failures(design, (element,)) for vm in left_down(failure.verdict))
+        if vms := analysis.late_vms(design.cluster.recovery_targets(case), down):
+            failed.append(element.id)
+            stopped |= vms
+    if failed:
+        vm_ids = ids(vm for vm in design.vms if vm.id in stopped)
+        yield Observation((*failed, *vm_ids), analysis.late_text(failed, vm_ids), analysis.late_remedy(), severity)
+
+
 def _observation(design: Design, harm: _Harm, message: Message) -> Observation:
     subjects = harm.elements if harm.cause is Cause.QUORUM else (*harm.elements, *harm.vms)
     waiver = msg("If this is intended, accept the risk.") if harm.cause in _MAY_BE_INTENDED else None
@@ -145,7 +163,7 @@ def _failures(design: Design) -> tuple[SingleFailure, ...]:
     Of two clusters they are the primary's, whose own verdicts tell why it cannot recover.
     """
     own = each_cluster(design)[0]
-    failing = set(ids(failing_elements(own))).difference(ids(unsurvivable(design))) if own.vms else set()
+    failing = set(ids(failing_elements(own))).difference(ids(analysis_of(design).unsurvivable())) if own.vms else set()
     failures = single_failures(own, (element for element in own.elements() if element.id in failing))
     routes = route_failures(own) if own.vms else ()
     return tuple(failure for failure in (*failures, *routes) if affected(failure.verdict.vms))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import is_stretched, oldest_era
+from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.base.texts import msg
 from designer.model.design import Design
@@ -64,7 +64,7 @@ def preference_without_effect(design: Design) -> Iterator[Observation]:
 def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     """QU18: without a preference the cluster removes the vote of a random node, so either site may be the weaker."""
     preferred = preferred_site(design)
-    if not is_stretched(design) or any(node.votes and node.site == preferred for node in design.nodes):
+    if any(node.votes and node.site == preferred for node in design.nodes):
         return
     votes = settled_votes(design, tuple(node.id for node in design.nodes), Down(witness=True))
     candidates = tie_break_candidates(design, votes)

@@ -1,0 +1,140 @@
+"""What the analysis does differently for each architecture: the rules that apply, their remedies, the losses."""
+
+from collections.abc import Iterable, Sequence
+
+from designer.analysis.lookups import ids, is_stretched, site_pairs
+from designer.base.texts import Message, msg, msg_n
+from designer.model.architecture import Architecture
+from designer.model.array import Array
+from designer.model.design import Design, Element
+from designer.model.policy import RecoveryTargets
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.resilience.cluster.outcome import VmVerdict
+from designer.resilience.evaluation.name_lists import named
+from designer.resilience.evaluation.single_failures import failing_elements
+from designer.topology.down import Down
+from designer.topology.links import connected_sites
+
+_ACROSS_SITES = ("CL10", "MG07", "MG08", "MG09", "QU02", "QU06", "QU18")
+"""The rules that presume nodes at several sites, which a half-drawn stretched cluster lacks too."""
+
+
+class OneSiteAnalysis:
+    """A cluster or a single host at one site. Each of two clusters is checked as one."""
+
+    foreign_rules: tuple[str, ...] = ("HR",)
+    """The ids, or their beginnings, of the rules for other architectures."""
+    switches_remedy = msg("Choose a network layout to add switches, ports and VLANs.")
+    vm_lun_remedy = msg("Give every VM of the cluster a LUN.")
+    role_lun_remedy = msg("Assign a LUN to each of these roles.")
+    witness_path_remedy = msg("Give the cluster a path to the witness.")
+
+    def __init__(self, design: Design) -> None:
+        self.design = design
+
+    def applies(self, rule_id: str) -> bool:
+        return is_stretched(self.design) if rule_id in _ACROSS_SITES else not rule_id.startswith(self.foreign_rules)
+
+    def partition_remedy(self) -> Message:
+        return msg("Give every node an adapter in the same cluster network.")
+
+    def migration_remedy(self, needed: Message) -> Message:
+        return msg("Provide a live migration network of at least {needed} on these nodes.", needed=needed)
+
+    def single_hosts(self) -> Iterable[Design]:
+        """Return each host without a cluster, with the VMs and replicas that it stores."""
+        return filter(is_single_host, (self.design,))
+
+    def unsurvivable(self) -> tuple[Element, ...]:
+        """Return the elements whose failure the production cluster is not built to survive."""
+        cluster = each_cluster(self.design)[0]
+        sites = {node.site for node in cluster.nodes}
+        if len(sites) > 1 or not self.design.vms:
+            return ()
+        return tuple(
+            self.design.by_id[element.id]
+            for element in failing_elements(cluster)
+            if is_single_host(cluster) or isinstance(element, Array) or element.id in sites
+        )
+
+    def late_vms(self, targets: RecoveryTargets, down: Iterable[VmVerdict]) -> set[str]:
+        """Return the VMs that miss the targets after such a failure. Waiting for a repair misses every target."""
+        return {vm.vm for vm in down} if targets.is_automatic or targets.rto_s is not None else set()
+
+    def late_text(self, failed: Sequence[str], vm_ids: Sequence[str]) -> Message:
+        return msg_n(
+            "A failure of {elements} stops {vms} until repair, which misses the recovery target.",
+            "A failure of any one of {elements} stops {vms} until repair, which misses the recovery target.",
+            len(failed),
+            elements=named(self.design, failed),
+            vms=named(self.design, vm_ids),
+        )
+
+    def late_remedy(self) -> Message:
+        return msg("Plan to restore from backup and accept the risk, or change the targets.")
+
+
+class StretchedAnalysis(OneSiteAnalysis):
+    foreign_rules = ("HR",)
+    switches_remedy = msg("Choose a network layout to add switches, ports, VLANs and a second route.")
+    vm_lun_remedy = msg("Give every VM of the cluster a LUN that is replicated to the other site.")
+    role_lun_remedy = msg("Assign a replicated LUN to each of these roles.")
+    witness_path_remedy = msg("Give each site its own path to the witness.")
+
+    def partition_remedy(self) -> Message:
+        for sites in map(ids, site_pairs(self.design)):
+            if not connected_sites(self.design, Down(), *sites):
+                return msg("Draw a LAN link between {sites}.", sites=named(self.design, sites))
+        return msg("Give every node an adapter in a cluster network, and let the inter-site LAN carry that network.")
+
+    def migration_remedy(self, needed: Message) -> Message:
+        return msg(
+            "Provide a live migration network of at least {needed} on these nodes and on the inter-site link.",
+            needed=needed,
+        )
+
+    def single_hosts(self) -> Iterable[Design]:
+        return ()
+
+    def unsurvivable(self) -> tuple[Element, ...]:
+        return ()
+
+
+class TwoClustersAnalysis(OneSiteAnalysis):
+    foreign_rules: tuple[str, ...] = ()
+
+    def single_hosts(self) -> Iterable[Design]:
+        clusters = clusters_of(self.design)
+        if is_single_host(clusters.primary):
+            yield clusters.primary
+        if is_single_host(clusters.standby):
+            yield clusters.failed_over
+
+    def late_vms(self, targets: RecoveryTargets, down: Iterable[VmVerdict]) -> set[str]:
+        """A manual failover misses only the demand for automatic recovery. HR rules report replicas that stay off."""
+        started = {vm.vm for vm in down if vm.started} if targets.is_automatic else set()
+        return started.intersection(ids(clusters_of(self.design).replicated))
+
+    def late_text(self, failed: Sequence[str], vm_ids: Sequence[str]) -> Message:
+        return msg_n(
+            "After a failure of {elements}, an administrator must fail over {vms}. The target is automatic recovery.",
+            "After a failure of any one of {elements}, an administrator must fail over {vms}. The target is automatic "
+            "recovery.",
+            len(failed),
+            elements=named(self.design, failed),
+            vms=named(self.design, vm_ids),
+        )
+
+    def late_remedy(self) -> Message:
+        return msg("Allow manual recovery in the targets; Hyper-V Replica never fails over automatically.")
+
+
+_ANALYSES = {
+    Architecture.ONE_SITE: OneSiteAnalysis,
+    Architecture.STRETCHED: StretchedAnalysis,
+    Architecture.TWO_CLUSTERS: TwoClustersAnalysis,
+}
+
+
+def analysis_of(design: Design) -> OneSiteAnalysis:
+    return _ANALYSES[design.architecture](design)
