@@ -22,7 +22,7 @@ _ACROSS_SITES = ("CL10", "MG07", "MG08", "MG09", "QU02", "QU06", "QU18")
 class OneSiteAnalysis:
     """A cluster or a single host at one site. Each of two clusters is checked as one."""
 
-    foreign_rules: tuple[str, ...] = ("HR",)
+    foreign_rules: tuple[str, ...] = ("HR", "SD12", "SD13")
     """The ids, or their beginnings, of the rules for other architectures."""
     switches_remedy = msg("Choose a network layout to add switches, ports and VLANs.")
     vm_lun_remedy = msg("Give every VM of the cluster a LUN.")
@@ -101,7 +101,7 @@ class StretchedAnalysis(OneSiteAnalysis):
 
 
 class TwoClustersAnalysis(OneSiteAnalysis):
-    foreign_rules: tuple[str, ...] = ()
+    foreign_rules: tuple[str, ...] = ("SD12", "SD13")
 
     def single_hosts(self) -> Iterable[Design]:
         clusters = clusters_of(self.design)
