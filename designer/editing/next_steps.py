@@ -16,7 +16,6 @@ from designer.editing.layout.bounds import Box
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.trade_offs import WITNESS_RACE
 from designer.editing.support.auto_storage import has_storage_at_both_sites, vms_without_volume
-from designer.editing.support.auto_wiring import are_sites_linked
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -29,6 +28,7 @@ from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
+from designer.replica.links import site_links
 from designer.storage.lookup import is_replicated, kind_for
 from designer.storage.selection import mirrored_volumes
 
@@ -114,7 +114,7 @@ def _within_sites(design: Design, words: DefaultNames) -> Iterator[NextStep]:
 
 def _sites(design: Design, words: DefaultNames) -> NextStep:
     sites = missing_parts.sites(design, words)
-    step = NextStep("sites", msg("Two linked sites"), are_sites_linked(design), msg("Add a LAN link between the sites"))
+    step = NextStep("sites", msg("Two linked sites"), bool(site_links(design)), msg("Add a LAN link between the sites"))
     if not sites:
         return step if step.is_done else replace(step, command=LinkSites(design.id))
     button = msg("Add the second site") if len(sites) == 1 else msg("Add two sites")

@@ -9,9 +9,7 @@ from PySide6.QtWidgets import QWidget
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.services.notices import Notice, NoticeSeverity
-from designer.base.texts import msg
-from designer.model.scenario import Movement, MovementKind, Scenario
-from designer.planning.storage_choice import is_unstretched
+from designer.model.scenario import Scenario
 
 if TYPE_CHECKING:
     from designer.app.modes.simulate.playback import Playback
@@ -57,31 +55,17 @@ class RunHandlers(QObject):
         self.move_role(self._controller.selection[0])
 
     def move_role(self, role_id: str) -> None:
-        """Simulate the role's move to its first owner at the other site: live for a VM, else offline.
+        """Simulate the role's usual move; with two clusters that is the planned failover."""
+        from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of  # noqa: PLC0415 - loads the failure analysis
 
-        With Hyper-V Replica that is the planned failover, and at a single site a move to the next owner.
-        """
         design = self._controller.design
         if design is None:
             return
-        if design.replica is not None:
-            movement = Movement(kind=MovementKind.PLANNED_FAILOVER)
-            self.run_scenario(Scenario(id="run", name=design.label, movement=movement))
-            return
-        role, is_local = design.vm(role_id), is_unstretched(design)
-        group, home = design.group_of(role.id), design.node(role.node).site
-        owners = (
-            () if group is None else group.hosts_among((*group.preferred_owners, *(node.id for node in design.nodes)))
-        )
-        others = (node_id for node_id in owners if node_id != role.node)
-        target = next((node_id for node_id in others if is_local or design.node(node_id).site != home), None)
-        if target is None:
-            far = msg("{name} has no possible owner at another site.", name=role.name)
-            near = msg("{name} has no other possible owner.", name=role.name)
-            self._controller.notify(Notice(near if is_local else far, NoticeSeverity.WARNING))
-            return
-        movement = Movement(kind=MovementKind.LIVE if role.is_vm else MovementKind.MOVE, vm=role.id, to=target)
-        self.run_scenario(Scenario(id="run", name=role.name, movement=movement))
+        move = scenarios_of(design).move_of(design, design.vm(role_id))
+        if isinstance(move, Scenario):
+            self.run_scenario(move)
+        else:
+            self._controller.notify(Notice(move, NoticeSeverity.WARNING))
 
     def play_event(self, design_id: str, event: str) -> None:
         """Simulate an event in the given variant."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from designer.app.document.document_controller import CheckResult
+from designer.app.formatting.by_architecture import terms_of
 from designer.app.formatting.key_facts import key_facts
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -34,8 +35,8 @@ SITE_ROLES = {SiteRole.PRIMARY: Role.PRIMARY, SiteRole.SECONDARY: Role.SECONDARY
 
 def kind_of(element: Element, design: Design | None = None) -> Message:
     """Return the name of the element's type, which for a link depends on its ``design``."""
-    if isinstance(element, NetworkLink) and design is not None and design.replica is not None:
-        return msg_in("kind", "WAN link")
+    if isinstance(element, NetworkLink) and design is not None:
+        return terms_of(design).link
     if isinstance(element, VirtualMachine):
         return role_kind_name(element.kind)
     if isinstance(element, LunPair) and (element.csv or element.r2 is None):

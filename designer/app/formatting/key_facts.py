@@ -1,5 +1,6 @@
 """The key properties of an element, for tooltips and screen readers."""
 
+from designer.app.formatting.by_architecture import terms_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
@@ -14,8 +15,6 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.planning.storage_choice import is_unstretched
-from designer.replica.sizing import replicated_vms
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import pool_of
 from designer.topology.carriers import as_carried
@@ -48,7 +47,7 @@ def key_facts(design: Design, element: Element) -> _Facts:
 
 
 def _of_witness(design: Design, witness: Witness) -> _Facts:
-    return name_of_choice(witness.kind), *((msg("one in each cluster"),) if design.replica else ())
+    return name_of_choice(witness.kind), *terms_of(design).witness_facts
 
 
 def _copies(pool: StoragePool) -> Message:
@@ -62,15 +61,13 @@ def _of_lun(design: Design, lun: LunPair) -> _Facts:
     if lun.r2 is None and (pool := pool_of(design, lun)) is not None:
         return size, _copies(pool)
     if lun.r2 is None:
-        return (size,) if is_unstretched(design) else (size, msg("not replicated"))
+        return size, *terms_of(design).single_copy_facts
     state = dict(words_of(design, lun).states).get(lun.state) or name_of_choice(lun.state)
     return size, name_of_choice(lun.mode), state
 
 
 def _of_role(design: Design, role: VirtualMachine) -> _Facts:
-    last = msg_n("{n} LUN", "{n} LUNs", len(role.luns))
-    if design.replica is not None:
-        last = msg("replicated") if role in replicated_vms(design) else msg("not replicated")
+    last = terms_of(design).storage_fact(design, role)
     if role.is_vm:
         return memory_text(role.memory.startup_mib), msg_n("{n} vCPU", "{n} vCPUs", role.vcpus), last
     return *filter(None, (role.network_name, role.address)), last

@@ -23,7 +23,6 @@ from designer.drawing.graphics.ink import Role
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.admission import target_mib
 
 _OPTIONAL_COLUMNS, _FULL_WIDTH = (1, 3), 860
@@ -61,7 +60,7 @@ class CapacityTable(QWidget):
         design = self._controller.design
         rows = () if design is None else tuple(self._row(design, node) for node in design.nodes)
         self.table.facts.change(rows)
-        self.table.setColumnHidden(_LAST, design is not None and design.is_single_site and is_unstretched(design))
+        self.table.setColumnHidden(_LAST, design is not None and not any(lost_site(design, it) for it in design.nodes))
         self._fit_columns()
         self.sizes.show_design(design, self._controller.project.prices)
 

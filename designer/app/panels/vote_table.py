@@ -18,8 +18,7 @@ from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
-from designer.model.site import SiteRole
-from designer.planning.storage_choice import is_unstretched
+from designer.planning.extent import main_sites
 from designer.replica.clusters import voting_clusters
 from designer.resilience.cluster.votes import (
     initial_quorum,
@@ -69,7 +68,7 @@ class VoteTable(QWidget):
     def refresh(self) -> None:
         """Recount the votes, and evaluate the failures in the background; with hundreds of VMs that is slow."""
         design = self._controller.design
-        clusters = () if design is None else voting_clusters(design) if design.replica else (design,)
+        clusters = () if design is None else voting_clusters(design)
         self.members.facts.change(
             tuple(row for cluster in clusters for row in self._members(cluster, is_named=cluster is not design))
         )
@@ -186,31 +185,25 @@ class VoteTable(QWidget):
 
 
 def _evaluate_failures(design: Design) -> _Failures:
-    if is_unstretched(design):
-        return design, tuple(_failures_within_sites(design))
-    return design, tuple((event, row_of(design, event)) for event in _events(design))
-
-
-def _failures_within_sites(design: Design) -> Iterator[tuple[str, Row]]:
-    """Yield the loss of a node and of the witness in each cluster: its own votes, and the whole design's outcome."""
+    """Evaluate the failures of each cluster: its own votes, and the whole design's outcome."""
+    rows = []
     for cluster in voting_clusters(design):
-        for event in (f"node:{cluster.nodes[0].id}", *(("witness",) if cluster.witness else ())):
+        for event in _events(cluster):
             row = row_of(design, event)
             if cluster is not design:
                 title = msg("{name}: {value}", name=cluster.cluster.name, value=row.title)
                 verdict = replace(row.verdict, quorum=row_of(cluster, event).verdict.quorum)
                 row = replace(row, title=title, verdict=verdict)
-            yield event, row
+            rows.append((event, row))
+    return design, tuple(rows)
 
 
-def _events(design: Design) -> tuple[str, ...]:
-    primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-    if primary is None or secondary is None or not (design.nodes_in(primary.id) and design.nodes_in(secondary.id)):
-        return ()
-    events = [f"node:{node.id}" for node in (*design.nodes_in(primary.id)[:1], *design.nodes_in(secondary.id)[:1])]
-    events += [f"site:{primary.id}", f"site:{secondary.id}"]
-    if design.network_links:
-        events.append("+".join(f"link:{link.id}" for link in design.network_links))
-    if design.witness is not None:
-        events.append("witness")
-    return tuple(events)
+def _events(cluster: Design) -> Iterator[str]:
+    sites = [site.id for site in main_sites(cluster) if cluster.nodes_in(site.id)]
+    yield from (f"node:{cluster.nodes_in(site)[0].id}" for site in sites)
+    if len(sites) > 1:
+        yield from (f"site:{site}" for site in sites)
+        if cluster.network_links:
+            yield "+".join(f"link:{link.id}" for link in cluster.network_links)
+    if cluster.witness is not None:
+        yield "witness"

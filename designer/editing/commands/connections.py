@@ -5,6 +5,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
 from designer.editing.support.allowed_connections import ConnectionKind, lan_end, link_kind
 from designer.editing.support.allowed_connections import refusal as joining_refusal
+from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     captions,
@@ -216,7 +217,7 @@ def _lan(design: Design, a: str, b: str) -> NetworkLink:
     name = free_name("LAN", names_in(design))
     link = NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
     if twin := next((other for other in design.network_links if {other.a, other.b} == {a, b}), None):
-        return link.evolve(**_inherited(design, twin), networks=twin.networks if design.replica else networks)
+        return link.evolve(**_inherited(design, twin), networks=editing_of(design).networks_beside(twin))
     if design.platform is None:
         return link
     usual = template(platform_of(design)).network_links[0]

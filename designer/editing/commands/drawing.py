@@ -4,6 +4,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_wired_storage
 from designer.editing.support.auto_wiring import prepared, with_lan
+from designer.editing.support.by_architecture import StretchedEditing, editing_of
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design
 from designer.editing.support.platform_change import with_platform
@@ -14,7 +15,7 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import is_unstretched, misfit, usual_choice
+from designer.planning.storage_choice import misfit, usual_choice
 from designer.planning.structure.unstretched import with_following_targets
 
 
@@ -66,8 +67,7 @@ class WireStorage(BaseCommand):
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
-        is_plain = design is not None and is_unstretched(design)
-        return msg("Set up the volumes") if is_plain else msg("Set up the volumes and their replication")
+        return (StretchedEditing if design is None else editing_of(design)).wiring_label
 
     def apply(self, project: Project) -> Project:
         return without_stale_scenarios(project, in_design(project, self.design_id, self._wired))

@@ -3,13 +3,13 @@
 from itertools import cycle, islice
 
 from designer.editing.commands.elements import AddElement
+from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
-from designer.model.site import Site, SiteRole
+from designer.model.site import Site
 from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import kind_for
 
@@ -17,9 +17,7 @@ USUAL_VMS, MOST_VMS = 6, 200
 
 
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    is_single = platform_of(design).product.is_for_one_site
-    wanted = (SiteRole.PRIMARY,) if is_single else (SiteRole.PRIMARY, SiteRole.SECONDARY)
-    roles = (role for role in wanted if design.site_with_role(role) is None)
+    roles = (role for role in editing_of(design).site_roles if design.site_with_role(role) is None)
     return tuple(AddElement(design.id, ElementKind.SITE, role=role, wording=words, wired=True) for role in roles)
 
 
@@ -48,9 +46,7 @@ def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElem
 
 def array_sites(design: Design) -> tuple[Site, ...]:
     """Return the sites that need an array. A single host may use its own disks."""
-    if is_unstretched(design):
-        return tuple(site for site in main_sites(design) if len(design.nodes_in(site.id)) > 1)
-    return main_sites(design) if kind_for(platform_of(design).product).has_arrays else ()
+    return editing_of(design).storage_sites() if kind_for(platform_of(design).product).has_arrays else ()
 
 
 def witness(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:

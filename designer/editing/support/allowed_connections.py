@@ -6,6 +6,7 @@ Only what the model cannot represent is refused here. Poor design choices are re
 from enum import StrEnum
 
 from designer.base.texts import Message, msg
+from designer.editing.support.by_architecture import editing_of
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.mediator import Mediator
@@ -147,8 +148,8 @@ def _san_refusal(design: Design, first: Element, second: Element) -> Message | N
 
 
 def _replication_refusal(design: Design, first: Element, second: Element) -> Message | None:
-    if design.replica is not None:
-        return msg("With Hyper-V Replica the hosts replicate, not the arrays. Link the two sites instead.")
+    if reason := editing_of(design).replication_link_refusal():
+        return reason
     if are_connected(design, first.id, second.id):
         return _already_connected(design.name_of(first.id), design.name_of(second.id))
     return None

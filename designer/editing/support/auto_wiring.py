@@ -30,6 +30,7 @@ from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
 from designer.replica.clusters import voting_clusters
+from designer.replica.links import site_links
 from designer.storage.lookup import kind_for
 
 
@@ -59,15 +60,10 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames) -
             return after
 
 
-def are_sites_linked(design: Design) -> bool:
-    ends = {site.id for site in main_sites(design)}
-    return any({link.a, link.b} == ends for link in design.network_links)
-
-
 def with_lan(design: Design) -> Design:
     """Link the primary and the secondary site, if both exist, with a LAN that carries all networks."""
     sites = main_sites(design)
-    if len(sites) < 2 or are_sites_linked(design):
+    if len(sites) < 2 or site_links(design):
         return design
     usual = template(platform_of(design)).network_links[0]
     lan = usual.evolve(

@@ -8,7 +8,7 @@ from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout.shifting import pinned
 from designer.editing.layout.spacing import kept_apart
-from designer.editing.support.own_site import with_separate_clusters
+from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import refusal
 from designer.model.design import COLLECTION_TYPES, Design, Element
@@ -29,7 +29,7 @@ def in_design(project: Project, design_id: str, change: Callable[[Design], Desig
     Return the same project if nothing changes.
     """
     before = project.design(design_id)
-    changed = with_following_network(before, with_separate_clusters(before, change(before)))
+    changed = with_following_network(before, editing_of(change(before)).settled(before))
     after = kept_apart(before, pinned(before, changed))
     if after is before or after == before:
         return project

@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+from designer.editing.support.by_architecture import editing_of
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.node import Node
@@ -16,8 +17,8 @@ def is_shared(design: Design, lun: LunPair) -> bool:
 
 
 def is_out_of_reach(design: Design, lun: LunPair, site_id: str) -> bool:
-    """Whether the volume belongs to the other cluster of a design with Hyper-V Replica."""
-    return design.replica is not None and design.site_of(lun.r1.array) != site_id
+    """Whether the volume belongs to the other cluster of two."""
+    return site_id not in editing_of(design).sites_using(lun)
 
 
 def volume_loads(design: Design) -> Counter[str]:

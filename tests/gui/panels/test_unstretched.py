@@ -67,7 +67,7 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
     window, controller = open_window(Project(designs=(replicated(),))), workspace.controller
     summary = window.each.guide.summary
     qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "12 of 12 VMs")
-    summary.replica.rows["replica.interval_s"].editor.activated.emit(0)
+    summary.replica_rows.rows["replica.interval_s"].editor.activated.emit(0)
     assert controller.design.replica.interval_s == 30
 
     summary.buttons["replicated"].click()
@@ -76,11 +76,11 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
     controller.select(())
     qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "11 of 12 VMs")
 
-    assert summary.replica.exceptions.isHidden()
+    assert summary.replica_rows.exceptions.isHidden()
     own_interval, own_history = (model.index(1, model.columnCount() - back) for back in (2, 1))
     assert model.setData(own_interval, "15 min")
     assert model.setData(own_history, "4")
-    qtbot.waitUntil(lambda: summary.replica.exceptions.text() == "1 VM has another interval or history.")
+    qtbot.waitUntil(lambda: summary.replica_rows.exceptions.text() == "1 VM has another interval or history.")
     assert (model.data(own_interval), model.data(own_history)) == ("15\u00a0min", "4 hourly points")
     model.setData(own_history, "25")
     assert model.setData(own_interval, "")

@@ -7,6 +7,7 @@ from enum import Enum
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
 from designer.app.panels.fields import network_fields, product_fields, replica_fields
+from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options, SectionSpec
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.equal_routes import set_on_routes
@@ -66,7 +67,7 @@ from designer.model.workload import (
     WorkloadKind,
 )
 from designer.planning.storage_plans import plan_of
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import initial_votes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import volume_usage
@@ -107,7 +108,7 @@ _ROLE_KIND = FieldSpec("kind", EditorKind.CHOICE, choices=WorkloadKind, label=ms
 
 def sections_of(design: Design, element: Element) -> tuple[SectionSpec, ...]:
     """Return the element's sections, without the fields that its storage product does not have."""
-    unused = product_fields.unused_fields(design, element) | replica_fields.unused_fields(design, element)
+    unused = product_fields.unused_fields(design, element).union(fields_of(design).unused_fields(design, element))
     return _reduced(_all_sections(design, element), unused)
 
 
@@ -225,7 +226,7 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
         return _CLUSTER
     labels = product_fields.setting_labels(design)
     identity, *others = _CLUSTER
-    sections = _CLUSTER if design.replica is None else (identity, replica_fields.SETTINGS, *others)
+    sections = (identity, *fields_of(design).own_settings(design), *others)
     return tuple(
         replace(
             part,
@@ -234,7 +235,7 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
                 for spec in part.fields
             ),
         )
-        for part in _reduced(sections, product_fields.unused_settings(design) | replica_fields.unused_settings(design))
+        for part in _reduced(sections, product_fields.unused_settings(design) | fields_of(design).unused_settings)
     )
 
 
@@ -339,7 +340,7 @@ def _processors(_design: Design, element: Element) -> int:
 
 
 def _current_votes(design: Design, element: Element) -> int:
-    cluster = design if design.replica is None else clusters_of(design).cluster_of(element.id)
+    cluster = next(cluster for cluster in each_cluster(design) if element.id in cluster.by_id)
     return initial_votes(cluster).of((element.id,))
 
 

@@ -13,7 +13,7 @@ from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
-from designer.planning.storage_choice import is_unstretched
+from designer.planning.platforms import platform_of
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, kinds_of, pool_of, uses_arrays
 
@@ -79,9 +79,8 @@ def uses_enabler(design: Design) -> bool:
 
 
 def has_r1_and_r2(design: Design) -> bool:
-    """Whether the arrays swap roles. Arrays that replicate nothing yet may still do so."""
-    kinds = kinds_of(design)
-    return any(kind.has_r1_and_r2 for kind in kinds) if kinds else not (design.pools or is_unstretched(design))
+    """Whether the arrays swap roles. While nothing is replicated, the platform decides."""
+    return any(kind.has_r1_and_r2 for kind in kinds_of(design) or (kind_for(platform_of(design).product),))
 
 
 def _has_mediator(design: Design) -> bool:

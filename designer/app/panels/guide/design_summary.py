@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, column, form
+from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.guide.distance_field import DistanceField
 from designer.app.panels.guide.replica_summary import ReplicaRows
 from designer.app.services.context import AppContext
@@ -61,7 +62,7 @@ class DesignSummary(QWidget):
                 cell.addWidget(self.distance)
             self._form.addRow(title, cell)
             if name == "replicated":
-                self.replica = ReplicaRows(controller, context, self._form)
+                self.replica_rows = ReplicaRows(controller, context, self._form)
         self.buttons["distance"].clicked.connect(self._open_distance)
         self.distance.closed.connect(self._close_distance)
 
@@ -78,11 +79,12 @@ class DesignSummary(QWidget):
         link = _longest_link(design)
         self._distance_km = 0 if link is None else link.distance_km
         self.buttons["distance"].setEnabled(link is not None)
-        self._form.setRowVisible(self._cells["replicated"], design.replica is not None)
-        if self._form.isRowVisible(self._cells["distance"]) is design.is_single_site:
-            self._form.setRowVisible(self._cells["distance"], not design.is_single_site)
-            self.distance.hide()
-        self.replica.show_design(design)
+        for name, cell in self._cells.items():
+            is_used = name not in fields_of(design).unused_guide_rows
+            if self._form.isRowVisible(cell) is not is_used:
+                self._form.setRowVisible(cell, is_used)
+                self.distance.hide()
+        self.replica_rows.show_design(design)
         for name, facts in _facts(design).items():
             lines = [self._context.text(fact) for fact in facts or (msg("not set"),)]
             value = " · ".join(lines)

@@ -4,6 +4,7 @@ from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QFormLayout
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.fields.field_table import value_at
 from designer.app.panels.fields.replica_fields import MAIN_SETTINGS
 from designer.app.panels.properties.field_rows import ROWS
@@ -15,6 +16,7 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
 from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.model.design import Design
+from designer.replica.clusters import clusters_of
 from designer.replica.sizing import schedule_of, schedules
 
 _SCHEDULE_ROWS = 2
@@ -45,14 +47,15 @@ class ReplicaRows(QObject):
         form.insertRow(form.rowCount() - len(MAIN_SETTINGS) + _SCHEDULE_ROWS, self.exceptions)
 
     def show_design(self, design: Design) -> None:
-        usual = schedule_of(design.replica) if design.replica else None
+        usual = schedule_of(clusters_of(design).settings)
         others = sum(len(vms) for schedule, vms in schedules(design).items() if schedule != usual)
         note = msg_n("{n} VM has another interval or history.", "{n} VMs have another interval or history.", others)
         self.exceptions.setText(self._context.text(note) if others else "")
         self._form.setRowVisible(self.exceptions, others > 0)
+        used = {spec.path for section in fields_of(design).own_settings(design) for spec in section.fields}
         for path, row in self.rows.items():
-            self._form.setRowVisible(row, design.replica is not None)
-            if design.replica is None:
+            self._form.setRowVisible(row, path in used)
+            if path not in used:
                 row.discard_input()
             else:
                 row.show_values(design, [value_at(design.cluster, path)], (), "")

@@ -61,7 +61,6 @@ from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.planning.storage_choice import is_unstretched
 from designer.topology.carriers import is_on_routes
 
 if TYPE_CHECKING:
@@ -299,7 +298,7 @@ class InspectorForm(QScrollArea):
             )
         elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
             text = msg_n("Select its {n} LUN pair", "Select its {n} LUN pairs", len(luns))
-            if is_unstretched(design):
+            if not any(lun.r2 for lun in luns):
                 text = msg_n("Select its {n} LUN", "Select its {n} LUNs", len(luns))
             self._add_link(text, "lunsOfArray").clicked.connect(partial(self._select_luns, element.id))
         elif isinstance(element, Site) and _has_counterpart(design, element):

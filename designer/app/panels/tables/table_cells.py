@@ -6,6 +6,7 @@ from dataclasses import replace
 from enum import Enum
 from functools import cache, partial
 
+from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import command_for, sections_of, value_at
 from designer.app.panels.fields.network_fields import port_fields, switch_options
@@ -24,7 +25,6 @@ from designer.model.node import Node
 from designer.model.products import product_of, products_of, words_of
 from designer.model.workload import MemoryKind, VirtualMachine, WorkloadKind
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import is_unstretched
 
 YES, NO = ("yes", "ano", "true", "1", "x", "✓"), ("no", "ne", "false", "0", "-", "")
 _FORMULA = re.compile(r"'*\s*(?!-[\d.,]*$)[=+\-@]")
@@ -125,20 +125,10 @@ def columns_of(rows: Rows) -> tuple[FieldSpec, ...]:
 def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
     """Return a table's columns without those of ports that no node has, and those that mean nothing in the design."""
     if rows is not Rows.PORTS:
-        unused = _unused_paths(design)
+        unused = (*fields_of(design).unused_columns, *("hbas",) * design.uses_iscsi)
         return tuple(spec for spec in columns_of(rows) if spec.path not in unused)
     count = max((len(node.ports) for node in design.nodes), default=0)
     return spec_of(rows, "name"), *(spec for port in _PORT_COLUMNS[:count] for spec in port)
-
-
-def _unused_paths(design: Design) -> set[str]:
-    unused = {"hbas"} if design.uses_iscsi else set()
-    if design.replica is None:
-        unused.update(VM_PATHS)
-    if is_unstretched(design):
-        unused |= {"r2.array", "r2.size_gib", "mode", "state"}
-        unused |= {"stretched", "secondary_subnet"} if design.is_single_site else set()
-    return unused
 
 
 def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
@@ -150,7 +140,7 @@ def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
 
 def heading(spec: FieldSpec, design: Design | None = None) -> Message | str:
     """Return a column's heading. A copy's fields are prefixed with R1 or R2, or its number if the product has none."""
-    if not spec.path.startswith(("r1.", "r2.")) or (design is not None and is_unstretched(design)):
+    if not spec.path.startswith(("r1.", "r2.")) or (design and "r2.array" in fields_of(design).unused_columns):
         return spec.text
     if design is None or has_r1_and_r2(design):
         return msg("{copy}: {field}", copy=spec.path[:2].upper(), field=spec.text)

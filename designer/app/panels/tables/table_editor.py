@@ -18,6 +18,7 @@ from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import DocumentChange, DocumentController
+from designer.app.formatting.by_architecture import terms_of
 from designer.app.layouts import grows
 from designer.app.panels.tables.cell_errors import CellErrorsDialog
 from designer.app.panels.tables.cell_grid import CellGrid
@@ -45,7 +46,6 @@ from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.cut_restore import Cutting
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
-from designer.planning.storage_choice import is_unstretched
 
 _ROW, _NARROWEST, _WIDEST = 24, 56, 320
 _MAX_MEASURED_ROWS = 50
@@ -315,8 +315,7 @@ class TableEditor(QWidget):
         if not has_ports and self.model.rows is Rows.PORTS:
             self.show_rows(Rows.NODES)
         self.kinds.setTabVisible(list(Rows).index(Rows.PORTS), has_ports)
-        has_pairs = design is None or not is_unstretched(design)
-        title = _TITLES[Rows.LUNS] if has_pairs else msg("LUNs")
+        title = _TITLES[Rows.LUNS] if design is None else terms_of(design).luns
         self.kinds.setTabText(list(Rows).index(Rows.LUNS), self._context.text(title))
 
     def _fill(self) -> None:

@@ -3,12 +3,14 @@
 from collections.abc import Iterator
 from enum import StrEnum
 
+from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import (
     ONLY_FAULTS,
     ONLY_REPAIRS,
@@ -157,6 +159,11 @@ def _manual_action_text(  # noqa: PLR0911 - one return per kind
 
 def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     """Yield the single failures and administrator actions, in design order."""
+    impossible = scenarios_of(design).impossible_losses
+    return ((category, loss) for category, loss in _all_losses(design) if loss.kind not in impossible)
+
+
+def _all_losses(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     yield from _of_nodes(design)
     yield from _of_sites(design)
     yield from _of_pairs(design)
@@ -167,11 +174,10 @@ def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
         yield EventCategory.LINES, Loss(LossKind.SWITCH, switch.id)
     if mediator_of(design) is not None:
         yield EventCategory.REPLICATION, Loss(LossKind.MEDIATOR)
-    if design.replica is not None:
-        yield EventCategory.REPLICATION, Loss(LossKind.FAILOVER)
+    yield EventCategory.REPLICATION, Loss(LossKind.FAILOVER)
     if design.witness is not None:
         yield EventCategory.QUORUM, Loss(LossKind.WITNESS)
-        racing = (site for site in design.sites if design.is_stretched and design.nodes_in(site.id))
+        racing = (site for site in design.sites if design.nodes_in(site.id))
         yield from ((EventCategory.QUORUM, Loss(LossKind.RACE, site.id)) for site in racing)
     for vm in design.vms:
         yield EventCategory.MACHINES, Loss(LossKind.VM, vm.id)
@@ -198,6 +204,7 @@ def _of_pairs(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
 
 def _of_nodes(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     has_enabler = any(group.cluster_enabler_resource for group in design.groups)
+    clustered = {node.id for cluster in each_cluster(design) if cluster.nodes[1:] for node in cluster.nodes}
     for node in design.nodes:
         yield EventCategory.NODES, Loss(LossKind.NODE, node.id)
         if design.pools and node.drives:
@@ -206,7 +213,7 @@ def _of_nodes(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
             yield EventCategory.LINES, Loss(LossKind.NIC, f"{node.id}/{nic.network}")
         if has_enabler:
             yield EventCategory.RESOURCES, Loss(LossKind.ENABLER, node.id)
-        if design.is_stretched or design.nodes_in(node.site)[1:]:
+        if node.id in clustered:
             yield EventCategory.QUORUM, Loss(LossKind.QUORUM, node.id)
             yield EventCategory.QUORUM, Loss(LossKind.PREVENT_QUORUM, node.id)
 
@@ -220,13 +227,13 @@ def _of_sites(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
             continue
         yield EventCategory.SITES, Loss(LossKind.NODES, site.id)
         if design.arrays_in(site.id):
-            for kind in (LossKind.PATH, LossKind.FABRIC, *(LossKind.FABRIC_SHARED,) * design.is_stretched):
+            for kind in (LossKind.PATH, LossKind.FABRIC, LossKind.FABRIC_SHARED):
                 yield EventCategory.STORAGE, Loss(kind, site.id)
 
 
 def _degraded(design: Design) -> Iterator[InjectableEvent]:
     """Yield a degradation event for each link; the user enters packet loss and latency."""
-    lines = design.network_links if design.replica is None else ()
+    lines = scenarios_of(design).degradable_links(design)
     for link_id in (*(link.id for link in lines), *(link.id for link in design.replication_links)):
         text = msg("Link {name} is degraded (packet loss or latency)", name=design.name_of(link_id))
         target = f"{LossKind.LINK}:{link_id}{DEGRADED}"

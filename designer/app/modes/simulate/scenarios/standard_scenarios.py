@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from enum import StrEnum
 
+from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.base.errors import UnknownElement
 from designer.base.record import evolve, record
@@ -52,8 +53,7 @@ class Offer:
 
 def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     """Yield the planned operations; ``wanted`` holds parameter values, each used where it applies."""
-    if design.replica is not None:
-        yield _move(movement_kind_name(MovementKind.PLANNED_FAILOVER), Movement(kind=MovementKind.PLANNED_FAILOVER))
+    yield from (_move(movement_kind_name(kind), Movement(kind=kind)) for kind in scenarios_of(design).site_moves)
     if all(len(cluster.nodes) < 2 for cluster in each_cluster(design)):
         return
     if design.vms:
@@ -62,11 +62,10 @@ def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]
     yield _move(msg("Drain a node"), Movement(kind=MovementKind.DRAIN, node=node.value), node)
     if volumes := {lun.id: lun.name for lun in design.luns if lun.csv}:
         volume = _choice(ScenarioParameter.VOLUME, volumes, wanted)
-        to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _remote_node(design, design.nodes[0].id))
+        to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _usual_target(design, design.nodes[0].id))
         movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.value, to=to.value)
         yield _move(msg("Move a volume"), movement, volume, to)
-    if design.replica is None:
-        yield _move(movement_kind_name(MovementKind.FAILBACK), Movement(kind=MovementKind.FAILBACK))
+    yield from (_move(movement_kind_name(kind), Movement(kind=kind)) for kind in scenarios_of(design).cluster_moves)
 
 
 def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
@@ -82,7 +81,7 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     yield Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
     yield from (Offer(site.name, failure(f"site:{site.id}")) for site in design.sites)
     for title, links in (
-        (msg("The LAN") if design.replica is None else msg("The link between the sites"), design.network_links),
+        (scenarios_of(design).links_title, design.network_links),
         (msg("The replication link"), design.replication_links),
     ):
         if links:
@@ -177,7 +176,7 @@ def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
     first_vm = next((vm.id for vm in design.vms if vm.is_vm), None)
     vm = _choice(ScenarioParameter.VM, {vm.id: vm.name for vm in design.vms}, wanted, first_vm)
     role = design.vm(vm.value)
-    to = _choice(ScenarioParameter.TO, _node_names(design, without=role.node), wanted, _remote_node(design, role.node))
+    to = _choice(ScenarioParameter.TO, _node_names(design, without=role.node), wanted, _usual_target(design, role.node))
     kinds = (MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE) if role.is_vm else (MovementKind.MOVE,)
     kind = _choice(ScenarioParameter.KIND, {kind.value: movement_kind_name(kind) for kind in kinds}, wanted)
     movement = Movement(kind=MovementKind(kind.value), vm=vm.value, to=to.value)
@@ -201,15 +200,12 @@ def _choice(
 def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:
     return {
         node.id: msg("{name}", name=node.name)
-        if design.is_single_site
+        if len(design.nodes_in(node.site)) == len(design.nodes)
         else msg("{node} · {site}", node=node.name, site=design.site(node.site).name)
         for node in design.nodes
         if node.id != without
     }
 
 
-def _remote_node(design: Design, home: str) -> str | None:
-    """Return the usual target of a move: a node at the other site of a stretched cluster, else a neighbour."""
-    site = design.node(home).site
-    others = (node for node in design.nodes if node.id != home)
-    return next((node.id for node in others if (node.site != site) == design.is_stretched), None)
+def _usual_target(design: Design, home: str) -> str | None:
+    return scenarios_of(design).usual_target(design, home, (node.id for node in design.nodes))

@@ -1,0 +1,72 @@
+"""The moves and events that differ between the architectures."""
+
+from collections.abc import Iterable
+
+from designer.base.texts import Message, msg
+from designer.model.architecture import Architecture
+from designer.model.design import Design
+from designer.model.link import NetworkLink
+from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.fault_syntax import LossKind
+
+
+class OneSiteScenarios:
+    links_title = msg("The LAN")
+    site_moves: tuple[MovementKind, ...] = ()
+    """The moves of all VMs that need no cluster."""
+    cluster_moves: tuple[MovementKind, ...] = (MovementKind.FAILBACK,)
+    impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
+
+    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
+        return design.network_links
+
+    def usual_target(self, design: Design, home: str, nodes: Iterable[str]) -> str | None:
+        """Return the first of the nodes that a move from ``home`` usually goes to."""
+        return next((node for node in nodes if node != home and design.node(node).site == design.node(home).site), None)
+
+    def move_of(self, design: Design, role: VirtualMachine) -> Scenario | Message:
+        """Return the role's usual move, live for a VM, or why it has none."""
+        group, nodes = design.group_of(role.id), (node.id for node in design.nodes)
+        owners = () if group is None else group.hosts_among((*group.preferred_owners, *nodes))
+        if (target := self.usual_target(design, role.node, owners)) is None:
+            return self._no_target(role)
+        movement = Movement(kind=MovementKind.LIVE if role.is_vm else MovementKind.MOVE, vm=role.id, to=target)
+        return Scenario(id="run", name=role.name, movement=movement)
+
+    def _no_target(self, role: VirtualMachine) -> Message:
+        return msg("{name} has no other possible owner.", name=role.name)
+
+
+class StretchedScenarios(OneSiteScenarios):
+    impossible_losses = frozenset({LossKind.FAILOVER})
+
+    def usual_target(self, design: Design, home: str, nodes: Iterable[str]) -> str | None:
+        return next((node for node in nodes if design.node(node).site != design.node(home).site), None)
+
+    def _no_target(self, role: VirtualMachine) -> Message:
+        return msg("{name} has no possible owner at another site.", name=role.name)
+
+
+class TwoClustersScenarios(OneSiteScenarios):
+    links_title = msg("The link between the sites")
+    site_moves = (MovementKind.PLANNED_FAILOVER,)
+    cluster_moves = ()
+    impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
+
+    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
+        return ()
+
+    def move_of(self, design: Design, role: VirtualMachine) -> Scenario:
+        return Scenario(id="run", name=design.label, movement=Movement(kind=MovementKind.PLANNED_FAILOVER))
+
+
+_SCENARIOS = {
+    Architecture.ONE_SITE: OneSiteScenarios(),
+    Architecture.STRETCHED: StretchedScenarios(),
+    Architecture.TWO_CLUSTERS: TwoClustersScenarios(),
+}
+
+
+def scenarios_of(design: Design) -> OneSiteScenarios:
+    return _SCENARIOS[design.architecture]

@@ -1,0 +1,75 @@
+"""Which fields the inspector, the tables and the guide show for each architecture."""
+
+from collections.abc import Mapping
+from typing import ClassVar
+
+from designer.app.panels.fields.field_spec import SectionSpec
+from designer.app.panels.fields.replica_fields import SETTINGS, VM_PATHS
+from designer.editing.support.by_architecture import intended_architecture
+from designer.model.architecture import Architecture
+from designer.model.array import Array
+from designer.model.design import Design, Element
+from designer.model.link import Network
+from designer.model.node import Node
+from designer.model.workload import VirtualMachine
+from designer.replica.clusters import clusters_of, is_single_host
+
+_SECOND_COPY = ("r2.array", "r2.size_gib", "mode", "state")
+_SECOND_SUBNET = ("stretched", "secondary_subnet")
+_STRETCHED_SETTINGS = frozenset(
+    {"quorum.preferred_site", "quorum.core_group_site"}
+    | {f"heartbeat.cross_{span}_{name}" for span in ("site", "subnet") for name in ("delay_ms", "threshold")}
+    | {f"access_point.{name}" for name in ("register_all_addresses", "clients_try_all_addresses")}
+    | {f"timings.{name}_ms" for name in ("takeover_link_up", "takeover_link_down", "manual_storage")}
+)
+
+
+class StretchedFields:
+    unused_settings: frozenset[str] = frozenset()
+    unused_columns: tuple[str, ...] = VM_PATHS
+    unused_guide_rows: tuple[str, ...] = ("replicated",)
+    _unused: ClassVar[Mapping[type, tuple[str, ...]]] = {VirtualMachine: VM_PATHS}
+
+    def unused_fields(self, design: Design, element: Element) -> tuple[str, ...]:
+        return self._unused.get(type(element), ())
+
+    def own_settings(self, design: Design) -> tuple[SectionSpec, ...]:
+        """Return the sections of cluster settings that only this architecture has."""
+        return ()
+
+
+class OneSiteFields(StretchedFields):
+    unused_settings = _STRETCHED_SETTINGS
+    unused_columns = (*VM_PATHS, *_SECOND_COPY, *_SECOND_SUBNET)
+    unused_guide_rows = ("replicated", "distance")
+    _unused: ClassVar = {VirtualMachine: VM_PATHS, Network: _SECOND_SUBNET, Array: ("licences",)}
+
+
+class TwoClustersFields(StretchedFields):
+    unused_settings = _STRETCHED_SETTINGS
+    unused_columns = _SECOND_COPY
+    unused_guide_rows = ()
+
+    def unused_fields(self, design: Design, element: Element) -> tuple[str, ...]:
+        """A single host has no vote, and a VM at the standby site no replica."""
+        match element:
+            case VirtualMachine() if element.node in clusters_of(design).standby.node_ids:
+                return VM_PATHS
+            case Node() if is_single_host(clusters_of(design).cluster_of(element.id)):
+                return "votes", "in_force"
+            case _:
+                return ("licences",) if isinstance(element, Array) else ()
+
+    def own_settings(self, design: Design) -> tuple[SectionSpec, ...]:
+        return (SETTINGS,)
+
+
+_FIELDS = {
+    Architecture.ONE_SITE: OneSiteFields(),
+    Architecture.STRETCHED: StretchedFields(),
+    Architecture.TWO_CLUSTERS: TwoClustersFields(),
+}
+
+
+def fields_of(design: Design) -> StretchedFields:
+    return _FIELDS[intended_architecture(design)]
