@@ -39,11 +39,16 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         JUDGEMENT,
     ),
     "ReplicaSettings.standby_name": Meaning(msg("The name of the cluster at the standby site."), standing=JUDGEMENT),
+    "ReplicaSettings.product": Meaning(msg("Hyper-V Replica, or another product such as backup software or arrays.")),
+    "ReplicaSettings.product_name": Meaning(msg("The name of the replication product, as documents print it.")),
+    "ReplicaSettings.product_failover_ms": Meaning(
+        msg("The time that the product takes to fail over all VMs, before they boot."), standing=JUDGEMENT
+    ),
     "ReplicaSettings.interval_s": Meaning(
         msg("How often each VM's changes are sent. A failover loses the changes that have not arrived."), ("S270",)
     ),
     "ReplicaSettings.history_h": Meaning(
-        msg("Hourly recovery points kept besides the latest one. They take space at the standby site."), ("S270",)
+        msg("How long recovery points are kept besides the latest one. They take space at the standby site."), ("S270",)
     ),
     "ClusterSettings.change_percent": Meaning(
         msg(

@@ -79,7 +79,7 @@ class Sized:
 
     @property
     def label(self) -> str:
-        return label_of(self.primary, self.secondary, is_replica=not self.is_stretched)
+        return label_of(self.primary, self.secondary, self.product)
 
     @property
     def size_text(self) -> Message:

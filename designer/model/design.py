@@ -141,7 +141,7 @@ class Design(Frozen):
 
     @property
     def replica(self) -> ReplicaSettings | None:
-        """The settings of Hyper-V Replica, with which each site is a cluster of its own."""
+        """How VMs are replicated, if each site is a cluster of its own."""
         return self.cluster.replica
 
     @property

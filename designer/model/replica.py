@@ -1,15 +1,29 @@
-"""The settings of Hyper-V Replica, which makes each site a cluster of its own (docs/storage/hyper-v-replica.md)."""
+"""The replication of VMs between two clusters, one at each site (docs/storage/hyper-v-replica.md)."""
 
 from enum import StrEnum
-from typing import Literal
+from typing import Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from designer.base.frozen import Frozen
+from designer.base.texts import Message, msg
 
-Interval = Literal[30, 300, 900]
-INTERVALS_S: tuple[Interval, ...] = (30, 300, 900)
-"""The replication frequencies that Hyper-V offers (S270)."""
+INTERVALS_S = (30, 300, 900)
+MOST_HOURLY_POINTS = 24
+"""The replication frequencies and the recovery points that Hyper-V offers (S270)."""
+USUAL_INTERVAL_S = 300
+"""The only one of Windows Server 2012."""
+MOST_HISTORY_H = 30 * 24
+MOST_INTERVAL_S = MOST_HISTORY_H * 3600
+MOST_NAME_LENGTH = 60
+ASSUMED_FAILOVER_MS = 600_000
+
+
+class ReplicaProduct(StrEnum):
+    """What replicates, by its id in the catalogue. ``OTHER`` is backup software or asynchronous arrays."""
+
+    HYPER_V = "hyper-v-replica"
+    OTHER = "other-replication"
 
 
 class ReplicaAuthentication(StrEnum):
@@ -28,17 +42,22 @@ class ReplicaSettings(Frozen):
 
     Each VM says whether it takes part, and may have an interval and a history of its own.
 
-    ``history_h`` is the number of hourly recovery points besides the latest. ``change_percent``, from files before
+    ``history_h`` is the number of hours for which recovery points are kept. ``change_percent``, from files before
     format 10, overrides that of ``ClusterSettings``. ``changes_addresses`` means that the guests get other IP addresses
     at failover. ``has_recovery_rights`` is the architect's statement that disaster-recovery rights cover the standby's
     Windows licences.
 
     ``failover_ms`` is the assumed time to fail over one VM, and ``readdress_ms`` that until clients find a new address.
     Where addresses are kept, ``move_subnet_ms`` is that to move the VMs' subnet and gateway to the other site.
+
+    Another product has a ``product_name``, and fails all VMs over in ``product_failover_ms``; None assumes a time.
     """
 
-    interval_s: Interval = 300
-    history_h: int = Field(default=0, ge=0, le=24)
+    product: ReplicaProduct = ReplicaProduct.HYPER_V
+    product_name: str = Field(default="", max_length=MOST_NAME_LENGTH)
+    product_failover_ms: int | None = Field(default=None, ge=1000, le=86_400_000)
+    interval_s: int = Field(default=USUAL_INTERVAL_S, ge=1, le=MOST_INTERVAL_S)
+    history_h: int = Field(default=0, ge=0, le=MOST_HISTORY_H)
     change_percent: float | None = Field(default=None, gt=0, le=1000)
     changes_addresses: bool = True
     authentication: ReplicaAuthentication = ReplicaAuthentication.KERBEROS
@@ -47,3 +66,29 @@ class ReplicaSettings(Frozen):
     failover_ms: int = Field(default=10_000, ge=1000, le=3_600_000)
     readdress_ms: int = Field(default=300_000, ge=0, le=86_400_000)
     move_subnet_ms: int = Field(default=900_000, ge=0, le=86_400_000)
+
+    @model_validator(mode="after")
+    def _check_schedule(self) -> Self:
+        if not self.offers(self.interval_s) or self.history_h > self.most_history_h:
+            raise ValueError("Hyper-V Replica has an interval of 30, 300 or 900 s, and at most 24 hourly points")
+        return self
+
+    def offers(self, interval_s: int) -> bool:
+        return self.product is ReplicaProduct.OTHER or interval_s in INTERVALS_S
+
+    @property
+    def most_history_h(self) -> int:
+        return MOST_HISTORY_H if self.product is ReplicaProduct.OTHER else MOST_HOURLY_POINTS
+
+    @property
+    def title(self) -> Message | str:
+        """The product's name."""
+        if self.product is ReplicaProduct.HYPER_V:
+            return "Hyper-V Replica"
+        return " ".join(self.product_name.split()) or msg("Third-party replication")
+
+    def failover_time_ms(self, vm_count: int) -> int:
+        """Return the time until this many replicas are ready to boot."""
+        if self.product is ReplicaProduct.HYPER_V or not vm_count:
+            return vm_count * self.failover_ms
+        return self.product_failover_ms or ASSUMED_FAILOVER_MS

@@ -16,7 +16,7 @@ from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy
-from designer.model.replica import Interval
+from designer.model.replica import MOST_HISTORY_H, MOST_INTERVAL_S
 from designer.model.site import SiteRole
 
 VOLUME_FILL_PERCENT = 80
@@ -132,9 +132,9 @@ class VirtualMachine(Frozen):
     service_name: Annotated[str, INDIVIDUAL] = Field(default="", max_length=80)
     start_ms: int | None = Field(default=None, ge=0, le=3_600_000)
     replicated: bool = True
-    """Whether it has a replica, in a design with Hyper-V Replica."""
-    replica_interval_s: Interval | None = None
-    replica_history_h: int | None = Field(default=None, ge=0, le=24)
+    """Whether it has a replica, in a design with two clusters."""
+    replica_interval_s: int | None = Field(default=None, ge=1, le=MOST_INTERVAL_S)
+    replica_history_h: int | None = Field(default=None, ge=0, le=MOST_HISTORY_H)
     """Its own interval and recovery history; None follows the design."""
     write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)

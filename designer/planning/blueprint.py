@@ -127,7 +127,7 @@ class Blueprint:
     @property
     def label(self) -> str:
         """``2+1``, ``3+2 Replica``, ``3, one site``."""
-        return label_of(self.primary, self.secondary, is_replica=not self.is_stretched, words=self.wording)
+        return label_of(self.primary, self.secondary, self.storage.product if self.storage else None, self.wording)
 
     @property
     def is_stretched(self) -> bool:

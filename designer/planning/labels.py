@@ -4,15 +4,16 @@ from collections.abc import Sequence
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.storage.product import StorageProduct
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import is_unstretched, storage_choice_of
 from designer.planning.structure.unstretched import with_reachable_targets
 
 
-def label_of(primary: int, secondary: int, *, is_replica: bool, words: DefaultNames = ENGLISH_NAMES) -> str:
+def label_of(primary: int, secondary: int, product: StorageProduct | None, words: DefaultNames = ENGLISH_NAMES) -> str:
     if not secondary:
         return words.one_site.replace("{nodes}", str(primary))
-    return f"{primary}+{secondary} Replica" if is_replica else f"{primary}+{secondary}"
+    return f"{primary}+{secondary}{product.label_suffix if product else ''}"
 
 
 def label_beside(design: Design, others: Sequence[Design], words: DefaultNames) -> str:

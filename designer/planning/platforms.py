@@ -14,13 +14,14 @@ from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.extent import oldest_era
-from designer.planning.storage_choice import runs_on, usual_choice
+from designer.planning.storage_choice import is_unstretched, runs_on, storage_choice_of, usual_choice
 
 
 def platform_of(design: Design) -> Platform:
     """Return the version of the nodes and the product of the volumes; while there are none, the chosen ones."""
     chosen = design.platform or Platform()
-    products = [unstretched_product(has_standby=True)] if design.replica else [*products_of(design)]
+    choice = storage_choice_of(design) if is_unstretched(design) else None
+    products = [choice.product] if choice else [*products_of(design)]
     if design.platform is None:
         products += [product_of(design, lun) for lun in design.luns[:1]]
         products += [native_product(array.family) for array in design.arrays]

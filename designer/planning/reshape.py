@@ -140,7 +140,7 @@ def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -
         )
     else:
         design = _with_nodes(_on_product(design, product, words) if product and shape.storage else design, shape)
-    label = label_of(shape.primary, shape.secondary, is_replica=design.replica is not None, words=words)
+    label = label_of(shape.primary, shape.secondary, product, words)
     return design.evolve(id=design_id_of(shape.primary, shape.secondary), label=label)
 
 
@@ -235,7 +235,8 @@ def _on_product(design: Design, product: StorageProduct, words: DefaultNames) ->
     choice, before = usual_choice(product, counts[0], counts[-1]), storage_choice_of(design)
     if before is not None:
         paths = before.paths if host_paths(before.product) else None
-        choice = replace(choice, volumes=before.volumes, interval_s=before.interval_s).keeping(paths, before.mediator)
+        choice = replace(choice, volumes=before.volumes, interval_s=before.interval_s, product_name=before.product_name)
+        choice = choice.keeping(paths, before.mediator)
     return with_storage(design, choice, words)
 
 

@@ -9,8 +9,8 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.pool import Copies
-from designer.model.products import mediator_of, products_of, unstretched_product
-from designer.model.replica import Interval
+from designer.model.products import mediator_of, product_named, products_of, unstretched_product
+from designer.model.replica import INTERVALS_S, USUAL_INTERVAL_S, ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
@@ -19,8 +19,6 @@ from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
 USUAL_VOLUMES = 4
-USUAL_INTERVAL_S: Interval = 300
-"""The only one of Windows Server 2012."""
 
 
 class MediatorPlace(StrEnum):
@@ -38,7 +36,7 @@ class StorageChoice:
     """A product with its options, of which those that do not apply are ignored.
 
     ``volumes`` counts the CSVs, ``paths`` and ``mediator`` are for active-active arrays, and ``copies`` is for a pool.
-    ``interval_s`` is that of Hyper-V Replica.
+    ``interval_s`` is for two clusters, and ``product_name`` for a product other than Hyper-V Replica.
     """
 
     product: StorageProduct
@@ -46,7 +44,8 @@ class StorageChoice:
     paths: HostPaths = HostPaths.UNIFORM
     mediator: MediatorPlace = MediatorPlace.THIRD
     copies: Copies = 2
-    interval_s: Interval = USUAL_INTERVAL_S
+    interval_s: int = USUAL_INTERVAL_S
+    product_name: str = ""
 
     def keeping(self, paths: HostPaths | None, mediator: MediatorPlace | None) -> "StorageChoice":
         """Return the choice with those of another product's options that this one offers too."""
@@ -98,8 +97,11 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
             first=facts(product.first_era).label,
             os=facts(era).label,
         )
-    if product.replicates_vms and era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
-        return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
+    if product.id == ReplicaProduct.HYPER_V:
+        if era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
+            return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
+        if choice.interval_s not in INTERVALS_S:
+            return msg("Hyper-V Replica replicates every 30, 300 or 900 seconds; other intervals need another product.")
     if paths and choice.paths not in paths:
         return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
     if places and choice.mediator not in places:
@@ -108,7 +110,7 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
 
 
 def is_unstretched(design: Design) -> bool:
-    """Whether the design has Hyper-V Replica or is meant for one site, unlike a stretched one that is half drawn."""
+    """Whether the design has two clusters or is meant for one site, unlike a stretched one that is half drawn."""
     is_for_one_site = design.platform is not None and design.platform.product.is_for_one_site
     return design.replica is not None or (is_for_one_site and design.is_single_site)
 
@@ -116,14 +118,10 @@ def is_unstretched(design: Design) -> bool:
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
     if is_unstretched(design):
-        choice = StorageChoice(
-            unstretched_product(has_standby=False), sum(lun.csv for lun in design.luns) or USUAL_VOLUMES
-        )
-        return (
-            replace(choice, product=unstretched_product(has_standby=True), interval_s=design.replica.interval_s)
-            if design.replica
-            else choice
-        )
+        replica = design.replica
+        plain = product_named(replica.product) if replica else unstretched_product(has_standby=False)
+        choice = StorageChoice(plain, sum(lun.csv for lun in design.luns) or USUAL_VOLUMES)
+        return replace(choice, interval_s=replica.interval_s, product_name=replica.product_name) if replica else choice
     offered = {product.id: product for product in OFFERED}
     product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)
     if product is None:

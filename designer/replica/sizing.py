@@ -1,4 +1,4 @@
-"""The link, the space and the times that Hyper-V Replica needs (docs/storage/hyper-v-replica.md).
+"""The link, the space and the times that two clusters need (docs/storage/hyper-v-replica.md).
 
 Microsoft asks for each VM's change rate but gives no formula, so these are derived. Compression is not counted, because
 no ratio is published.
@@ -13,7 +13,7 @@ from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.reference.limits import REPLICA_HISTORY_2012
-from designer.model.replica import ReplicaSettings
+from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S, USUAL_CHANGE_PERCENT, WriteRate, changed_mib_s, write_load
@@ -47,6 +47,8 @@ class ReplicaLoad:
     interval_s: int = 300
     peak_factor: float = PEAK_FACTOR
     growth_percent: int = GROWTH_PERCENT
+    log_limit_percent: int = LOG_LIMIT_PERCENT
+    """0 for a product of whose logs nothing is known."""
 
     @property
     def mean_mbit(self) -> float:
@@ -54,7 +56,9 @@ class ReplicaLoad:
 
     @property
     def peak_mbit(self) -> float:
-        return self.mean_mbit * self.peak_factor
+        """The rate of the busiest hour, or of a longer interval around it. A whole day has the mean."""
+        excess = PEAK_S / self.interval_s * (DAY_S - self.interval_s) / (DAY_S - PEAK_S)
+        return self.mean_mbit * (self.peak_factor if excess >= 1 else 1 + (self.peak_factor - 1) * max(excess, 0))
 
     @property
     def needed_mbit(self) -> int:
@@ -84,12 +88,12 @@ class ReplicaLoad:
     @property
     def log_limit_s(self) -> float:
         """How long the link can be down before the VMs must be resynchronized."""
-        return LOG_LIMIT_PERCENT / self.change_percent * DAY_S
+        return (self.log_limit_percent or inf) / self.change_percent * DAY_S
 
     @property
     def log_space_gb(self) -> float:
         """The most that the logs take beside the disks at the primary."""
-        return self.data_gb * LOG_LIMIT_PERCENT / 100
+        return self.data_gb * self.log_limit_percent / 100
 
     @property
     def rpo_s(self) -> float:
@@ -102,7 +106,7 @@ class ReplicaLoad:
         A link below the mean counts as one at the mean: its lasting backlog comes on top.
         """
         pressure = self.peak_mbit / max(self.usable_mbit, self.mean_mbit) if self.mean_mbit else 0
-        queued_s = (PEAK_S - self.interval_s) * max(pressure - 1, 0)
+        queued_s = max(PEAK_S - self.interval_s, 0) * max(pressure - 1, 0)
         return ceil(self.interval_s * (1 + pressure) + queued_s)
 
     def _clearing_s(self, mbit: float) -> float:
@@ -110,7 +114,7 @@ class ReplicaLoad:
 
 
 def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> ReplicaLoad:
-    """Return the load of a design with Hyper-V Replica while all its links work.
+    """Return the load of a design with two clusters while all its links work.
 
     Its interval, and so its RPO, is the longest among the replicated VMs. ``vm_ids`` selects some of those.
     """
@@ -126,6 +130,7 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
         max(vms_by_interval(design)),
         max(round(writes.peak_mib_s / average, 12), 1) if gib else PEAK_FACTOR,
         design.cluster.requirements.growth_or(GROWTH_PERCENT),
+        LOG_LIMIT_PERCENT if _settings(design).product is ReplicaProduct.HYPER_V else 0,
     )
 
 
@@ -155,11 +160,12 @@ def schedules(design: Design) -> dict[ReplicationSchedule, list[VirtualMachine]]
 
     A history that Windows Server 2012 would refuse (HR09) is cut to its limit.
     """
-    settings = design.replica or ReplicaSettings()
+    settings = _settings(design)
+    is_limited = settings.product is ReplicaProduct.HYPER_V and Era.W2012 in design.eras
     groups: dict[ReplicationSchedule, list[VirtualMachine]] = {}
     for vm in replicated_vms(design):
         schedule = schedule_of(settings, vm)
-        if schedule.history_h > REPLICA_HISTORY_2012.value and Era.W2012 in design.eras:
+        if schedule.history_h > REPLICA_HISTORY_2012.value and is_limited:
             schedule = ReplicationSchedule(schedule.interval_s, REPLICA_HISTORY_2012.value)
         groups.setdefault(schedule, []).append(vm)
     ordered = sorted(groups, key=lambda schedule: (schedule.interval_s, schedule.history_h))
@@ -206,3 +212,7 @@ def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
 def disks_gib(design: Design) -> dict[str, float]:
     """Return the size of each VM's disks, entered or estimated."""
     return write_load(design).disks_gib
+
+
+def _settings(design: Design) -> ReplicaSettings:
+    return design.replica or ReplicaSettings()

@@ -17,7 +17,7 @@ from designer.model.link import SanProtocol
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named, unstretched_product
 from designer.model.project import new_project
-from designer.model.replica import INTERVALS_S
+from designer.model.replica import MOST_INTERVAL_S, MOST_NAME_LENGTH, ReplicaProduct
 from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
@@ -91,8 +91,7 @@ def add_options(options: Options) -> None:
         "--lm-mbit", 1, MAX_MIGRATION_MBIT, metavar="RATE", about=msg("bandwidth of the live migration network")
     )
     add_storage_option(options)
-    intervals = tuple(map(str, INTERVALS_S))
-    options.choice("--replica-interval", intervals, about=msg("replication frequency of Hyper-V Replica, in seconds"))
+    add_replication_options(options)
     options.whole("--volumes", 1, MAX_VOLUMES, metavar="N", about=msg("number of CSVs"))
     options.choice("--paths", HostPaths, about=msg("host paths to active-active arrays"))
     options.choice("--mediator", MediatorPlace, about=msg("location of the arrays' mediator"))
@@ -111,6 +110,18 @@ def add_storage_option(options: Options) -> None:
     kinds = ", ".join(product.id for product in CHOICES)
     about = msg("storage product, for all variants or for each: {kinds}", kinds=kinds)
     options.option("--storage", metavar="KIND[,KIND…]", read=parse_products, about=about)
+
+
+def add_replication_options(options: Options) -> None:
+    about = msg("replication interval between two clusters; Hyper-V Replica has 30, 300 or 900")
+    options.whole("--replica-interval", 1, MOST_INTERVAL_S, metavar="SECONDS", about=about)
+    options.option("--product-name", metavar="TEXT", read=_parse_name, about=msg("product name for other-replication"))
+
+
+def _parse_name(text: str) -> str:
+    if len(name := " ".join(text.split())) > MOST_NAME_LENGTH:
+        raise UsageError("usage-storage", msg("--product-name takes at most {most} characters.", most=MOST_NAME_LENGTH))
+    return name
 
 
 def run(arguments: Namespace, console: Console) -> int:
@@ -212,7 +223,8 @@ def _storage(arguments: Namespace, variant: Variant) -> StorageChoice | None:
         "paths": arguments.paths and host_paths(variant.product) and HostPaths(arguments.paths),
         "mediator": arguments.mediator and MediatorPlace(arguments.mediator),
         "copies": arguments.copies and int(arguments.copies),
-        "interval_s": arguments.replica_interval and int(arguments.replica_interval),
+        "interval_s": arguments.replica_interval,
+        "product_name": arguments.product_name,
     }
     usual = usual_choice(variant.product, variant.primary, variant.secondary)
     return replace(usual, **{name: value for name, value in given.items() if value})
@@ -221,7 +233,7 @@ def _storage(arguments: Namespace, variant: Variant) -> StorageChoice | None:
 def _refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None:
     """Refuse an option that applies to no variant."""
     if arguments.storage is None:
-        for name in ("volumes", "paths", "mediator", "copies", "replica_interval"):
+        for name in ("volumes", "paths", "mediator", "copies", "replica_interval", "product_name"):
             if getattr(arguments, name) is not None:
                 raise UsageError(
                     "usage-storage", msg("{option} needs --storage.", option=f"--{name.replace('_', '-')}")
@@ -248,10 +260,11 @@ def _misplaced(arguments: Namespace, variant: Variant) -> Iterator[tuple[str, Me
         ("--policy", arguments.policy == FailoverPolicy.RESTRICT and not kind.needs_enabler, no_enabler),
         ("--unconfigured", arguments.unconfigured and not kind.needs_enabler, no_enabler),
         ("--spread", arguments.spread and not kind.is_protected, msg("its VMs run at the primary site")),
-        ("--replica-interval", arguments.replica_interval and not is_replica, msg("it does not use Hyper-V Replica")),
+        ("--replica-interval", arguments.replica_interval and not is_replica, msg("it has no standby cluster")),
+        ("--product-name", arguments.product_name and product.id != ReplicaProduct.OTHER, msg("its product is known")),
     ):
         if is_misplaced:
-            subject = product.label if variant.secondary else f"{variant.primary}+0"
+            subject = product.title if variant.secondary else f"{variant.primary}+0"
             text = msg(
                 "{option} does not apply to {product}, because {reason}; leave it out.",
                 option=option,

@@ -7,6 +7,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.planning.labels import label_of
+from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import is_unstretched
 
 EMPTY_LABEL = "Design"
@@ -17,7 +18,7 @@ def shape_label(design: Design, words: DefaultNames = ENGLISH_NAMES) -> str:
     """Return the node counts of the primary and the secondary site, or the label of a variant without nodes."""
     primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
     if primary and is_unstretched(design) and (secondary or design.is_single_site):
-        return label_of(primary, secondary, is_replica=design.replica is not None, words=words)
+        return label_of(primary, secondary, platform_of(design).product, words)
     return f"{primary}+{secondary}" if primary or secondary else EMPTY_LABEL
 
 

@@ -294,6 +294,7 @@ NO_REPLICATION = StorageProduct(
     id="none",
     label="No replication",
     technology=ReplicationTechnology.ARRAY,
+    translated_label=msg("No replication"),
     switching=Switching.NONE,
     words=Vocabulary(msg("volume"), "", ""),
     sources=(),
@@ -307,11 +308,24 @@ HYPER_V_REPLICA = replace(
     NO_REPLICATION,
     id="hyper-v-replica",
     label="Hyper-V Replica",
+    translated_label=None,
+    label_suffix=" Replica",
     sources=("S270",),
     first_era=Era.W2012,
     architecture=Architecture.TWO_CLUSTERS,
 )
 """A cluster at each site, each on unreplicated storage. The hosts replicate VMs, so no volume has this product."""
+
+OTHER_REPLICATION = replace(
+    HYPER_V_REPLICA,
+    id="other-replication",
+    label="Third-party replication",
+    translated_label=msg("Third-party replication"),
+    label_suffix=" DR",
+    sources=(),
+    first_era=Era.W2008R2,
+)
+"""The same with backup software or asynchronous arrays, which the design names."""
 
 OFFERED: tuple[StorageProduct, ...] = (
     ACTIVECLUSTER,
@@ -329,7 +343,7 @@ OFFERED: tuple[StorageProduct, ...] = (
 )
 """The products that a new stretched cluster can have."""
 
-CHOICES: tuple[StorageProduct, ...] = (*OFFERED, HYPER_V_REPLICA, NO_REPLICATION)
+CHOICES: tuple[StorageProduct, ...] = (*OFFERED, HYPER_V_REPLICA, OTHER_REPLICATION, NO_REPLICATION)
 """All that a new design can have, in the order of the choice lists."""
 
 PRODUCTS: tuple[StorageProduct, ...] = (*OFFERED, RECOVERPOINT, OTHER_ARRAYS)

@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message
 from designer.model.architecture import Architecture
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
@@ -131,6 +131,9 @@ class StorageProduct:
     ip_protocol: LinkProtocol = LinkProtocol.IP
     """The transport that takes the place of Fibre Channel in a design with iSCSI."""
     architecture: Architecture = Architecture.STRETCHED
+    translated_label: Message | None = None
+    label_suffix: str = ""
+    """What follows the node counts in the label of a variant."""
 
     @property
     def replicates_vms(self) -> bool:
@@ -144,7 +147,7 @@ class StorageProduct:
     @property
     def title(self) -> Message | str:
         """The label, translated unless it is a product's name."""
-        return msg("No replication") if self.is_for_one_site else self.label
+        return self.translated_label or self.label
 
     @property
     def is_identified(self) -> bool:

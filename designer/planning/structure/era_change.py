@@ -7,10 +7,10 @@ from designer.model.era import Era, facts
 from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings
 from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
+from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, is_unstretched
 from designer.model.site import SiteRole
 from designer.planning.extent import oldest_era
 from designer.planning.network.layouts import with_following_network
-from designer.planning.storage_choice import USUAL_INTERVAL_S, is_unstretched
 from designer.storage.racks import site_fault_domains
 
 
@@ -57,10 +57,11 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         enabler = enabler.evolve(version=known[0].text)
         notes.append(msg("Cluster Enabler {version}", version=enabler.version))
     vms = design.vms
-    intervals_s = {vm.replica_interval_s or USUAL_INTERVAL_S for vm in vms}
-    if era is Era.W2012 and settings.replica and {settings.replica.interval_s, *intervals_s} != {USUAL_INTERVAL_S}:
+    intervals_s, replica = {vm.replica_interval_s or USUAL_INTERVAL_S for vm in vms}, settings.replica
+    is_limited = era is Era.W2012 and replica and replica.product is ReplicaProduct.HYPER_V
+    if is_limited and replica and {replica.interval_s, *intervals_s} != {USUAL_INTERVAL_S}:
         vms = tuple(vm.evolve(replica_interval_s=None) for vm in vms)
-        settings = settings.evolve(replica=settings.replica.evolve(interval_s=USUAL_INTERVAL_S))
+        settings = settings.evolve(replica=replica.evolve(interval_s=USUAL_INTERVAL_S))
         notes.append(msg("replication every 5 minutes"))
     moved = design.evolve(
         nodes=nodes,

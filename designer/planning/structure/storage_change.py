@@ -22,7 +22,6 @@ from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays
 from designer.model.pool import Copies
 from designer.model.products import products_of
 from designer.model.reference import limits
-from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
@@ -72,7 +71,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
 
 def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> Design:
-    """Return the design with Hyper-V Replica or at one site. If it was so already, its VMs and arrays stay."""
+    """Return the design as two clusters or at one site. If it was so already, its VMs and arrays stay."""
     is_replica = not choice.product.is_for_one_site
     stays = design.replica is not None if is_replica else design.is_single_site
     home = design.site_with_role(SiteRole.PRIMARY)
@@ -84,9 +83,7 @@ def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> 
         )
     changed = _Change(design, choice, words).result()
     if is_replica:
-        changed = unstretched.with_replica(
-            changed, (design.replica or ReplicaSettings()).evolve(interval_s=choice.interval_s)
-        )
+        changed = unstretched.with_replica(changed, unstretched.replica_settings(design, choice))
     elif not stays:
         changed = unstretched.at_one_site(changed)
     return unstretched.with_own_disks(changed, frozenset(design.by_id if stays else ()))

@@ -1,4 +1,4 @@
-"""Move a design's VMs, sites and links between a stretched cluster, Hyper-V Replica and a single site.
+"""Move a design's VMs, sites and links between a stretched cluster, two clusters and a single site.
 
 Arrays and volumes are left to ``storage_change``, which calls these steps.
 """
@@ -13,7 +13,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.policy import ClusterSettings, QuorumMode, Targets
-from designer.model.replica import ReplicaSettings
+from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
@@ -26,6 +26,7 @@ from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
+from designer.planning.storage_choice import StorageChoice
 from designer.replica.clusters import clusters_of, each_cluster, on_nodes
 from designer.replica.links import site_links
 from designer.replica.sizing import disks_gib
@@ -45,6 +46,17 @@ def with_vms_at(design: Design, site: Site) -> Design:
         group.evolve(preferred_owners=owners[group.vm]) if group.vm in moved else group for group in design.groups
     )
     return design.evolve(vms=vms, groups=tuple(on_nodes(group, frozenset(nodes)) for group in groups))
+
+
+def replica_settings(design: Design, choice: StorageChoice) -> ReplicaSettings:
+    """Return the design's settings for the chosen product, within what that offers."""
+    old, usual = design.replica or ReplicaSettings(), ReplicaSettings(product=ReplicaProduct(choice.product.id))
+    return old.evolve(
+        product=usual.product,
+        product_name=choice.product_name,
+        interval_s=choice.interval_s if usual.offers(choice.interval_s) else USUAL_INTERVAL_S,
+        history_h=min(old.history_h, usual.most_history_h),
+    )
 
 
 def with_replica(design: Design, settings: ReplicaSettings) -> Design:

@@ -205,7 +205,7 @@ class TargetPage(QWidget):
             limit = msg("Assumed VM sizes")
         ratio = msg("{ratio}\u00a0:\u00a01", ratio=Decimal(sized.vcpus_per_core, 1))
         texts = (
-            label_of(sized.primary, sized.secondary, is_replica=not sized.is_stretched, words=self._context.wording),
+            label_of(sized.primary, sized.secondary, sized.product, self._context.wording),
             *map(self._context.text, (sized.size_text, percent_text(sized.memory_percent), ratio, limit)),
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
