@@ -93,6 +93,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("S12",),
         JUDGEMENT,
     ),
+    "Node.pool_reserve_mib": Meaning(
+        msg("Memory for Storage Spaces Direct, added to the host reserve unless that is entered."), standing=JUDGEMENT
+    ),
     "Node.hbas": Meaning(
         msg("The node's Fibre Channel HBAs. With two, storage stays accessible if one fails."),
         standing=JUDGEMENT,

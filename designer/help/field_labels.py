@@ -219,6 +219,7 @@ _LABELS: dict[str, Message] = {
     "pfc": msg("Priority flow control (PFC)"),
     "port": msg("Port"),
     "ports": msg("Ports"),
+    "pool_reserve_mib": msg("Reserve for the pool"),
     "product_failover_ms": msg("Time to fail over all VMs"),
     "product_name": msg("Replication product"),
     "rdma": msg("RDMA"),

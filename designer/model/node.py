@@ -71,7 +71,8 @@ class Node(Frozen):
     ``memory_mib`` is the installed memory; ``reserve_mib`` is the host reserve, None for the default formula
     (docs/model/memory.md). ``votes`` is the NodeWeight, 0 or 1. ``cost`` is the entered server price, without licences.
     ``cpu_year`` is the launch year of the CPU generation, which orders generations for live migration; None derives it
-    from ``cpu_family``. ``drives`` of ``drive_gib`` each are the node's share of a Storage Spaces Direct pool.
+    from ``cpu_family``. ``drives`` of ``drive_gib`` each are the node's share of a Storage Spaces Direct pool, or
+    a single host's own. ``pool_reserve_mib`` is what the pool adds to the default host reserve.
     ``wwpns`` are those of the host adapters, in order.
     """
 
@@ -88,6 +89,7 @@ class Node(Frozen):
     threads_per_core: int = Field(default=2, ge=1, le=8)
     memory_mib: int = Field(default=98_304, ge=512, le=MOST_NODE_MIB)
     reserve_mib: int | None = Field(default=None, ge=0, le=MOST_NODE_MIB)
+    pool_reserve_mib: int = Field(default=0, ge=0, le=MOST_NODE_MIB)
     hbas: int = Field(default=2, ge=0, le=64)
     hba_rate_mbit: int = Field(default=8000, ge=1, le=1_000_000)
     drives: int = Field(default=0, ge=0, le=256)
@@ -127,7 +129,9 @@ class Node(Frozen):
     @property
     def kept_by_parent_mib(self) -> int:
         """Host reserve in MiB: the entered value, otherwise the rule of thumb."""
-        return root_reserve_mib(self.memory_mib) if self.reserve_mib is None else self.reserve_mib
+        if self.reserve_mib is not None:
+            return self.reserve_mib
+        return root_reserve_mib(self.memory_mib) + self.pool_reserve_mib
 
     @cached_property
     def available_mib(self) -> int:

@@ -22,6 +22,7 @@ class StoragePool(Frozen):
     """The pool of one ``site``, or without one a pool over two racks, which are the primary and secondary site.
 
     The copies of a LUN name the pool's id as their ``array``. Each rack holds half of a pool's ``copies``.
+    Four copies at one site are a nested mirror, with two in each of two nodes.
     ``repair_mib_s`` is the assumed rate at which missing copies are rebuilt.
     """
 
@@ -34,8 +35,8 @@ class StoragePool(Frozen):
 
     @model_validator(mode="after")
     def _check_copies(self) -> Self:
-        if self.copies == (3 if self.site is None else 4):
-            raise ValueError("a pool over two racks keeps 2 or 4 copies, and that of one site 2 or 3")
+        if self.copies == 3 and self.site is None:
+            raise ValueError("a pool over two racks keeps 2 or 4 copies")
         return self
 
     @property

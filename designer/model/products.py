@@ -1,5 +1,6 @@
 """Find the storage product of a LUN or a design."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import lru_cache
 
@@ -11,11 +12,13 @@ from designer.model.mediator import Mediator
 from designer.model.policy import GenericArrays
 from designer.model.pool import StoragePool
 from designer.model.reference.limits import Limit, Standing
+from designer.model.site import SiteRole
 from designer.model.storage.catalogue import (
     ACTIVE_ACTIVE,
     CHOICES,
     HYPER_V_REPLICA,
     NO_REPLICATION,
+    ON_POOLS,
     OTHER_ARRAYS,
     PRODUCTS,
 )
@@ -93,7 +96,7 @@ def products_of(design: Design) -> tuple[StorageProduct, ...]:
 
 def product_named(product_id: str) -> StorageProduct:
     """Return the offered product with this id; raises ``DesignerError``, listing the known ids."""
-    for product in CHOICES:
+    for product in (*CHOICES, *ON_POOLS):
         if product.id == product_id:
             return product
     known = tuple(product.id for product in CHOICES)
@@ -104,6 +107,19 @@ def product_named(product_id: str) -> StorageProduct:
 def unstretched_product(*, has_standby: bool) -> StorageProduct:
     """Return the choice that stands for two clusters, or for a single site."""
     return HYPER_V_REPLICA if has_standby else NO_REPLICATION
+
+
+def on_pools(product: StorageProduct, roles: Iterable[SiteRole]) -> StorageProduct:
+    """Return the product with S2D at those of these sites that it has. A stretched cluster's stays as it is."""
+    forms = [form for form in ON_POOLS if form.plain_id == product.plain_id]
+    wanted = frozenset(roles) & {role for form in forms for role in form.pooled_sites}
+    plain = product_named(product.plain_id) if forms else product
+    return next((form for form in forms if form.pooled_sites == wanted), plain)
+
+
+def without_replication(product: StorageProduct | None) -> StorageProduct:
+    """Return the choice for the primary site alone, on the same storage."""
+    return on_pools(NO_REPLICATION, product.pooled_sites if product else ())
 
 
 def words_of(design: Design, lun: LunPair) -> Vocabulary:

@@ -7,6 +7,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
+from designer.model.products import without_replication
 from designer.model.storage.catalogue import CHOICES, OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.arithmetic.hardware import hardware_of
@@ -83,12 +84,13 @@ def usual_witness(era: Era, votes: int) -> WitnessPlace:
 
 
 def usual_witness_of(blueprint: Blueprint) -> WitnessPlace:
-    """Return the usual witness of a stretched cluster, or else a disk on each cluster's own array."""
+    """Return the usual witness of a stretched cluster, or else a disk on each array, or for a pool the cloud."""
     if blueprint.is_stretched:
         return usual_witness(blueprint.era, blueprint.primary + blueprint.secondary - len(blueprint.no_votes))
     clusters = (count for count in (blueprint.primary, blueprint.secondary) if count > 1)
     needs_one = any(usual_witness(blueprint.era, count) is not WitnessPlace.NONE for count in clusters)
-    return WitnessPlace.DISK if needs_one else WitnessPlace.NONE
+    has_disk = blueprint.storage is None or plan_for(blueprint.storage.product).has_disk_witness
+    return (WitnessPlace.DISK if has_disk else WitnessPlace.CLOUD) if needs_one else WitnessPlace.NONE
 
 
 def check_fit(blueprint: Blueprint) -> None:
@@ -102,16 +104,17 @@ def check_fit(blueprint: Blueprint) -> None:
 
 
 def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
-    product, plan = choice.product, plan_for(choice.product)
-    if not blueprint.secondary:
-        return None
+    product = choice.product if blueprint.secondary else without_replication(choice.product)
+    plan = plan_for(product)
     if not plan.allows(blueprint.primary, blueprint.secondary):
         return plan.size_misfit(product, blueprint.label)
     if plan.copy_counts and choice.copies not in plan.copy_counts:
         fewer, more = plan.copy_counts
         return msg("A pool of {product} keeps {fewer} or {more} copies.", product=product.label, fewer=fewer, more=more)
+    if reason := plan.copies_misfit(choice.copies, plan.mirror_nodes(blueprint.primary, blueprint.secondary)):
+        return reason
     if blueprint.witness is WitnessPlace.DISK and not plan.has_disk_witness:
-        return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.label)
+        return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.title)
     return plan.volumes_misfit(product, choice.volumes) if blueprint.spread else None
 
 

@@ -23,7 +23,7 @@ from designer.model.policy import (
     ResiliencySettings,
     Targets,
 )
-from designer.model.products import unstretched_product
+from designer.model.products import without_replication
 from designer.model.requirements import USUAL_VCPUS_PER_CORE, Requirements
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
@@ -149,7 +149,7 @@ def build(blueprint: Blueprint) -> Design:
     _check(blueprint)
     design, storage = _on_own_luns(blueprint), blueprint.storage
     if not blueprint.secondary:
-        product = unstretched_product(has_standby=False)
+        product = without_replication(storage.product if storage else None)
         storage = StorageChoice(product) if storage is None else replace(storage, product=product)
     if storage is not None:
         design = design.evolve(networks=default_networks(csv=storage.product.uses_csv))
@@ -324,8 +324,10 @@ def site_misfit(product: StorageProduct | None, secondary: int, witness: Witness
             if product and product.is_for_one_site
             else None
         )
-    if product is not None and product.array is None:
-        return msg("{product} needs two sites; for one site, choose a product with arrays.", product=product.label)
+    if product is not None and product.array is None and not product.pooled_sites:
+        return msg(
+            "{product} needs two sites; for one site, choose no replication, on an array or S2D.", product=product.label
+        )
     return msg("A single site has no secondary site for the witness.") if witness is WitnessPlace.SECONDARY else None
 
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.products import without_replication
 from designer.model.storage.product import StorageProduct
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import is_unstretched, storage_choice_of
@@ -12,8 +13,10 @@ from designer.planning.structure.unstretched import with_reachable_targets
 
 def label_of(primary: int, secondary: int, product: StorageProduct | None, words: DefaultNames = ENGLISH_NAMES) -> str:
     if not secondary:
-        return words.one_site.replace("{nodes}", str(primary))
-    return f"{primary}+{secondary}{product.label_suffix if product else ''}"
+        label, product = words.one_site.replace("{nodes}", str(primary)), without_replication(product)
+    else:
+        label = f"{primary}+{secondary}{product.label_suffix if product else ''}"
+    return f"{label}, S2D" if product and product.pooled_sites else label
 
 
 def label_beside(design: Design, others: Sequence[Design], words: DefaultNames) -> str:

@@ -8,7 +8,8 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
-from designer.model.products import native_product, product_of, products_of, unstretched_product
+from designer.model.products import native_product, on_pools, product_of, products_of, unstretched_product
+from designer.model.site import SiteRole
 from designer.model.storage.catalogue import CHOICES, PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, todays_blueprint
@@ -48,8 +49,8 @@ def product_label(product: StorageProduct, era: Era) -> Message | str:
 @cache
 def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
-    product = (
-        unstretched_product(has_standby=True) if platform.product.is_for_one_site else platform.product
-    )  # has links to copy
-    storage = usual_choice(product, 2, 2) if product in CHOICES else None
+    product = platform.product
+    if product.is_for_one_site:  # a second site has links to copy
+        product = on_pools(unstretched_product(has_standby=True), SiteRole if product.pooled_sites else ())
+    storage = usual_choice(product, 2, 2) if product in CHOICES or product.pooled_sites else None
     return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage, network=None)))

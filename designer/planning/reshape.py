@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
-from designer.model.products import product_named, products_of, unstretched_product
+from designer.model.products import product_named, products_of, without_replication
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
@@ -136,7 +136,7 @@ def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -
         raise DesignerError("storage-misfit", reason, subjects=(design.id,))
     if is_unstretched(design) or not shape.secondary or (product and product.replicates_vms):
         design = _restructured(
-            design, shape, product if product and shape.secondary else unstretched_product(has_standby=False), words
+            design, shape, product if product and shape.secondary else without_replication(product), words
         )
     else:
         design = _with_nodes(_on_product(design, product, words) if product and shape.storage else design, shape)
@@ -236,6 +236,8 @@ def _on_product(design: Design, product: StorageProduct, words: DefaultNames) ->
     if before is not None:
         paths = before.paths if host_paths(before.product) else None
         choice = replace(choice, volumes=before.volumes, interval_s=before.interval_s, product_name=before.product_name)
+        if before.product.pooled_sites and product.pooled_sites and plan_of(design).copy_counts:
+            choice = replace(choice, copies=before.copies)
         choice = choice.keeping(paths, before.mediator)
     return with_storage(design, choice, words)
 

@@ -9,12 +9,12 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.pool import Copies
-from designer.model.products import mediator_of, product_named, products_of, unstretched_product
+from designer.model.products import mediator_of, on_pools, product_named, products_of, unstretched_product
 from designer.model.replica import INTERVALS_S, USUAL_INTERVAL_S, ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
-from designer.planning.storage_plans import plan_for
+from designer.planning.storage_plans import plan_for, pooled_sites
 from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
@@ -79,7 +79,8 @@ def mediator_places(product: StorageProduct) -> tuple[MediatorPlace, ...]:
 def usual_choice(product: StorageProduct, primary: int, secondary: int) -> StorageChoice:
     """Return the product with its default options for these node counts."""
     paths = next(iter(host_paths(product)), HostPaths.UNIFORM)
-    return StorageChoice(product, paths=paths, copies=plan_for(product).usual_copies(min(primary, secondary)))
+    plan = plan_for(product)
+    return StorageChoice(product, paths=paths, copies=plan.usual_copies(plan.mirror_nodes(primary, secondary)))
 
 
 def runs_on(product: StorageProduct, era: Era) -> bool:
@@ -93,11 +94,13 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
     if not runs_on(product, era):
         return msg(
             "{product} needs {first} or later, not {os}; choose a later Windows version or another product.",
-            product=product.label,
+            product=product.title,
             first=facts(product.first_era).label,
             os=facts(era).label,
         )
-    if product.id == ReplicaProduct.HYPER_V:
+    if product.pooled_sites and choice.copies == 4 and era is Era.W2016:
+        return msg("A nested mirror needs {first} or later.", first=facts(Era.W2019).label)
+    if product.plain_id == ReplicaProduct.HYPER_V:
         if era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
             return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
         if choice.interval_s not in INTERVALS_S:
@@ -117,10 +120,12 @@ def is_unstretched(design: Design) -> bool:
 
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
+    copies = next((pool.copies for pool in design.pools), 2)
     if is_unstretched(design):
         replica = design.replica
         plain = product_named(replica.product) if replica else unstretched_product(has_standby=False)
-        choice = StorageChoice(plain, sum(lun.csv for lun in design.luns) or USUAL_VOLUMES)
+        volumes = sum(lun.csv for lun in design.luns) or USUAL_VOLUMES
+        choice = StorageChoice(on_pools(plain, pooled_sites(design)), volumes, copies=copies)
         return replace(choice, interval_s=replica.interval_s, product_name=replica.product_name) if replica else choice
     offered = {product.id: product for product in OFFERED}
     product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)
@@ -128,7 +133,7 @@ def storage_choice_of(design: Design) -> StorageChoice | None:
         return None
     volumes = sum(lun.csv and kind_of(design, lun).is_protected for lun in design.luns) or USUAL_VOLUMES
     if not host_paths(product):
-        return StorageChoice(product, volumes, copies=next((pool.copies for pool in design.pools), 2))
+        return StorageChoice(product, volumes, copies=copies)
     uniform = any(design.node(link.node).site != design.array(link.array).site for link in design.san_links)
     return StorageChoice(product, volumes, HostPaths.UNIFORM if uniform else HostPaths.LOCAL, mediator_place(design))
 

@@ -4,7 +4,7 @@ The wizard, the change of product, drawing by hand and the import all ask ``plan
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import count
 from typing import ClassVar
 
@@ -21,6 +21,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import rack_link_mbit
+from designer.planning.extent import main_sites, node_counts
 from designer.storage.capacity.logs import log_volumes, possible_logs
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.pool import CampusPool
@@ -32,6 +33,10 @@ MOST_RACK_NODES = 5
 """The largest rack of a campus cluster (S87)."""
 STRETCH_SITE_NODES = range(2, 9)
 """The nodes at each site of a stretch cluster with a pool at each (S200)."""
+POOL_NODES = range(2, 17)
+"""The nodes of a cluster with Storage Spaces Direct at one site."""
+POOL_RESERVE_MIB = 16_384
+"""The memory that a pool is assumed to take on each node (docs/model/memory.md)."""
 CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
 STRETCH_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), StretchedPools))
 
@@ -57,10 +62,19 @@ class StoragePlan:
 
     def fitted_node(self, design: Design, node: Node) -> Node:
         """Return a node of ``design``, which is on another product, with the hardware to reach these stores."""
-        return node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if design.pools else 0), drives=0)
+        hbas = node.hbas or (limits.MIN_HOST_PATHS.value if design.pools else 0)
+        return node.evolve(hbas=hbas, drives=0, pool_reserve_mib=0)
 
     def usual_copies(self, site_nodes: int) -> Copies:
         return 2
+
+    def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
+        """Return the node count that decides the chosen number of copies."""
+        return min(primary, secondary)
+
+    def copies_misfit(self, copies: Copies, site_nodes: int) -> Message | None:
+        """Say why this many nodes cannot keep one of ``copy_counts``."""
+        return None
 
     # Size of the cluster
 
@@ -105,7 +119,11 @@ class StoragePlan:
 
 
 class _Unreplicated(StoragePlan):
-    """Any array, with one copy of each volume."""
+    """Any array, with one copy of each volume. A single host keeps its drives."""
+
+    def fitted_node(self, design: Design, node: Node) -> Node:
+        is_host = len(design.nodes_in(node.site)) == 1 and node.id not in design.pool_by_node
+        return super().fitted_node(design, node).evolve(drives=node.drives if is_host else 0)
 
     def suits(self, array: Array, product: StorageProduct) -> bool:
         return True
@@ -155,7 +173,7 @@ class _OnDrives(StoragePlan):
         return bool(design.nodes_in(site_id))
 
     def fitted_node(self, design: Design, node: Node) -> Node:
-        return node.evolve(hbas=0)
+        return node.evolve(hbas=0, pool_reserve_mib=node.pool_reserve_mib or POOL_RESERVE_MIB)
 
 
 class _Campus(_OnDrives):
@@ -194,11 +212,7 @@ class _Campus(_OnDrives):
         return rack_link_mbit(site_nodes, port_mbit)
 
 
-class _Stretch(_ReplicatedByNodes, _OnDrives):
-    """A pool at each of two equal sites."""
-
-    copy_counts = (2, 3)
-
+class _AtEachSite(_OnDrives):
     def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
         sites = {"P": design.site_with_role(SiteRole.PRIMARY), "S": design.site_with_role(SiteRole.SECONDARY)}
         kept = {pool.site: pool.evolve(copies=copies) for pool in design.pools if pool.site is not None}
@@ -212,6 +226,12 @@ class _Stretch(_ReplicatedByNodes, _OnDrives):
     def usual_copies(self, site_nodes: int) -> Copies:
         """Return a three-way mirror where a site has three nodes to hold it, otherwise a two-way mirror."""
         return 3 if site_nodes > 2 else 2
+
+
+class _Stretch(_ReplicatedByNodes, _AtEachSite):
+    """A pool at each of two equal sites."""
+
+    copy_counts = (2, 3)
 
     def site_nodes(self, era: Era) -> range:
         return STRETCH_SITE_NODES
@@ -232,6 +252,61 @@ class _Stretch(_ReplicatedByNodes, _OnDrives):
         return max((STRETCH_SITE_NODES[0], *counts))
 
 
+class _SitePools(_AtEachSite, _Unreplicated):
+    """An unreplicated pool under the cluster at each of these sites, and an array at the other."""
+
+    copy_counts = (2, 3, 4)
+
+    def __init__(self, roles: Collection[SiteRole]) -> None:
+        self._roles = roles
+
+    def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+        """The chosen copies are those of the first pool. The other follows if its size is like that, or stays."""
+        first = self.mirror_nodes(*node_counts(design))
+        pools = []
+        for pool in super().pools(design, copies, new_id):
+            site = design.site(pool.site or "")
+            nodes = len(design.nodes_in(site.id))
+            old = [other.copies for other in design.pools if other.site == site.id]
+            usual = self.usual_copies(nodes)
+            is_chosen = usual == self.usual_copies(first) and not (old and design.pools[0].copies == copies)
+            fitting = (count for count in ([copies] if is_chosen else old) if not self.copies_misfit(count, nodes))
+            if site.role in self._roles:
+                pools.append(pool.evolve(copies=next(fitting, usual)))
+        return tuple(pools)
+
+    def can_hold_copy(self, design: Design, site_id: str) -> bool:
+        return self._plan_at(design, site_id).can_hold_copy(design, site_id)
+
+    def fitted_node(self, design: Design, node: Node) -> Node:
+        return self._plan_at(design, node.site).fitted_node(design, node)
+
+    def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
+        return next(iter(self._pool_sizes(primary, secondary)), POOL_NODES[0])
+
+    def copies_misfit(self, copies: Copies, site_nodes: int) -> Message | None:
+        if copies == 4 and site_nodes != 2:
+            return msg("Four copies are a nested mirror, which needs exactly two nodes.")
+        return msg("Three copies need at least three nodes.") if copies == 3 and site_nodes < 3 else None
+
+    def site_nodes(self, era: Era) -> range:
+        return range(1, POOL_NODES.stop)
+
+    def allows(self, primary: int, secondary: int) -> bool:
+        return max(self._pool_sizes(primary, secondary), default=0) in POOL_NODES
+
+    def size_misfit(self, product: StorageProduct, label: str) -> Message:
+        return msg("Storage Spaces Direct needs a cluster of 2 to {most} nodes.", most=POOL_NODES[-1])
+
+    def _pool_sizes(self, primary: int, secondary: int) -> list[int]:
+        """A single host has its own drives, and no pool."""
+        counts = {SiteRole.PRIMARY: primary, SiteRole.SECONDARY: secondary}
+        return [count for role, count in counts.items() if role in self._roles and count > 1]
+
+    def _plan_at(self, design: Design, site_id: str) -> StoragePlan:
+        return _OnDrives() if design.site(site_id).role in self._roles else _Unreplicated()
+
+
 _ON_ARRAYS = StoragePlan()
 _PLANS: dict[type[StorageKind], StoragePlan] = {
     StorageKind: _Unreplicated(),
@@ -242,14 +317,26 @@ _PLANS: dict[type[StorageKind], StoragePlan] = {
 
 
 def plan_for(product: StorageProduct | None) -> StoragePlan:
+    if product is not None and product.pooled_sites:
+        return _SitePools(product.pooled_sites)
     return _ON_ARRAYS if product is None else _PLANS.get(type(kind_for(product)), _ON_ARRAYS)
 
 
 def plan_of(design: Design) -> StoragePlan:
     """Return the plan of the design's pools, even empty ones, or else of its first product."""
+    if design.pool is None and design.pools and not design.is_stretched:
+        return _SitePools(pooled_sites(design))
     if design.pools:
         return plan_for(STRETCH_PRODUCT if design.pool is None else CAMPUS_PRODUCT)
     return plan_for(next(iter(products_of(design)), None))
+
+
+def pooled_sites(design: Design) -> frozenset[SiteRole]:
+    """Return the sites that have a pool. One without a store follows the platform, or else the other site."""
+    built = {design.site(pool.site).role for pool in design.pools if pool.site}
+    chosen = design.platform.product.pooled_sites if design.platform else frozenset()
+    wanted = chosen if built <= chosen else frozenset(site.role for site in main_sites(design))
+    return wanted - {design.site(array.site).role for array in design.arrays} | built
 
 
 def free_ids(prefix: str, taken: set[str]) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""Derive the two single-site designs of a design with Hyper-V Replica. Elements keep their ids.
+"""Derive the two single-site designs of a design with two clusters. Elements keep their ids.
 
 The design's witness stands for one of its kind in each cluster. A site with one node is a single host, without cluster
 roles or a witness. The standby's volumes follow from the replicated VMs, and are not stored.
@@ -92,7 +92,7 @@ class Clusters:
 
     def _volumes(self, standby: Design) -> dict[str, LunPair]:
         """Return the standby's volume for each volume of the primary; the empty key stands for a host's own disks."""
-        if not standby.arrays:
+        if not (stores := standby.pools or standby.arrays):
             return {}
         disks, used = disks_gib(self.design), defaultdict[str, Counter[float]](Counter)
         growth = self.design.cluster.requirements.workload_growth_percent or 0
@@ -112,7 +112,7 @@ class Clusters:
             volumes[key] = LunPair(
                 id=lun_id,
                 name=name,
-                r1=LunCopy(array=standby.arrays[0].id, size_gib=size_gib),
+                r1=LunCopy(array=stores[0].id, size_gib=size_gib),
                 csv=not is_single_host(standby),
             )
         return volumes
@@ -120,7 +120,6 @@ class Clusters:
 
 @memoize(same=is_)
 def clusters_of(design: Design) -> Clusters:
-    """Return the two clusters of a design with Hyper-V Replica."""
     return Clusters(design, design.replica or ReplicaSettings())
 
 
@@ -138,7 +137,7 @@ def is_single_host(cluster: Design) -> bool:
 
 
 def has_only_single_hosts(design: Design) -> bool:
-    """Whether the design is one host, or two with Hyper-V Replica, and so has no cluster."""
+    """Whether the design is one host, or one at each site, and so has no cluster."""
     return not design.is_stretched and all(len(cluster.nodes) <= 1 for cluster in each_cluster(design))
 
 
@@ -188,7 +187,9 @@ class _Site:
 
     def design(self) -> Design:
         whole, arrays = self._whole, {array.id for array in self._arrays}
-        luns = {lun.id: self._lun(lun) for lun in whole.luns if lun.r1.array in arrays}
+        pools = tuple(pool for pool in whole.pools if pool.site in self._site_ids)
+        stores = arrays | {pool.id for pool in pools}
+        luns = {lun.id: self._lun(lun) for lun in whole.luns if lun.r1.array in stores}
         vms = tuple(
             vm if all(key in luns for key in vm.luns) else vm.evolve(luns=tuple(filter(luns.__contains__, vm.luns)))
             for vm in whole.vms
@@ -209,6 +210,7 @@ class _Site:
                 for node in self._nodes
             ),
             arrays=self._arrays,
+            pools=pools,
             luns=tuple(luns.values()),
             vms=vms,
             groups=change_by_class(groups, lambda group: on_nodes(group, self._node_ids)),

@@ -27,7 +27,7 @@ _ON_ARRAYS = {Switching.POOL: Switching.EXTERNAL, Switching.CLUSTER_POOLS: Switc
 
 
 def kind_for(product: StorageProduct) -> StorageKind:
-    return _KINDS[product.switching]
+    return _SITE_VOLUME if product.pooled_sites and product.array is None else _KINDS[product.switching]
 
 
 def kind_of(design: Design, lun: LunPair) -> StorageKind:

@@ -15,9 +15,10 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
 from designer.model.policy import FailoverPolicy
-from designer.model.products import product_named, unstretched_product
+from designer.model.products import on_pools, product_named, without_replication
 from designer.model.project import new_project
 from designer.model.replica import MOST_INTERVAL_S, MOST_NAME_LENGTH, ReplicaProduct
+from designer.model.site import SiteRole
 from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
@@ -91,7 +92,7 @@ def add_options(options: Options) -> None:
         "--lm-mbit", 1, MAX_MIGRATION_MBIT, metavar="RATE", about=msg("bandwidth of the live migration network")
     )
     add_storage_option(options)
-    add_replication_options(options)
+    add_unstretched_options(options)
     options.whole("--volumes", 1, MAX_VOLUMES, metavar="N", about=msg("number of CSVs"))
     options.choice("--paths", HostPaths, about=msg("host paths to active-active arrays"))
     options.choice("--mediator", MediatorPlace, about=msg("location of the arrays' mediator"))
@@ -112,7 +113,8 @@ def add_storage_option(options: Options) -> None:
     options.option("--storage", metavar="KIND[,KIND…]", read=parse_products, about=about)
 
 
-def add_replication_options(options: Options) -> None:
+def add_unstretched_options(options: Options) -> None:
+    options.choice("--site-storage", ("array", "s2d"), about=msg("storage of a single site, or of two clusters"))
     about = msg("replication interval between two clusters; Hyper-V Replica has 30, 300 or 900")
     options.whole("--replica-interval", 1, MOST_INTERVAL_S, metavar="SECONDS", about=about)
     options.option("--product-name", metavar="TEXT", read=_parse_name, about=msg("product name for other-replication"))
@@ -126,7 +128,10 @@ def _parse_name(text: str) -> str:
 
 def run(arguments: Namespace, console: Console) -> int:
     refuse_existing(arguments.out, force=arguments.force)
-    wanted, words = variants_of(arguments.nodes, _products(arguments)), default_names_in(console.translator)
+    if arguments.site_storage and not any(secondary for _, secondary in arguments.nodes):
+        arguments.storage = arguments.storage or (without_replication(None),)
+    words = default_names_in(console.translator)
+    wanted = variants_of(arguments.nodes, on_site_storage(_products(arguments), arguments.site_storage))
     _refuse_misplaced(arguments, wanted)
     designs = distinguished([build(_blueprint(arguments, variant, words)) for variant in wanted], words)
     if arguments.unconfigured:
@@ -156,7 +161,18 @@ def _products(arguments: Namespace) -> Sequence[StorageProduct] | None:
     """A project of single sites on a current Windows version needs no replicating array."""
     is_current = arguments.era is not None and facts(Era(arguments.era)).vm_resiliency
     is_implied = is_current and not any(secondary for _, secondary in arguments.nodes)
-    return arguments.storage or ((unstretched_product(has_standby=False),) if is_implied else None)
+    return arguments.storage or ((without_replication(None),) if is_implied else None)
+
+
+def on_site_storage(products: Sequence[StorageProduct] | None, storage: str | None) -> Sequence[StorageProduct] | None:
+    """Apply ``--site-storage`` to the products that leave the choice."""
+    if storage != "s2d":
+        return products
+    pooled = tuple(on_pools(product, SiteRole) for product in products or ())
+    if not any(product.pooled_sites for product in pooled):
+        message = msg("--site-storage s2d needs --storage none, hyper-v-replica or other-replication.")
+        raise UsageError("usage-storage", message)
+    return pooled
 
 
 def _facts(design: Design) -> dict[str, object]:
@@ -245,7 +261,7 @@ def _refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None
 
 
 def _misplaced(arguments: Namespace, variant: Variant) -> Iterator[tuple[str, Message]]:
-    product = variant.product if variant.secondary else unstretched_product(has_standby=False)
+    product = variant.product if variant.secondary else without_replication(variant.product)
     if product is None:
         return
     kind, is_replica = kind_for(product), product.replicates_vms
@@ -261,7 +277,11 @@ def _misplaced(arguments: Namespace, variant: Variant) -> Iterator[tuple[str, Me
         ("--unconfigured", arguments.unconfigured and not kind.needs_enabler, no_enabler),
         ("--spread", arguments.spread and not kind.is_protected, msg("its VMs run at the primary site")),
         ("--replica-interval", arguments.replica_interval and not is_replica, msg("it has no standby cluster")),
-        ("--product-name", arguments.product_name and product.id != ReplicaProduct.OTHER, msg("its product is known")),
+        (
+            "--product-name",
+            arguments.product_name and product.plain_id != ReplicaProduct.OTHER,
+            msg("its product is known"),
+        ),
     ):
         if is_misplaced:
             subject = product.title if variant.secondary else f"{variant.primary}+0"

@@ -18,6 +18,7 @@ from designer.model.link import LinkProtocol
 from designer.model.policy import EnablerProduct, WithoutMediator
 from designer.model.reference import limits
 from designer.model.reference.limits import Limit, Standing
+from designer.model.site import SiteRole
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct, Switching, Vocabulary
 
 _ASSUMED, _VERIFY = Standing.JUDGEMENT, Standing.TO_VERIFY
@@ -345,6 +346,30 @@ OFFERED: tuple[StorageProduct, ...] = (
 
 CHOICES: tuple[StorageProduct, ...] = (*OFFERED, HYPER_V_REPLICA, OTHER_REPLICATION, NO_REPLICATION)
 """All that a new design can have, in the order of the choice lists."""
+
+
+def _on_pools(product: StorageProduct, *roles: SiteRole) -> StorageProduct:
+    keeps_array = product.replicates_vms and len(roles) == 1
+    return replace(
+        product,
+        id=f"{product.id}-s2d-{roles[0]}" if keeps_array else f"{product.id}-s2d",
+        translated_label=msg("{product} with S2D", product=product.title) if product.replicates_vms else None,
+        label=product.label if product.replicates_vms else "Storage Spaces Direct",
+        array=product.array if keeps_array else None,
+        first_era=Era.W2016,
+        pooled_sites=frozenset(roles),
+    )
+
+
+ON_POOLS: tuple[StorageProduct, ...] = (
+    _on_pools(NO_REPLICATION, SiteRole.PRIMARY),
+    *(
+        _on_pools(product, *roles)
+        for product in (HYPER_V_REPLICA, OTHER_REPLICATION)
+        for roles in ((SiteRole.PRIMARY, SiteRole.SECONDARY), (SiteRole.PRIMARY,), (SiteRole.SECONDARY,))
+    ),
+)
+"""The unstretched choices with Storage Spaces Direct as the storage of a site, or of both."""
 
 PRODUCTS: tuple[StorageProduct, ...] = (*OFFERED, RECOVERPOINT, OTHER_ARRAYS)
 

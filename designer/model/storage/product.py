@@ -10,6 +10,7 @@ from designer.model.era import Era
 from designer.model.link import LinkProtocol
 from designer.model.policy import EnablerProduct, WithoutMediator
 from designer.model.reference.limits import Limit
+from designer.model.site import SiteRole
 
 _PREFERRED_CONTINUES = Limit(WithoutMediator.PREFERRED_CONTINUES)
 
@@ -134,6 +135,13 @@ class StorageProduct:
     translated_label: Message | None = None
     label_suffix: str = ""
     """What follows the node counts in the label of a variant."""
+    pooled_sites: frozenset[SiteRole] = frozenset()
+    """The sites of an unstretched design whose cluster has Storage Spaces Direct in place of an array."""
+
+    @property
+    def plain_id(self) -> str:
+        """The id of the same product on arrays."""
+        return self.id.partition("-s2d")[0]
 
     @property
     def replicates_vms(self) -> bool:

@@ -13,6 +13,7 @@ from designer.model.node import root_reserve_mib
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.arithmetic.hardware import GIB
 from designer.planning.arithmetic.vm_mix import is_mix
+from designer.storage.capacity.pool_capacity import MOST_RESERVE_DRIVES
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""
@@ -130,15 +131,24 @@ def volume_size_gib(used_gib: float, *, shared: bool) -> int:
 
 
 def drives_needed(volumes_gib: int, copies: int, rack_nodes: int, drive_gib: int) -> int:
-    """Return the drives per node at which a site holds this many copies, with a spare drive's space per node."""
-    return max(_FEWEST_DRIVES, ceil(volumes_gib * copies / rack_nodes / drive_gib) + 1)
+    """Return the drives per node at which a site holds this many copies, beside the reserve for repairs."""
+    drives = ceil(volumes_gib * copies / drive_gib) + min(rack_nodes, MOST_RESERVE_DRIVES)
+    return max(_FEWEST_DRIVES, ceil(drives / rack_nodes))
 
 
 def drives_for(volumes_gib: int, copies: int, rack_nodes: int) -> tuple[int, int]:
     """Return the number of drives per node and their size in GiB, preferring small drives."""
-    options = [(drives_needed(volumes_gib, copies, rack_nodes, size), size) for size in _DRIVE_GIB]
-    count, size = next((option for option in options if option[0] <= _USUAL_DRIVES), options[-1])
-    return min(count, _MOST_DRIVES), size
+    return _smallest_drives(lambda size: drives_needed(volumes_gib, copies, rack_nodes, size))
+
+
+def mirrored_drives_for(needed_gib: int) -> tuple[int, int]:
+    """Return the number and size of a single host's drives, in mirrored pairs."""
+    return _smallest_drives(lambda size: 2 * ceil(needed_gib / size))
+
+
+def _smallest_drives(count_of: Callable[[int], int]) -> tuple[int, int]:
+    size = next((size for size in _DRIVE_GIB if count_of(size) <= _USUAL_DRIVES), _DRIVE_GIB[-1])
+    return min(count_of(size), _MOST_DRIVES), size
 
 
 def surviving_nodes(primary: int, secondary: int, *, is_stretched: bool) -> tuple[int, int]:

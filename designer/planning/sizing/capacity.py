@@ -16,6 +16,7 @@ from designer.planning.storage_plans import free_ids, plan_of
 from designer.planning.structure.storage_change import with_enough_drives
 from designer.planning.structure.volumes import resized
 from designer.replica.clusters import each_cluster
+from designer.replica.own_disks import own_disks_gib
 from designer.storage.capacity.logs import log_volumes, logs_by_volume
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_of
@@ -34,7 +35,8 @@ def with_sized_volumes(design: Design) -> Design:
         array if array.usable_gib is None else array.evolve(usable_gib=max(array.usable_gib, needed[array.id]))
         for array in design.arrays
     )
-    nodes = tuple(node.evolve(drives=0) if design.pools else node for node in design.nodes)
+    with_drives = design.pool_by_node.keys() | own_disks_gib(design).keys()
+    nodes = tuple(node.evolve(drives=0) if node.id in with_drives else node for node in design.nodes)
     return with_enough_drives(design.evolve(arrays=arrays, nodes=nodes))
 
 

@@ -72,7 +72,10 @@ def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
     needs = node_needs(design)
 
     def fitted(node: Node) -> Node:
-        size = needs[node.id].size(node.os, node.reserve_mib, node.threads_per_core)
+        need, pool_mib = needs[node.id], node.pool_reserve_mib if node.reserve_mib is None else 0
+        size = replace(need, memory_mib=need.memory_mib + pool_mib).size(
+            node.os, node.reserve_mib, node.threads_per_core
+        )
         node = _with_cpus(node, size) if cpu else node
         return node.evolve(memory_mib=size.memory_mib) if memory else node
 

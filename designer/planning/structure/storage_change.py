@@ -19,7 +19,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import remaining_waivers
 from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays, QuorumMode
-from designer.model.pool import Copies
+from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
@@ -27,7 +27,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
-from designer.planning.arithmetic.packing import drives_for, drives_needed
+from designer.planning.arithmetic.packing import drives_for, drives_needed, mirrored_drives_for
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.layout_update import updated_layout
@@ -40,9 +40,11 @@ from designer.planning.storage_choice import (
     is_unstretched,
     storage_choice_of,
 )
-from designer.planning.storage_plans import plan_for, plan_of
+from designer.planning.storage_plans import POOL_RESERVE_MIB, plan_for, plan_of
 from designer.planning.structure import unstretched
 from designer.planning.structure.volumes import Stores, Volumes, volumes_on
+from designer.replica.clusters import each_cluster
+from designer.replica.own_disks import mirrored_gib, own_disks_gib
 from designer.storage.lookup import kind_for
 from designer.storage.racks import spans_racks
 
@@ -90,25 +92,45 @@ def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> 
 
 
 def with_enough_drives(design: Design) -> Design:
-    """Return the design with enough equal drives for its pools' volumes; sufficient drives stay as they are."""
-    for pool in design.pools if design.nodes else ():
-        volumes_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id))
-        need = volumes_gib, pool.site_copies, min(len(design.nodes_in(node.site)) for node in design.nodes)
-        if any(node.drives < drives_needed(*need, node.drive_gib) for node in design.nodes):
-            drives, drive_gib = drives_for(*need)
-            design = design.evolve(
-                nodes=tuple(node.evolve(drives=drives, drive_gib=drive_gib) for node in design.nodes)
-            )
-    return design
+    """Give each cluster with a pool, and each single host, enough equal drives; sufficient ones stay as they are."""
+    nodes = {
+        node.id: node.evolve(pool_reserve_mib=0)
+        if node.pool_reserve_mib and node.id not in design.pool_by_node
+        else node
+        for node in design.nodes
+    }
+    for cluster in each_cluster(design) if design.pools else ():
+        for pool in cluster.pools if cluster.nodes else ():
+            volumes_gib = sum(lun.r1.size_gib for lun in cluster.luns_on(pool.id))
+            need = volumes_gib, pool.site_copies, min(len(cluster.nodes_in(node.site)) for node in cluster.nodes)
+            members = [nodes[node.id] for node in cluster.nodes]
+            if any(node.drives < drives_needed(*need, node.drive_gib) for node in members):
+                drives, drive_gib = drives_for(*need)
+                for node in members:
+                    reserve = node.pool_reserve_mib or (0 if node.drives else POOL_RESERVE_MIB)
+                    nodes[node.id] = node.evolve(drives=drives, drive_gib=drive_gib, pool_reserve_mib=reserve)
+    for key, needed_gib in own_disks_gib(design).items():
+        if mirrored_gib(nodes[key]) < needed_gib:
+            drives, drive_gib = mirrored_drives_for(needed_gib)
+            nodes[key] = nodes[key].evolve(drives=drives, drive_gib=drive_gib)
+    return design if tuple(nodes.values()) == design.nodes else design.evolve(nodes=tuple(nodes.values()))
 
 
 def with_fitting_pools(before: Design, design: Design) -> Design:
     """Let the pools follow the node count since ``before``: in their copies, if those were the usual, and in drives."""
     if not design.pools:
         return design
-    old, new = (plan_of(design).usual_copies(min(node_counts(state), default=0)) for state in (before, design))
-    pools = tuple(pool.evolve(copies=new) if pool.copies == old else pool for pool in design.pools)
-    return with_enough_drives(design.evolve(pools=pools))
+    plan = plan_of(design)
+
+    def fitted(pool: StoragePool) -> StoragePool:
+        old, new = (
+            min(node_counts(it), default=0) if design.is_stretched else len(it.nodes_in(pool.site or ""))
+            for it in (before, design)
+        )
+        follows = pool.copies == plan.usual_copies(old) or (old != new and plan.copies_misfit(pool.copies, new))
+        return pool.evolve(copies=plan.usual_copies(new)) if follows else pool
+
+    return with_enough_drives(design.evolve(pools=tuple(map(fitted, design.pools))))
 
 
 def remote_paths(
@@ -138,6 +160,7 @@ class _Change:
         self._kind, self._plan = kind_for(choice.product), plan_for(choice.product)
         self._same_product = [product.id for product in products_of(design)] == [choice.product.id]
         self._before = storage_choice_of(design) if self._same_product else None
+        self._pooled = {site.id for site in design.sites if site.role in choice.product.pooled_sites}
         self._taken = set(design.by_id)
 
     def result(self) -> Design:
@@ -200,7 +223,7 @@ class _Change:
             if not self._design.arrays_in(site):
                 array_id, name = self._new_id(f"array-{letter.lower()}"), self._words.array_at(letter)
                 arrays.append(Array(id=array_id, name=name, site=site, family=family, model=model))
-        return tuple(arrays)
+        return tuple(array for array in arrays if array.site not in self._pooled)
 
     def _array_name(self, array: Array) -> str:
         """Keep a replaced array's name, unless it names the old hardware."""
@@ -256,7 +279,7 @@ class _Change:
             return ()
         uniform = self._choice.paths is HostPaths.UNIFORM and HostPaths.UNIFORM in host_paths(self._product)
         paths: list[SanLink] = []
-        for node in design.nodes:
+        for node in (node for node in design.nodes if node.site not in self._pooled):
             own = design.san_links_of(node.id)
             local = [path for path in own if design.array(path.array).site == node.site]
             if not local and node.site in stores.by_site:

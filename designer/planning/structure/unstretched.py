@@ -50,7 +50,7 @@ def with_vms_at(design: Design, site: Site) -> Design:
 
 def replica_settings(design: Design, choice: StorageChoice) -> ReplicaSettings:
     """Return the design's settings for the chosen product, within what that offers."""
-    old, usual = design.replica or ReplicaSettings(), ReplicaSettings(product=ReplicaProduct(choice.product.id))
+    old, usual = design.replica or ReplicaSettings(), ReplicaSettings(product=ReplicaProduct(choice.product.plain_id))
     return old.evolve(
         product=usual.product,
         product_name=choice.product_name,
@@ -117,18 +117,20 @@ def at_one_site(design: Design) -> Design:
 
 
 _OF_A_SITE = (
-    "sites", "nodes", "arrays", "luns", "vms", "networks", "switches",
+    "sites", "nodes", "arrays", "pools", "luns", "vms", "networks", "switches",
     "san_links", "witness", "witness_paths", "cluster",
 )  # fmt: skip
 
 
 def with_own_disks(design: Design, keeping: frozenset[str] = frozenset()) -> Design:
-    """Take the arrays, other than those to keep, from single hosts; without any cluster, the witness goes too."""
+    """Take pools, and arrays other than those to keep, from single hosts; without a cluster, the witness goes too."""
     counts = Counter(node.site for node in design.nodes)
     arrays = {array.id for array in design.arrays if counts[array.site] == 1} - keeping
-    luns, disks = {lun.id for lun in design.luns if lun.r1.array in arrays}, disks_gib(design)
+    gone = arrays | {pool.id for pool in design.pools if counts[pool.site or ""] == 1}
+    luns, disks = {lun.id for lun in design.luns if lun.r1.array in gone}, disks_gib(design)
     parts: dict[str, object] = {
         "arrays": tuple(array for array in design.arrays if array.id not in arrays),
+        "pools": tuple(pool for pool in design.pools if pool.id not in gone),
         "luns": tuple(lun for lun in design.luns if lun.id not in luns),
         "san_links": tuple(link for link in design.san_links if link.array not in arrays),
         "vms": tuple(

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import cycle
 
 from designer.base.record import record
 from designer.model.array import Array, LunCopy, LunPair, PairState, ReplicationMode
@@ -30,11 +29,10 @@ class Stores:
     def of(
         cls, product: StorageProduct, sites: Iterable[str], arrays: Sequence[Array], pools: Sequence[StoragePool]
     ) -> "Stores":
-        """Take the pools in order, or else each site's first array."""
-        if pools:
-            return cls(product, {site: pool.id for site, pool in zip(sites, cycle(pools))})
+        """Take each site's pool, or else its first array. A site that is about to go may have neither."""
         first = {array.site: array.id for array in reversed(arrays)}
-        return cls(product, {site: first[site] for site in sites})
+        stores = {site: next((it.id for it in pools if it.site in {None, site}), first.get(site)) for site in sites}
+        return cls(product, {site: store for site, store in stores.items() if store})
 
     @property
     def kind(self) -> StorageKind:
@@ -154,7 +152,8 @@ def _majority_sites(design: Design) -> dict[str, str]:
 
 
 def _stays_on_array(design: Design, lun: LunPair, stores: Stores) -> bool:
-    return stores.kind.has_arrays and kind_of(design, lun).has_arrays
+    roles = (design.site(design.site_of(store)).role for store in lun.arrays)
+    return stores.kind.has_arrays and kind_of(design, lun).has_arrays and stores.product.pooled_sites.isdisjoint(roles)
 
 
 def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> LunPair:
