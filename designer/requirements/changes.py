@@ -13,6 +13,7 @@ from designer.model.node import Node
 from designer.model.products import products_of
 from designer.planning.sizing.sized import SizedPart
 from designer.planning.storage_choice import storage_choice_of
+from designer.replica.sizing import replicated_vms
 from designer.topology.carriers import is_on_routes
 
 _Text = Message | str
@@ -37,6 +38,7 @@ def _line(what: _Text, before: _Values, after: _Values) -> Message:
 def _equipment(design: Design) -> dict[_Text, _Values]:
     choice = storage_choice_of(design)
     products = products_of(design) or (() if choice is None else (choice.product,))
+    interval = (duration_text(microseconds(choice.interval_s)),) if choice and replicated_vms(design) else ()
     models = group_by(design.arrays, lambda array: array.model or name_of_choice(array.family))
     return {
         msg("Storage product"): tuple(product.title for product in products),
@@ -52,7 +54,7 @@ def _equipment(design: Design) -> dict[_Text, _Values]:
         msg("Other LUNs"): _counted(sum(not lun.csv for lun in design.luns)),
         msg("Host paths to the other site"): _counted(sum(link.carried_by is not None for link in design.san_links)),
         msg("Replication link"): tuple(name_of_choice(link.protocol) for link in design.replication_links),
-        field_label("interval_s"): (duration_text(microseconds(design.replica.interval_s)),) if design.replica else (),
+        field_label("interval_s"): interval,
         msg("Cluster Enabler"): (name_of_choice(design.cluster.enabler.product),),
     }
 

@@ -12,10 +12,11 @@ from designer.model.products import product_for
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
+from designer.planning.network.by_architecture import networking_of
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.volumes import resized
+from designer.replica.clusters import each_cluster
 from designer.storage.lookup import kind_for, kind_of
 
 
@@ -37,7 +38,7 @@ def with_new_vms(
         )
         for vm in vms
     }
-    is_host = is_unstretched(design) and len(design.nodes) == 1 and not design.groups
+    is_host = len(design.nodes) == 1 and networking_of(design).single_hosts(design) and not design.groups
     roles = () if is_host else _groups(design, [(vm, given.get(key)) for key, vm in placed.items()], ids)
     every = (*design.vms, *placed.values())
     changed = design.evolve(vms=every, groups=(*design.groups, *roles), luns=disks.luns(every))
@@ -58,10 +59,14 @@ class _Ids:
 
 def _hosts(design: Design, vms: Sequence[VirtualMachine]) -> dict[str, str]:
     used = {node.id: sum(map(memory_need_mib, design.vms_on(node.id))) for node in design.nodes}
-    sites = {node.site for node in design.nodes if used[node.id] and design.is_stretched}
+    sites = {node.site for node in each_cluster(design)[0].nodes if used[node.id]}
     sites = sites or {site.id for site in design.sites if site.role is SiteRole.PRIMARY}
     nodes = [node for node in design.nodes if node.site in sites] or design.nodes
     return balance({vm.id: memory_need_mib(vm) for vm in vms}, {node.id: node.available_mib for node in nodes}, used)
+
+
+def _cluster_at(design: Design, site_id: str) -> Design:
+    return next((cluster for cluster in each_cluster(design) if cluster.nodes_in(site_id)), design)
 
 
 def _groups(
@@ -71,7 +76,7 @@ def _groups(
     local = local_owners((vm for vm, _ in vms), ([node.id for node in design.nodes_in(it.id)] for it in design.sites))
     peer, has_enabler = next(iter(design.groups), None), kind_for(platform_of(design).product).needs_enabler
     for turn, (vm, group) in enumerate(vms):
-        away = [node.id for node in design.nodes if design.is_stretched and node.id not in local[vm.id]]
+        away = [node.id for node in _cluster_at(design, design.node(vm.node).site).nodes if node.id not in local[vm.id]]
         owners = (*local[vm.id], *(starting_at(away, away[turn % len(away)]) if away else ()))
         model = group or ResourceGroup(id=vm.id.replace("vm", "group")[:64], name=vm.name, vm=vm.id)
         yield model.with_hosts(lambda _hosts: ()).evolve(
@@ -118,10 +123,9 @@ class _Disks:
 
     def _writable_at(self, site_id: str, luns: Sequence[LunPair]) -> Sequence[LunPair]:
         """A host without an array of its own keeps the VMs on its disks."""
-        design = self._design
+        design, cluster = self._design, _cluster_at(self._design, site_id)
+        luns = [lun for lun in luns if lun.writable_array in cluster.by_id]
         local = {lun.id for lun in luns if design.site_of(lun.writable_array) == site_id}
-        if is_unstretched(design):
-            return [lun for lun in luns if lun.id in local]
         return [lun for lun in luns if lun.id in local or not kind_of(design, lun).has_one_source] or luns
 
     def _own_lun(self, model: LunPair, wanted_id: str, size_gib: int) -> str:

@@ -13,8 +13,8 @@ from designer.model.requirements import Requirements
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import PRIMARY, SECONDARY, build
 from designer.planning.labels import distinguished
+from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.san import fitted_to_san
-from designer.planning.network.switching import with_second_route
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.nodes import with_size
 from designer.planning.sizing.sized import SizedPart, sized
@@ -49,7 +49,7 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
     )
     sites = tuple(site.evolve(name=names.get(site.id) or site.name) for site in empty.sites)
     if not target.nodes:
-        empty = with_second_route(empty)
+        empty = networking_of(empty).with_routes(empty)
     design = sized(fitted_to_san(empty, _with_vms(empty.evolve(sites=sites, cluster=cluster), plan)))
     if target.node_size or target.node_memory_mib:
         nodes = tuple(with_size(node, target.node_size, target.node_memory_mib) for node in design.nodes)

@@ -13,6 +13,7 @@ from designer.model.mediator import Mediator
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
+from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.topology.address_plan import claims_of
@@ -66,7 +67,7 @@ class AddressPlan:
     """``subnets`` and ``routers`` by (network, site), ``addresses`` by (network, node); see ``planned_networks``.
 
     A router's address is the entered gateway, or else the subnet's first free one. ``next_hops`` are, by (transit
-    network, site), the addresses that the site's switches share. Only a design with switches or with Hyper-V Replica
+    network, site), the addresses that the site's switches share. Only a design with switches or two clusters
     has ``devices``.
     """
 
@@ -93,14 +94,12 @@ def address_plan(design: Design) -> AddressPlan:
         for nic in node.nics
     }
     next_hops = {key: _take_address(subnets[key].subnet, taken, _FIRST_HOST) for key in subnets if key[0] in TRANSITS}
-    devices = tuple(_devices(design, subnets, taken)) if design.switches or design.replica else ()
+    devices = networking_of(design).addressed(design, _devices(design, subnets, taken))
     return AddressPlan(subnets, addresses, routers, next_hops, devices)
 
 
 def addressed_clusters(design: Design) -> tuple[Design, ...]:
-    """Return ``each_cluster`` with the whole design's subnets and share entered, so that both plans agree."""
-    if design.replica is None:
-        return (design,)
+    """Return the two clusters with the whole design's subnets and share entered, so that both plans agree."""
     plan = address_plan(design)
 
     def shared(witness: Witness) -> Witness:
@@ -140,14 +139,15 @@ def guest_addresses(design: Design, vms: int) -> int:
 
 
 def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator[DeviceAddress]:
-    management = management_network(design)
+    management, networking = management_network(design), networking_of(design)
 
     def device(owner: str | None, network: Network, site: str, *, port: str = "", entered: str = "") -> DeviceAddress:
         subnet, first = subnets[network.id, site].subnet, _CLUSTER if owner is None else _FIRST_DEVICE
         return DeviceAddress(owner, port, network, site, subnet, _planned(entered, subnet, taken, first))
 
     if management is not None:
-        for site, entered in _cluster_addresses(design, management, subnets).items():
+        by_site = {node.site: subnets[management.id, node.site].subnet for node in design.nodes}
+        for site, entered in networking.cluster_addresses(design, by_site).items():
             yield device(None, management, site, entered=entered)
         for array in (array for array in design.arrays if (management.id, array.site) in subnets):
             yield device(array.id, management, array.site, entered=array.address)
@@ -160,28 +160,10 @@ def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator
             subnet = _subnet_of(arbiter.address) or _free_subnet(management, [own.subnet for own in subnets.values()])
             planned = _planned(arbiter.address, subnet, taken, _FIRST_HOST)
             yield DeviceAddress(arbiter.id, "", None, site, subnet, planned)
-    if management is not None and design.replica is not None:
-        for site in _cluster_addresses(design, management, subnets):
-            subnet = subnets[management.id, site].subnet
-            yield DeviceAddress(
-                None, "", management, site, subnet, _planned("", subnet, taken, _BROKER), is_broker=True
-            )
-
-
-def _cluster_addresses(design: Design, management: Network, subnets: _Subnets) -> dict[str, str]:
-    """Return what was entered for the cluster name in each subnet that has nodes, by the subnet's first site."""
-    if not design.is_stretched:
-        clusters = (cluster for cluster in each_cluster(design) if len(cluster.nodes) > 1 or cluster.groups)
-        return {cluster.nodes[0].site: cluster.cluster.access_point.address for cluster in clusters}
-    entered, sites = design.cluster.access_point.address, dict[Subnet, str]()
-    for node in design.nodes:
-        sites.setdefault(subnets[management.id, node.site].subnet, node.site)
-    if len(sites) == 1 or not addresses_in(entered):
-        return dict.fromkeys(sites.values(), entered)
-    return {
-        site: next((str(address) for address in addresses_in(entered) if address in subnet), "")
-        for subnet, site in sites.items()
-    }
+    if management is not None:
+        for site in networking.broker_sites(design):
+            planned = _planned("", by_site[site], taken, _BROKER)
+            yield DeviceAddress(None, "", management, site, by_site[site], planned, is_broker=True)
 
 
 def _arbiters(design: Design) -> Iterator[tuple[Witness | Mediator, str]]:

@@ -17,11 +17,11 @@ from designer.planning.network.fabrics import fabric_switches, inter_switch_link
 from designer.planning.network.routing import (
     Router,
     array_replication_networks,
+    core_wan_mbit,
     planned_networks,
     router_of,
     trunked,
 )
-from designer.replica.links import replica_links
 from designer.topology.carriers import carriers_of, switch_ends
 
 PEER_CABLES = 2
@@ -163,8 +163,8 @@ def _switch_cables(design: Design) -> Iterator[Cable]:
 
 
 def _wan_port_mbit(design: Design) -> int:
-    """Return the standard speed at which one uplink fills the WAN of Hyper-V Replica; 0 if none is behind the core."""
-    wan = max((link.rate_mbit for link in replica_links(design) if design.replica and not link.switches), default=0)
+    """Return the standard speed at which one uplink fills the WAN; 0 if none is behind the core."""
+    wan = core_wan_mbit(design)
     return wan and next((rate for rate in _ETHERNET_MBIT if rate >= wan), _ETHERNET_MBIT[-1])
 
 

@@ -1,17 +1,15 @@
 """Give a design one of the three network layouts, and let the layout follow edits (docs/networks.md)."""
 
-from collections import Counter
 from collections.abc import Set
 
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkRole, SanProtocol
 from designer.model.node import Node
-from designer.model.policy import AccessPoint
-from designer.model.reference import limits
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout, Teaming
 from designer.planning.network import host_ports, switching
+from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.san import fitted_to_san, with_supported_san
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import (
@@ -24,9 +22,7 @@ from designer.planning.network.traffic import (
     networks_for,
     with_vlans,
 )
-from designer.planning.storage_plans import plan_of
 from designer.storage.lookup import kind_for
-from designer.topology.carriers import management_network
 
 _CABLED = ("sites", "nodes", "arrays", "network_links", "replication_links", "san_links")
 """The collections whose elements have cables."""
@@ -52,12 +48,9 @@ def with_network(design: Design, layout: NetworkLayout) -> Design:
     present = design.network_layout
     old = LayoutNetworks() if present is None or present is layout else networks_for(design, present)
     changed = switching.with_switches(_with_networks(design, layout, old), design.by_id)
-    changed = switching.with_second_route(_with_ports(changed, old, networks_for(changed, layout)))
-    loose = {
-        link.id for link in changed.network_links if not (old.teamed and switching.ends_at_its_sites(changed, link))
-    }
-    changed = _with_short_dns_ttl(switching.with_fitting_pfc(design, switching.with_route_ends(changed, loose)))
-    return _fitted(design, changed)
+    changed, networking = _with_ports(changed, old, networks_for(changed, layout)), networking_of(design)
+    changed = networking.with_routes(changed if old.teamed else switching.without_route_ends(changed, changed.by_id))
+    return _fitted(design, networking.with_dns_ttl(switching.with_fitting_pfc(design, changed)))
 
 
 def with_san(design: Design, protocol: SanProtocol) -> Design:
@@ -92,7 +85,7 @@ def with_following_network(before: Design, design: Design) -> Design:
         design = _with_other_storage(before, design, layout)
     elif all(getattr(before, name) == getattr(design, name) for name in _CABLED):
         return design
-    return _fitted(before, _with_new_links(before, _with_new_nodes(before, design)))
+    return _fitted(before, networking_of(design).with_new_links(before, _with_new_nodes(before, design)))
 
 
 def _fitted(before: Design, design: Design) -> Design:
@@ -126,20 +119,11 @@ def _suitable(eras: Set[Era], *, by_nodes: bool) -> NetworkLayout:
 def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -> Design:
     old = networks_for(before, layout)
     layout = suitable_layout(design) if layout is suitable_layout(before) else layout
-    if needs_of(before).is_routed != needs_of(design).is_routed or (before.replica and design.is_stretched):
-        design = _with_routing(design, old, is_routed=needs_of(design).is_routed)
-    changed = _with_short_dns_ttl(_with_networks(design, layout, old))
+    was, now = needs_of(before), needs_of(design)
+    if was.is_routed != now.is_routed or (now.is_routed and now.replication and not was.replication):
+        design = _with_routing(design, old, is_routed=now.is_routed)
+    changed = networking_of(design).with_dns_ttl(_with_networks(design, layout, old))
     return switching.with_fitting_pfc(before, _with_ports(changed, old, networks_for(changed, layout)))
-
-
-def _with_short_dns_ttl(design: Design) -> Design:
-    """Replace the default TTL by the advised one where the cluster's name has an address at each site."""
-    point, management = design.cluster.access_point, management_network(design)
-    is_routed = design.is_stretched and management is not None and not management.stretched
-    if not is_routed or point.host_record_ttl_s != AccessPoint().host_record_ttl_s:
-        return design
-    point = point.evolve(host_record_ttl_s=limits.HOST_RECORD_TTL_S.value)
-    return design.evolve(cluster=design.cluster.evolve(access_point=point))
 
 
 def _with_routing(design: Design, usual: LayoutNetworks, *, is_routed: bool) -> Design:
@@ -163,7 +147,7 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
     new = [network for key, network in wanted.items() if key not in design.by_id and key not in had]
     networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new))
     storage = [network for network in networks if OF_STORAGE.intersection(network.roles)]
-    carried = () if design.replica else tuple(network.id for network in (*new, *storage))
+    carried = networking_of(design).carried((*new, *storage))
     dropped = gone | {network.id for network in storage if not (network.stretched or network.is_routed)}
     return forgetting(design, gone).evolve(
         network_layout=layout,
@@ -210,30 +194,6 @@ def _new_node(design: Design, node: Node) -> Node:
         return host_ports.cabled_locally(design, node)
     networks = networks_for(design, design.network_layout)
     return _on_known_networks(design, host_ports.cabled(node, networks, design.switches_in(node.site)))
-
-
-def _with_new_links(before: Design, design: Design) -> Design:
-    """End new and reconnected links on switches, and let a pool's routes follow the node count."""
-    if before.replica or any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
-        design = switching.with_second_route(design)
-    ends = {link.id: (link.a, link.b) for link in before.network_links}
-    is_stretched_anew = before.replica is not None and design.replica is None
-    changed = (link for link in design.network_links if is_stretched_anew or ends.get(link.id) != (link.a, link.b))
-    loose = {link.id for link in changed if not switching.ends_at_its_sites(design, link)}
-    design = switching.with_route_ends(design, loose)
-    if not design.nodes or design.replica:
-        return design
-    port = host_ports.port_rate_mbit(design.nodes[0])
-    usual, wanted = (plan_of(state).lan_mbit(_largest_site(state), port) for state in (before, design))
-    links = (
-        link.evolve(rate_mbit=wanted) if usual != wanted and link.rate_mbit == usual else link
-        for link in design.network_links
-    )
-    return design.evolve(network_links=tuple(links))
-
-
-def _largest_site(design: Design) -> int:
-    return max(Counter(node.site for node in design.nodes).values(), default=1)
 
 
 def _on_known_networks(design: Design, node: Node) -> Node:

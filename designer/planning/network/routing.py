@@ -8,6 +8,7 @@ from enum import StrEnum
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
 from designer.planning.network.traffic import take_vlan
+from designer.replica.links import replica_links
 from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
 
 TRANSIT, ARRAY_REPLICATION = "derived-transit", "derived-array-replication"
@@ -41,6 +42,11 @@ def router_of(design: Design, network: Network) -> Router:
     if network.is_routed and design.switches and transits_of(design, network):
         return Router.SWITCHES
     return Router.CORE if network.gateway or (network.is_routed and not design.switches) else Router.NONE
+
+
+def core_wan_mbit(design: Design) -> int:
+    """Return the bandwidth of the WAN between two clusters; 0 if none is behind the core."""
+    return max((link.rate_mbit for link in replica_links(design) if design.replica and not link.switches), default=0)
 
 
 def moves_at_failover(design: Design, network: Network) -> bool:

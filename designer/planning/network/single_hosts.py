@@ -1,14 +1,12 @@
 """Single hosts have no cluster networks, and no way to an array unless their site has one."""
 
-from collections import Counter
-
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.node import Nic, Node
 from designer.model.reference import limits
 from designer.planning.network import host_ports
+from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.traffic import default_networks, forgetting, networks_for
-from designer.planning.storage_choice import is_unstretched
 
 _OF_CLUSTER = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV, NetworkRole.LIVE_MIGRATION})
 _Lacks = dict[str, frozenset[NetworkRole]]
@@ -26,12 +24,8 @@ def with_fitting_hosts(before: Design, design: Design) -> Design:
 
 
 def _lacks(design: Design) -> _Lacks:
-    counts = Counter(node.site for node in design.nodes) if is_unstretched(design) else {}
-    return {
-        site: _OF_CLUSTER if design.arrays_in(site) else _OF_CLUSTER | {NetworkRole.ISCSI}
-        for site, count in counts.items()
-        if count == 1
-    }
+    sites = (node.site for node in networking_of(design).single_hosts(design))
+    return {site: _OF_CLUSTER if design.arrays_in(site) else _OF_CLUSTER | {NetworkRole.ISCSI} for site in sites}
 
 
 def _stripped(design: Design, lacks: _Lacks) -> Design:
@@ -58,11 +52,8 @@ def _stripped(design: Design, lacks: _Lacks) -> Design:
 def _equipped(design: Design, sites: set[str]) -> Design:
     layout = design.network_layout and networks_for(design, design.network_layout)
     roles = {role for network in design.networks for role in network.roles}
-    plain = (
-        network.evolve(stretched=design.replica is None)
-        for network in default_networks(csv=True)
-        if network.roles[0] not in roles
-    )
+    usual, networking = default_networks(csv=True), networking_of(design)
+    plain = (net.evolve(stretched=net.id in networking.carried(usual)) for net in usual if net.roles[0] not in roles)
     new = tuple(network for network in (layout.by_id.values() if layout else plain) if network.id not in design.by_id)
     networks = (*design.networks, *new)
 
@@ -77,7 +68,7 @@ def _equipped(design: Design, sites: set[str]) -> Design:
         added = (Nic(network=key, rate_mbit=host_ports.port_rate_mbit(node)) for key in sorted(lacking))
         return node.evolve(nics=(*node.nics, *added))
 
-    carried = () if design.replica else tuple(network.id for network in new if network.stretched or network.is_routed)
+    carried = networking.carried(new)
     return design.evolve(
         networks=networks,
         nodes=tuple(equipped(node) if node.site in sites else node for node in design.nodes),

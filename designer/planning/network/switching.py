@@ -51,13 +51,10 @@ def with_fitting_pfc(before: Design, design: Design) -> Design:
 
 
 def with_second_route(design: Design) -> Design:
-    """Double a single link between the main sites. Either route has the bandwidth for all traffic.
-
-    Hyper-V Replica keeps one route.
-    """
+    """Double a single link between the main sites. Either route has the bandwidth for all traffic."""
     ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
     between = [link for link in design.network_links if {link.a, link.b} == ends]
-    if len(between) != 1 or design.replica:
+    if len(between) != 1:
         return design
     only = between[0]
     stem = only.name.removesuffix(" A").removesuffix(" B")[:118]
@@ -77,19 +74,21 @@ def ends_at_its_sites(design: Design, link: NetworkLink) -> bool:
 
 
 def with_route_ends(design: Design, loose: Collection[str]) -> Design:
-    """End each of these links on the switch of either site that has the fewest routes.
-
-    The WAN of Hyper-V Replica is routed by the client's core network, so it ends on none.
-    """
+    """End each of these links on the switch of either site that has the fewest routes."""
     load = Counter(switch for link in design.network_links if link.id not in loose for switch in link.switches)
 
     def ended(link: NetworkLink) -> NetworkLink:
         choices = [[switch.id for switch in design.switches_in(site_id)] for site_id in (link.a, link.b)]
-        ends = tuple(min(ids, key=load.__getitem__) for ids in choices) if all(choices) and not design.replica else ()
+        ends = tuple(min(ids, key=load.__getitem__) for ids in choices) if all(choices) else ()
         load.update(ends)
         return link.evolve(switches=ends)
 
     return design.evolve(network_links=tuple(ended(ln) if ln.id in loose else ln for ln in design.network_links))
+
+
+def without_route_ends(design: Design, loose: Collection[str]) -> Design:
+    links = (link.evolve(switches=()) if link.id in loose else link for link in design.network_links)
+    return design.evolve(network_links=tuple(links))
 
 
 def _with_pair(design: Design, site: Site) -> Design:
