@@ -11,6 +11,7 @@ from designer.analysis.rules.products import figures_note
 from designer.base.texts import msg
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.views.view import View
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.codec import encode
 from designer.report.appendices import LONG_ROWS, with_appendices
@@ -53,7 +54,6 @@ from designer.report.sections.views import view_figure
 
 PROGRAM = f"Geocluster Designer {__version__}"
 _SHOWN_DIGITS = 12
-_OF_CLUSTERS = (Chapter.QUORUM, Chapter.SETTINGS, Chapter.GROUPS)
 
 
 def assemble(
@@ -128,7 +128,7 @@ def _body(
     keys = {key: generated_chapter(key) for key in printed}
     wanted = tuple(filter(None, keys.values()))
     chapters: dict[str, tuple[Block, ...]] = {}
-    skipped = {Chapter.GLOSSARY, *(() if real_clusters(evidence.chosen.design) else _OF_CLUSTERS)}
+    skipped = {Chapter.GLOSSARY, *_without_subject(evidence.chosen.design)}
     for key, chapter in keys.items():
         generated = _chapter(chapter, evidence, profile, wanted) if chapter and chapter not in skipped else ()
         chapters[key] = authored_chapter(key, generated, details, translator)
@@ -141,6 +141,13 @@ def _body(
         glossary = glossary_section(map(translator.render, texts_in(others)), evidence.chosen.design)
         chapters[Chapter.GLOSSARY] = authored_chapter(Chapter.GLOSSARY.value, (glossary,), details, translator)
     return tuple(chain.from_iterable(chapters.values()))
+
+
+def _without_subject(design: Design) -> Iterator[Chapter]:
+    if not real_clusters(design):
+        yield from (Chapter.QUORUM, Chapter.SETTINGS, Chapter.GROUPS)
+    if not design.is_stretched:
+        yield Chapter.VALIDATION  # it records a live migration to the other site
 
 
 def _chapter(

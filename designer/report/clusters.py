@@ -2,9 +2,10 @@
 
 from collections.abc import Callable
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of, each_cluster
+from designer.model.node import Node
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.report.content import Block, Section
 from designer.runbook.steps import is_plain_host
 
@@ -36,3 +37,13 @@ def by_cluster(
     if design.replica is None:
         return tuple(block for _, blocks in parts for block in blocks)
     return tuple(Section(cluster_title(cluster), blocks) for cluster, blocks in parts)
+
+
+def servers_text(cluster: Design) -> Message:
+    if is_single_host(cluster):
+        return msg("a single host")
+    return msg_n("a cluster of {n} server", "a cluster of {n} servers", len(cluster.nodes))
+
+
+def hosts_with_own_disks(design: Design) -> tuple[Node, ...]:
+    return tuple(part.nodes[0] for part in each_cluster(design) if is_plain_host(part) and not part.arrays)

@@ -62,8 +62,9 @@ class _Sketch:
         places = places_of(design)
         self._design, self._cards = design, places.cards
         self._frames = {site.id: rect for site in design.sites if (rect := cluster_frame(design, site, places))}
-        standby = clusters_of(design).standby.luns if design.replica else ()
-        self._replica_volumes = [lun for lun in standby if lun.id not in design.by_id]
+        self._replica_volumes = [
+            lun for part in each_cluster(design) for lun in part.luns if lun.id not in design.by_id
+        ]
         self._boxes = {
             element_id: ShapeBounds(rect.x, rect.y, rect.width, rect.height)
             for element_id, rect in {**places.sites, **places.cards}.items()

@@ -31,10 +31,8 @@ def installation_section(studied: AnalysedDesign) -> Section:
     return Section(msg("Installation register"), (Table(msg("Installed equipment"), columns, tuple(rows)),))
 
 
-def validation_section(studied: AnalysedDesign) -> Section | None:
+def validation_section(studied: AnalysedDesign) -> Section:
     """The record of the simulated cross-site migration, so that it can be repeated and compared."""
-    if not studied.design.is_stretched:
-        return None
     run = studied.migration
     blocks: list[Block] = []
     if run is not None:

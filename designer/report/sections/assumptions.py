@@ -1,9 +1,6 @@
 """The assumptions chapter: every assumed duration and setting, with its value and evidence grade."""
 
-from collections.abc import Iterator
-
 from designer.analysis.caveats import caveats
-from designer.analysis.lookups import swaps_roles
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import exact_duration_text, percent_text, seconds_text
 from designer.model.defaults.heartbeat import is_published_default
@@ -12,17 +9,16 @@ from designer.model.policy import MigrationSettings, MigrationTransport, Precopy
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text, write_load
-from designer.replica.clusters import clusters_of
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.sections.replica.replication import change_rate_text
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
 from designer.storage.racks import crosses_subnets
-from designer.storage.selection import mirrored_volumes
+from designer.storage.selection import mirrored_volumes, protected_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {
@@ -52,22 +48,6 @@ _FAILURE_TIMINGS: dict[str, Message] = {
     "manual_decision_ms": msg("Administrator decides and forces quorum"),
     "manual_storage_ms": msg("Administrator checks and promotes the copy"),
 }
-_REVERSAL: dict[str, Message] = {
-    "role_change_ms": msg("Reversal of replication"),
-    "role_change_per_device_ms": msg("Reversal of replication, per additional volume"),
-}
-_BETWEEN_SITES = frozenset(
-    (
-        *_REVERSAL,
-        "disk_off_ms",
-        "disk_on_ms",
-        "takeover_link_up_ms",
-        "takeover_link_down_ms",
-        "storage_per_group_ms",
-        "manual_storage_ms",
-    )
-)
-_OF_HOSTS = frozenset({"vm_boot_ms", "disk_io_timeout_ms", "manual_decision_ms"})
 
 
 def assumptions_section(studied: AnalysedDesign) -> Section:
@@ -79,7 +59,7 @@ def assumptions_section(studied: AnalysedDesign) -> Section:
         GroupRow(msg("Failures")),
         *_timing_rows(design, _FAILURE_TIMINGS),
         *((*_cluster_rows(design), *_resiliency_rows(design)) if is_clustered else ()),
-        *((title, value, _ESTIMATED) for title, value in replica_assumptions(design)),
+        *((title, value, _ESTIMATED) for title, value in writer_of(design).assumptions(design)),
         *_product_rows(design),
         *_pool_rows(design),
         *_writes_rows(design),
@@ -110,30 +90,8 @@ def _limits(design: Design) -> tuple[Block, ...]:
 
 def timing_titles(design: Design) -> dict[str, Message]:
     """Return the titles of the timings that the design uses, by their field names."""
-    unused = [texts_for(product).unused_timings for product in products_of(design)]
-    own = {} if swaps_roles(design) else _REVERSAL
-    if not design.is_stretched:
-        unused = [
-            _BETWEEN_SITES if real_clusters(design) else frozenset({*_MIGRATION_TIMINGS, *_FAILURE_TIMINGS}) - _OF_HOSTS
-        ]
-        own = {"manual_decision_ms": msg("Administrator decides and acts")}
-    return {
-        name: own.get(name, title)
-        for name, title in (_MIGRATION_TIMINGS | _FAILURE_TIMINGS).items()
-        if not unused or any(name not in timings_of_kind for timings_of_kind in unused)
-        if name != "arbitration_ms" or design.witness is not None
-    }
-
-
-def replica_assumptions(design: Design) -> Iterator[tuple[Message, Message]]:
-    if (settings := design.replica) is None:
-        return
-    yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
-    if settings.changes_addresses:
-        yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
-    elif clusters_of(design).moves_subnet:
-        yield msg("The VMs' subnet is moved"), exact_duration_text(settings.move_subnet_ms * 1000)
-    yield msg("Change rate"), change_rate_text(design)
+    titles = writer_of(design).timings(design, _MIGRATION_TIMINGS | _FAILURE_TIMINGS)
+    return {name: title for name, title in titles.items() if name != "arbitration_ms" or design.witness is not None}
 
 
 def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
@@ -216,7 +174,7 @@ def _resiliency_rows(design: Design) -> list[Row]:
     if limit_us := max((pause_us(design, vm) for vm in design.vms), default=0):
         grade = _grade(resiliency, "storage_timeout_s", _DOCUMENTED)
         rows.append((msg("Longest pause of a VM whose CSV does not respond"), exact_duration_text(limit_us), grade))
-        if design.is_stretched:
+        if protected_volumes(design):
             title = msg("Paused VM after a manual, asynchronous or lossy storage failover")
             rows.append((title, msg("restarts"), _ESTIMATED))
     return rows

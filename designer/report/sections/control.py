@@ -6,7 +6,8 @@ from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
-from designer.replica.clusters import each_cluster, is_single_host
+from designer.report.by_architecture.base import ArchitectureWriter
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import (
     Callout,
     Column,
@@ -22,15 +23,6 @@ from designer.report.content import (
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile, number_for
 from designer.report.terms import STATUS, date_text
-
-_TITLES: dict[tuple[bool, ...], Message] = {
-    (True,): msg_in("title", "Hyper-V host"),
-    (True, True): msg("Two hosts with Hyper-V Replica"),
-    (False, False): msg("Two clusters with Hyper-V Replica"),
-    (False, True): msg("Hyper-V cluster with a standby host"),
-    (True, False): msg("Hyper-V host with a standby cluster"),
-}
-"""By whether each site is a single host."""
 
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
 
@@ -99,12 +91,11 @@ def title_of(project: Project, subject: Design | None = None) -> Text:
     """
     entered = project.document.title or project.title
     defaults = (names.document_title for names in (ENGLISH_NAMES, *map(default_names_in, others_than("en"))))
-    shape = () if subject is None or subject.is_stretched else tuple(map(is_single_host, each_cluster(subject)))
-    if shape in _TITLES and entered in {"", *defaults}:
-        return _TITLES[shape]
-    is_stretched = all(design.is_stretched for design in project.designs)
-    usual = msg("Two-site failover cluster") if is_stretched else msg("Hyper-V failover cluster")
-    return entered or usual
+    own = None if subject is None else writer_of(subject).phrases(subject).title
+    if own is not None and entered in {"", *defaults}:
+        return own
+    usual = {writer_of(design).usual_title for design in project.designs} or {msg("Two-site failover cluster")}
+    return entered or (usual.pop() if len(usual) == 1 else ArchitectureWriter.usual_title)
 
 
 def watermark(details: DocumentDetails) -> Message | str:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Facts, Paragraph, Section
 
 
@@ -62,16 +63,12 @@ _TERMS = (
         msg("an additional quorum vote that belongs to no node; it breaks the tie when the sites lose contact"),
     ),
 )
-_WITHIN_A_SITE = {
-    "fabric": msg("the storage network between servers and arrays"),
-    "witness": msg("an additional quorum vote that belongs to no node; it breaks a tie between the nodes"),
-}
 
 
 def glossary_section(texts: Iterable[str], design: Design | None = None) -> Section:
     """List the terms that occur in the rendered texts, alphabetically."""
     text = "\n".join(texts)
-    meanings = {} if design is None or design.is_stretched else _WITHIN_A_SITE
+    meanings = {} if design is None else writer_of(design).glossary
     known = tuple((term.name, meanings.get(term.name, term.meaning)) for term in _TERMS if _occurs_in(term, text))
     return Section(msg("Glossary"), (Paragraph(msg("This document uses the following technical terms.")), Facts(known)))
 

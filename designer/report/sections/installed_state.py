@@ -10,6 +10,7 @@ from designer.inventory.as_built.collected import CollectedCluster, CollectedPro
 from designer.inventory.as_built.comparison import compare
 from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.clusters import by_cluster, with_replicas
 from designer.report.content import (
@@ -42,8 +43,7 @@ def installed_state_section(design: Design, collected: CollectedCluster | None) 
     seen = {short_name(node.name) for node in (collected and (collected.nodes or collected.hosts)) or ()}
     read = max(clusters, key=lambda cluster: sum(short_name(node.name) in seen for node in cluster.nodes))
     blocks = by_cluster(design, clusters, lambda cluster: _state(cluster, collected if cluster is read else None))
-    unread = msg("The collector does not read Hyper-V Replica; verify its settings with Get-VMReplication.")
-    return Section(Chapter.INSTALLED_STATE.heading, (Paragraph(unread), *blocks) if design.replica else blocks)
+    return Section(Chapter.INSTALLED_STATE.heading, (*map(Paragraph, writer_of(design).collector_limits), *blocks))
 
 
 def _checks(cluster: Design, collected: CollectedCluster) -> tuple[Check, ...]:

@@ -20,10 +20,9 @@ from designer.comparison.ranking.wording import status_sentence
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import differences_note
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.site import SiteRole
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -41,10 +40,7 @@ from designer.report.content import (
     texts_in,
 )
 from designer.report.evidence import Evidence
-from designer.report.sections.replica.overview import failover_text, layout_text, servers_text, times_note
 from designer.report.sections.requirements import errors_note
-from designer.report.sections.variants import site_loss_text
-from designer.runbook.steps import is_plain_host
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
@@ -125,26 +121,21 @@ class _Page:
         self._evidence, self._reasons = evidence, reasons
         self._chosen = chosen = evidence.chosen.assessment
         self._suggestion = evidence.compared.suggestion if evidence.is_comparison else suggestion_for((chosen,))
+        self._phrases = writer_of(chosen.design).phrases(chosen.design)
         self._variants = tuple(_variants(evidence))
         self._brief_risk_count = _RISKS - len(_ranking_caveats(evidence))
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
         design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
+        lacks_figures = set(case).isdisjoint(drawbacks(self._chosen))
         return (
-            Paragraph(own.need or _need(design)),
+            Paragraph(own.need or self._phrases.need),
             Paragraph("", Look.LEAD, label=self._headline()),
-            Paragraph(sentences(self._site_loss(case), *case)),
+            Paragraph(sentences(writer_of(design).site_loss(self._chosen, with_figures=lacks_figures), *case)),
             *self._variants,
             *_risks(self._chosen, self._brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
-
-    def _site_loss(self, case: tuple[Message, ...]) -> Message | None:
-        """Open with what a site loss means, unless the cluster is stretched. The drawbacks have the figures too."""
-        design = self._chosen.design
-        if design.replica is not None:
-            return failover_text(self._chosen, with_figures=set(case).isdisjoint(drawbacks(self._chosen)))
-        return site_loss_text(design) if design.is_single_site and design.vms else None
 
     def _approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
@@ -163,11 +154,13 @@ class _Page:
         project, design = self._evidence.project, self._chosen.design
         is_first = self._evidence.is_comparison and _first(self._evidence) is self._chosen
         if is_first and self._suggestion is not None and project.recommended != design.id:
-            return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=_layout(design))
+            return msg(
+                "{label} comes closest to the targets: {layout}.", label=design.label, layout=self._phrases.layout
+            )
         is_recommended = self._evidence.is_comparison or len(project.designs) == 1 or project.recommended == design.id
         if is_recommended and design.vms:
-            return msg("We recommend {label}: {layout}.", label=design.label, layout=_layout(design))
-        return msg("This document describes {label}: {layout}.", label=design.label, layout=_layout(design))
+            return msg("We recommend {label}: {layout}.", label=design.label, layout=self._phrases.layout)
+        return msg("This document describes {label}: {layout}.", label=design.label, layout=self._phrases.layout)
 
     def _case(self, reason: str, *, is_brief: bool) -> Iterator[Message]:
         evidence, chosen = self._evidence, self._chosen
@@ -191,51 +184,6 @@ class _Page:
             yield self._suggestion.sentence
 
 
-def _need(design: Design) -> Message:
-    vms = role_counts(design.vms, spelled_out=True)
-    if design.replica is not None:
-        return msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms)
-    if is_plain_host(design):
-        return msg("The design must run {vms}.", vms=vms)
-    if design.is_single_site:
-        return msg("The cluster must keep {vms} in service when a server fails.", vms=vms)
-    return worded_for(
-        SiteText(
-            msg("The cluster must keep {vms} in service when a server fails or a site is lost.", vms=vms),
-            msg("The cluster must keep {vms} in service when a server fails or a rack is lost.", vms=vms),
-        ),
-        design,
-    )
-
-
-def _layout(design: Design) -> Message:
-    if design.replica is not None:
-        return layout_text(design)
-    if design.is_single_site:
-        return msg("{servers} at one site", servers=servers_text(design))
-    primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
-    if primary == secondary:
-        at_sites = msg_n("{n} server at each site", "{n} servers at each site", primary)
-        in_racks = msg_n("{n} server in each rack", "{n} servers in each rack", primary)
-    else:
-        at_sites = msg_n(
-            "{n} server at the primary site and {secondary} at the secondary",
-            "{n} servers at the primary site and {secondary} at the secondary",
-            primary,
-            secondary=secondary,
-        )
-        in_racks = msg_n(
-            "{n} server in the first rack and {secondary} in the second",
-            "{n} servers in the first rack and {secondary} in the second",
-            primary,
-            secondary=secondary,
-        )
-    servers = worded_for(SiteText(at_sites, in_racks), design)
-    if design.site_with_role(SiteRole.THIRD) is None:
-        return servers
-    return msg("{servers}, with a third site that decides which side goes on", servers=servers)
-
-
 def _variants(evidence: Evidence) -> Iterator[Block]:
     """The chosen variant, then the best of the others."""
     chosen = evidence.chosen.assessment
@@ -255,7 +203,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     is_safe = not any(effect.rpo_s for effect in chosen.singles.of())
     note = sentences(
-        times_note(chosen.design),
+        writer_of(chosen.design).phrases(chosen.design).times_note,
         msg("The prices are examples.") if cost is not None and cost.is_example else None,
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
         *_ranking_caveats(evidence),

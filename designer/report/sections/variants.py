@@ -2,15 +2,14 @@
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.help.role_texts import role_counts
-from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.model.witness import WitnessKind
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import (
     Block,
     Facts,
@@ -25,12 +24,10 @@ from designer.report.content import (
 )
 from designer.report.evidence import AnalysedDesign
 from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
-from designer.report.sections.inventory.products import explained_products, product_names
-from designer.report.sections.replica.overview import extent_text, servers_text
+from designer.report.sections.inventory.products import explained_products
 from designer.report.terms import QUORUM_MODE, outage_text
 from designer.requirements.stored_texts import current_description
 from designer.runbook.steps import is_plain_host
-from designer.storage.racks import SiteText
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
 _USUAL_TEXT, _WORTHWHILE = 11.0, 1.1
@@ -77,7 +74,7 @@ def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
     if description := current_description(design):
         parts.append(Paragraph(description))
     elif design.nodes:
-        parts.append(Paragraph(layout_sentences(design)))
+        parts.append(Paragraph(writer_of(design).phrases(design).extent))
     if not brief:
         parts.append(KeyFigures(_figures(design)))
     if variant.scene.items:
@@ -96,7 +93,7 @@ def caption_of(design: Design) -> Message:
         else msg("Variant {label}: sites, nodes and links", label=design.label)
     )
     if explained_products(design) or design.replica:
-        return msg("{value} ({origin})", value=caption, origin=product_names(design))
+        return msg("{value} ({origin})", value=caption, origin=writer_of(design).product_names(design))
     return caption
 
 
@@ -157,45 +154,3 @@ def alt_text(design: Design) -> Text:
         for site in design.sites
     )
     return msg("Variant {label}: {sites}.", label=design.label, sites=sites) if sites else design.label
-
-
-def layout_sentences(design: Design) -> Message:
-    """Say how many nodes each site or rack has, and where the witness is."""
-    if design.replica is not None:
-        return extent_text(design)
-    if design.is_single_site:
-        return sentences(
-            msg("The design is {servers} at one site.", servers=servers_text(design)), site_loss_text(design)
-        )
-    primary, secondary = (
-        msg_n("{n} node", "{n} nodes", design.node_count(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
-    )
-    parts = {"primary": primary, "secondary": secondary, "witness": witness_phrase(design)}
-    return SiteText(
-        msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts),
-        msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts),
-    ).in_document(design)
-
-
-def site_loss_text(design: Design) -> Message:
-    """Say what a single site does not survive."""
-    if design.arrays:
-        return msg("Losing the site or its array means a restore from backup.")
-    return msg("Losing the site or its storage means a restore from backup.")
-
-
-def witness_phrase(design: Design) -> Message:
-    witness = design.witness
-    if witness is None:
-        return msg("without a witness")
-    if witness.kind is WitnessKind.CLOUD:
-        return msg("with a cloud witness")
-    if witness.kind is WitnessKind.DISK:
-        return msg("with a disk witness")
-    if witness.site is None:
-        return (
-            msg("with a file share witness outside both sites")
-            if design.is_stretched
-            else msg("with a file share witness")
-        )
-    return msg("with a file share witness {where}", where=at_site_text(design.name_of(witness.site)))

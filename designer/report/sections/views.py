@@ -1,25 +1,15 @@
 """The overview, the network view and the storage view as figures."""
 
-from designer.base.texts import msg
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.legibility import LARGEST_TEXT, fitting_scale
 from designer.drawing.views.view import View, compose_view
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Block, Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.variants import alt_text, caption_of
 
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0
-_ONE_SITE_SCALE = 0.65
-"""About the scale at which two sites fill the column."""
-_CAPTIONS = {
-    View.NETWORK: msg("Network view: switches, ports, teams and routes"),
-    View.STORAGE: msg("Storage view: paths, volumes and their copies"),
-}
-_UNSTRETCHED_CAPTIONS = {
-    View.NETWORK: msg("Network view: switches, ports and teams"),
-    View.STORAGE: msg("Storage view: paths and volumes"),
-}
 
 
 def view_figure(evidence: Evidence, view: View) -> Block:
@@ -31,7 +21,7 @@ def view_figure(evidence: Evidence, view: View) -> Block:
         return Figure(scene, caption_of(chosen.design), alt_text(chosen.design), scale)
     options = PictureOptions(least_text=LARGEST_TEXT)
     scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
-    largest = _ONE_SITE_SCALE if chosen.design.is_single_site else 1.0
+    largest = writer_of(chosen.design).largest_view_scale
     scale = min(largest, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
-    caption = (_CAPTIONS if chosen.design.is_stretched else _UNSTRETCHED_CAPTIONS)[view]
+    caption = writer_of(chosen.design).view_captions[view]
     return Figure(scene, caption, caption, scale)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.availability.logic.assumptions import assumptions_of
 from designer.analysis.availability.texts import hours_text
-from designer.analysis.caveats import Caveat, Result, caveats
+from designer.analysis.caveats import Caveat, caveats
 from designer.analysis.lookups import swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
@@ -15,11 +15,13 @@ from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
 from designer.replica.clusters import has_only_single_hosts
+from designer.report.by_architecture.base import ArchitectureWriter
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Section, Table
-from designer.report.sections.assumptions import replica_assumptions, timing_titles
+from designer.report.sections.assumptions import timing_titles
 from designer.report.sections.topics import Topic
 from designer.storage.racks import SiteText
 
@@ -31,7 +33,8 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.vms:
         return None
-    rows = (*_times(design), *replica_assumptions(design), *_reliability(assessment))
+    writer = writer_of(design)
+    rows = (*_times(design), *writer.assumptions(design), *_reliability(assessment))
     note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
     if has_only_single_hosts(design):
         note = msg("The figures rest mainly on these values, which were not measured on this hardware.")
@@ -39,14 +42,13 @@ def assumptions_section(assessment: Assessment) -> Section | None:
         HLD_TITLES[Chapter.ASSUMPTIONS],
         (
             Table("", (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2)), rows, note),
-            Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(design, caveat))),
+            Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(writer, caveat))),
         ),
     )
 
 
-def _is_relevant(design: Design, caveat: Caveat) -> bool:
-    """Only a stretched cluster's document has the times of a live migration."""
-    return design.is_stretched or caveat.affects != (Result.MIGRATION,)
+def _is_relevant(writer: ArchitectureWriter, caveat: Caveat) -> bool:
+    return all(caveat.affects != (result,) for result in writer.unprinted_results)
 
 
 def _times(design: Design) -> Iterator[Topic]:

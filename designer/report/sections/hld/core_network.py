@@ -8,19 +8,15 @@ from designer.analysis.figures.replication_link import independent_paths, link_l
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text, rate_text
-from designer.help.network_names import name_service_texts, networks_text
+from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
-from designer.model.replica import ReplicaAuthentication
-from designer.model.witness import WitnessKind
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.replica.sizing import replica_load
+from designer.replica.clusters import clusters_of
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
-from designer.report.sections.hld.operations import standby_name_services
 from designer.report.terms import medium_text
-from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.storage.racks import SiteText
 
 _Row = tuple[Text, Message]
@@ -65,7 +61,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
         )
         text = sentences(
             *_needs(design),
-            _wan(design) if design.replica else msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
+            writer_of(design).wan(design) or msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
             msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
             msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
         )
@@ -87,17 +83,6 @@ def _needs(design: Design) -> Iterator[Message]:
     for load in (*link_loads(design), *rack_loads(design)):
         if load.required_mbit:
             yield msg("Storage traffic needs {rate}.", rate=needed_rate_text(load.required_mbit))
-
-
-def _wan(design: Design) -> Message:
-    port = clusters_of(design).settings.authentication.tcp_port
-    link = msg(
-        "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
-        rate=rate_text(int(replica_load(design).link_mbit)),
-        need=rate_text(replica_load(design).needed_mbit),
-        port=str(port),
-    )
-    return sentences(link, MANAGEMENT_PORTS)
 
 
 def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
@@ -186,8 +171,8 @@ def _routing(design: Design) -> Iterator[_Row]:
 
 
 def _circuits(design: Design) -> Iterator[_Row]:
-    if design.replica is not None and design.network_links:
-        yield "WAN", _wan(design)
+    if design.network_links and (wan := writer_of(design).wan(design)):
+        yield "WAN", wan
         if not any(link.switches for link in design.network_links):
             return
     yield from ((msg("Bandwidth"), need) for need in _needs(design))
@@ -217,34 +202,8 @@ def _circuits(design: Design) -> Iterator[_Row]:
         )
 
 
-def _name_services(design: Design) -> Message:
-    if design.is_single_site:
-        return msg("A domain controller and a DNS server that do not depend on these servers.")
-    if (standby := standby_name_services(design)) is not None:
-        return sentences(msg("The domain, with a controller and DNS that the primary site reaches."), standby)
-    return SiteText(
-        msg("A domain controller and a DNS server that each site reaches when the other is lost."),
-        msg("A domain controller and a DNS server that each rack reaches when the other is lost."),
-    ).in_document(design)
-
-
-def _witnesses(design: Design) -> Iterator[_Row]:
-    for cluster in each_cluster(design):
-        witness = cluster.witness
-        title = msg("Witness of {name}", name=cluster.cluster.name) if design.replica else msg("Witness")
-        if witness is not None and witness.kind is WitnessKind.CLOUD:
-            yield title, msg("An Azure storage account that every node reaches on TCP 443.")
-        elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
-            yield title, msg("A file share ({host}) that every node reaches on TCP 445.", host=design.name_of(host))
-
-
 def _services(design: Design) -> Iterator[_Row]:
-    yield msg("Active Directory and DNS"), sentences(_name_services(design), *name_service_texts(design))
-    yield from _witnesses(design)
-    if design.replica is not None and design.replica.authentication is ReplicaAuthentication.CERTIFICATE:
-        yield msg("Certificates"), msg("One for each host and each broker, from a root that both sites trust.")
-    if design.is_single_site:
-        yield msg("Backup"), msg("A copy kept at another location, and a tested way to restore it.")
+    yield from writer_of(design).services(design)
     if (mediator := mediator_host(design)) is not None:
         yield msg("Mediator"), msg("A host that both arrays' management ports reach: {host}.", host=mediator)
     if sites := tuple(dict.fromkeys(design.name_of(path.site) for path in design.witness_paths)):

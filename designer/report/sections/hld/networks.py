@@ -1,31 +1,18 @@
 """The networks chapter, in its short and its detailed form."""
 
 from collections.abc import Iterator
-from itertools import compress
 
-from designer.analysis.lookups import is_stretched
-from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import US_PER_MS, exact_duration_text
+from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
-from designer.model.link import Network, NetworkRole
 from designer.model.products import products_of
-from designer.planning.network.routing import carried_roles
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
-from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
+from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
-from designer.report.sections.inventory.infrastructure import network_tables
-from designer.report.sections.lld.hosts import host_networking_section, vlan_text
-from designer.report.sections.replica.replication import addresses_text
+from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
+from designer.report.sections.lld.hosts import host_networking_section
 from designer.report.sections.topics import Topic, topics_table
-from designer.report.terms import NETWORK_ROLE
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import SiteText, heartbeat_between_sites
-from designer.topology.carriers import carriers_of
-
-_WAN = msg(
-    "The hosts of each site have their own subnets. Replication uses the management network, which is routed over the "
-    "WAN. No cluster traffic crosses the WAN. If it is cut, the VMs keep running and their replicas fall behind."
-)
 
 
 def networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | None:
@@ -38,7 +25,7 @@ def networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | 
         return None
     texts = (
         sentences(*_switching(design)),
-        *((sentences(*said),) if (said := (*_subnets(design), *_paths(design))) else ()),
+        *((sentences(*said),) if (said := tuple(writer_of(design).network_sentences(design))) else ()),
     )
     hosts = host_networking_section(design)
     return Section(
@@ -50,65 +37,16 @@ def short_networks_section(design: Design, view: tuple[Block, ...] = ()) -> Sect
     """Return None if the design has no network. With switches, the ``view`` lists the VLANs."""
     if not design.networks and not design.network_links and not design.switches:
         return None
-    opening = () if design.switches else (Paragraph(sentences(*_switching(design))), _traffic_table(design))
-    topics = [*_teams(design), *_routes(design), *core_network_topics(design)]
-    if design.replica is None and (addresses := tuple(_subnets(design))):
-        topics.append((msg("VM addresses"), sentences(*addresses)))
+    opening = () if design.switches else (Paragraph(sentences(*_switching(design))), traffic_table(design))
+    topics = [*_teams(design), *writer_of(design).network_topics(design, core_network_topics(design))]
     guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
     table = topics_table(msg("Part"), msg("Design"), topics, sentences(*guides) if guides else "")
     return Section(msg("Networks"), (*opening, table, *view))
 
 
-def _traffic_table(design: Design) -> Table:
-    rows = tuple(
-        (
-            Cell(network.name, strong=True),
-            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in carried_roles(design, network)) or "–"),
-            vlan_text(network),
-            msg("yes") if network.stretched else msg("no"),
-        )
-        for network in design.networks
-    )
-    columns = (
-        Column(msg("Network"), least=105),
-        Column(msg("Traffic"), share=3),
-        Column("VLAN"),
-        Column(msg("Stretched subnet")),
-    )
-    shown = (True, True, any(network.vlan for network in design.networks), design.is_stretched)
-    return Table("", tuple(compress(columns, shown)), tuple(tuple(compress(row, shown)) for row in rows))
-
-
 def _teams(design: Design) -> Iterator[Topic]:
     if design.switches:
         yield msg("Nodes"), sentences(*_teaming(design))
-
-
-def _routes(design: Design) -> Iterator[Topic]:
-    links = design.network_links
-    if not links:
-        return
-    if design.replica is not None:
-        yield msg("Between the sites"), _WAN
-        return
-    count = len({link.route or link.id for link in links})
-    routes = (
-        msg("One route; cutting it partitions the cluster.")
-        if count == 1
-        else msg_n("{n} separate route.", "{n} separate routes.", count)
-    )
-    delay_ms, threshold = heartbeat_between_sites(design)
-    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
-    yield (
-        msg("Routes"),
-        sentences(routes, msg("Rerouting must take less than the heartbeat timeout of {time}.", time=time)),
-    )
-
-
-def _client_networks(design: Design) -> list[Network]:
-    if not is_stretched(design):
-        return []
-    return [network for network in design.networks if NetworkRole.CLIENT in network.roles]
 
 
 def _switching(design: Design) -> Iterator[Message]:
@@ -137,62 +75,3 @@ def _teaming(design: Design) -> Iterator[Message]:
         yield msg("These networks have ports of their own: {networks}.", networks=named(design, separate))
     else:
         yield msg("All other networks share the team (converged networking).")
-
-
-def _subnets(design: Design) -> Iterator[Message]:
-    if design.replica is not None:
-        yield addresses_text(design)
-        return
-    clients = _client_networks(design)
-    if clients and design.switches:
-        clients = [network for network in design.networks if network.is_for_vms] or clients
-    if any(not network.stretched for network in clients):
-        yield msg(
-            "Clients use a different subnet at each site, so a VM that moves to the other site needs a new IP address."
-        )
-    elif clients and design.switches:
-        yield msg("The VMs' subnet is stretched, so a VM keeps its IP address when it moves.")
-    elif clients:
-        yield SiteText(
-            msg(
-                "The client subnet spans both sites, so a VM keeps its IP address when it moves. Its default gateway "
-                "must stay reachable when either site is lost."
-            ),
-            msg(
-                "The client subnet spans both racks, so a VM keeps its IP address when it moves. Its default gateway "
-                "must stay reachable when either rack is lost."
-            ),
-        ).in_document(design)
-
-
-def _paths(design: Design) -> Iterator[Message]:
-    if not design.network_links:
-        return
-    if design.replica is not None:
-        yield _WAN
-        return
-    delay_ms, threshold = heartbeat_between_sites(design)
-    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
-    yield SiteText(
-        msg(
-            "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
-            "sites must be faster than that.",
-            time=time,
-        ),
-        msg(
-            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
-            "racks must be faster than that.",
-            time=time,
-        ),
-    ).in_document(design)
-    if len({link.route or link.id for link in design.network_links}) == 1:
-        yield SiteText(
-            msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster."),
-            msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster."),
-        ).in_document(design)
-    else:
-        yield msg(
-            "The links take separate routes. The results hold only if these share no duct, carrier equipment or power."
-        )
-    if any(carriers_of(design, link) for link in design.replication_links):
-        yield msg("Replication shares bandwidth and failures with the cluster traffic.")

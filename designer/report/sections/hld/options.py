@@ -11,12 +11,11 @@ from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, ke
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Storyboard, StoryFrame, Table, Text, Tone
 from designer.report.evidence import Evidence
-from designer.report.sections.inventory.products import product_names
-from designer.report.sections.variants import site_loss_text
-from designer.report.terms import JUDGEMENT, QUORUM_MODE
+from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
@@ -36,13 +35,13 @@ def options_chapter(evidence: Evidence) -> Block | None:
 def _diagrams(evidence: Evidence) -> Storyboard:
     designs = [variant.design for variant in evidence.designs]
     lettering = Lettering(evidence.ruler, evidence.translator)
-    differ = len({product_names(design) for design in designs}) > 1
+    differ = len({writer_of(design).product_names(design) for design in designs}) > 1
     frames = tuple(
         StoryFrame(
             number=0,
             scene=variant_sketch(design, lettering),
             title=_title(evidence, design),
-            time=msg("{name}", name=product_names(design) or "–") if differ else "",
+            time=msg("{name}", name=writer_of(design).product_names(design) or "–") if differ else "",
             texts=(_description(evidence, design),),
             why="",
         )
@@ -62,9 +61,7 @@ def _description(evidence: Evidence, design: Design) -> Text:
     """A description that all variants share, as after an import, says nothing about this one."""
     description = current_description(design)
     if not description or all(other.design.description == design.description for other in evidence.designs):
-        if not design.is_stretched:
-            return msg("Manual failover to a standby site.") if design.replica else site_loss_text(design)
-        return msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
+        return writer_of(design).phrases(design).option
     return shorten(evidence.translator.render(description), _LONGEST_DESCRIPTION, placeholder="…")
 
 

@@ -12,10 +12,10 @@ from designer.assessment.risk_texts import what_happens
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.model.design import Design
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import Evidence
-from designer.report.sections.replica.overview import standby_loss_text, times_note
 from designer.report.sections.requirements import errors_note
 from designer.storage.failover_table import DataLoss
 
@@ -29,8 +29,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         return None
     intro = sentences(
         msg("Each row is the worst case of its kind in {label}.", label=design.label),
-        times_note(design),
-        standby_loss_text(assessment),
+        writer_of(design).outages_note(assessment),
         arbiter_note(design),
     )
     tables = (

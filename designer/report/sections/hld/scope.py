@@ -2,15 +2,12 @@
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.project_data.estate import EstateSummary, LeftOutReason
-from designer.replica.clusters import each_cluster
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
-from designer.report.clusters import cluster_title
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
-from designer.runbook.steps import is_plain_host
 
 _MOST_SYSTEMS = 8
 
@@ -25,20 +22,7 @@ def scope_section(design: Design) -> Section | None:
     """What the design covers; None if it has no nodes."""
     if not design.nodes:
         return None
-    covered = msg(
-        "This document covers the failover cluster {name} for {vms}: its nodes at {sites}, their storage, the "
-        "networks between them, and the behaviour of the whole when a part fails.",
-        name=design.cluster.name,
-        vms=role_counts(design.vms, spelled_out=True),
-        sites=tuple(site.name for site in design.sites if design.nodes_in(site.id)),
-    )
-    if design.replica or is_plain_host(design):
-        covered = msg(
-            "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
-            "the whole when a part fails.",
-            systems=tuple(cluster_title(cluster) for cluster in each_cluster(design) if cluster.nodes),
-            vms=role_counts(design.vms, spelled_out=True),
-        )
+    covered = writer_of(design).phrases(design).scope
     limit = msg("Its recovery times apply to the infrastructure; applications need their own time to start.")
     return Section(msg("Scope"), (Paragraph(sentences(covered, limit)),))
 

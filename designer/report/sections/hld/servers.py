@@ -16,8 +16,10 @@ from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of, each_cluster
+from designer.replica.clusters import each_cluster
+from designer.replica.sizing import replicated_vms
 from designer.report.chapter import HLD_TITLES, Chapter
+from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
 from designer.storage.capacity.usage import VolumeUsage, fullest_volume, volume_usage
@@ -96,7 +98,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     yield msg("Normal operation"), tightest_pool(production, production.node_ids, production.vms)
     node_failures = survivors_after(design, FailureKind.NODE)
     whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
-    whole = msg("Standby, after failover") if design.replica else whole
+    whole = msg("Standby, after failover") if replicated_vms(design) else whole
     for title, survivors, is_node in (
         (msg("After a node failure"), max(node_failures, key=lambda after: after.memory.gravity, default=None), True),
         (whole, assessment.tightest_site_loss, False),
@@ -125,7 +127,7 @@ def _capacity_table(assessment: Assessment) -> Table:
     columns = (Column(msg("Capacity"), share=3, least=110), *(Column(title, Align.RIGHT) for title in titles))
     rows = (
         *_memory_rows(design, cases, stages),
-        *_cpu_rows(design, cases[1:] if design.replica else (), stages),
+        *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages),
         *_disk_rows(design, stages),
     )
     return Table("", (*columns, Column(msg("Target"), Align.RIGHT, least=68)), rows, note, whole=True)
@@ -165,8 +167,8 @@ def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     if fullest := fullest_volume(design):
         yield GroupRow(msg("Disk in GiB, and the share that is used"))
         usages = {msg("All volumes"): _all_volumes(design), msg("Fullest volume"): fullest}
-        if design.replica:
-            usages[msg("Standby volumes")] = _all_volumes(clusters_of(design).failed_over)
+        for standby in with_replicas(design)[1:]:
+            usages[msg("Standby volumes")] = _all_volumes(standby)
         for title, usage in usages.items():
             if usage.size_gib:
                 loads = ((_number(it.used_gib), it.text, it.is_overfull) for it in map(usage.grown, stages))

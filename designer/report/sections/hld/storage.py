@@ -1,23 +1,20 @@
 """The storage chapter: what protects the data, the volumes, and the capacity that they take."""
 
 from collections import defaultdict
-from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.products import product_of, products_of
+from designer.model.products import product_of
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
-from designer.report.citations import citations
 from designer.report.clusters import with_replicas
-from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
+from designer.report.content import Align, Block, Cell, Column, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.hld.bandwidth import bandwidth_table
-from designer.report.sections.inventory.products import explained_products, product_names
-from designer.report.sections.inventory.storage import storage_intro
-from designer.report.sections.replica.replication import replication_blocks
+from designer.report.sections.inventory.storage import has_one_copy
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
@@ -27,29 +24,18 @@ from designer.storage.lookup import kind_of
 def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
     """Return None if the design has no volumes."""
     design = assessment.design
-    if not design.luns and design.replica is None:
+    if not (principle := writer_of(design).storage_principle(design)):
         return None
     return Section(
         heading_in(design, Chapter.STORAGE),
         (
-            *(replication_blocks(design) if design.replica else (Paragraph(sentences(*_principle(design))),)),
+            *principle,
             _volumes_table(assessment),
             _pools_table(design),
             *(bandwidth_table(design, load) for load in assessment.demand.links),
             *view,
         ),
     )
-
-
-def _principle(design: Design) -> Iterator[Message | None]:
-    explained = explained_products(design)
-    for product in explained:
-        yield texts_for(product).principle(product)
-        yield from citations(product.sources)[:1]
-    if not explained or explained != products_of(design):
-        if not explained and (names := product_names(design)):
-            yield msg("The data is protected by {products}.", products=names)
-        yield storage_intro(design)
 
 
 def _volumes_table(assessment: Assessment) -> Table:
@@ -77,10 +63,9 @@ def _volumes_table(assessment: Assessment) -> Table:
             )
         )
     titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
-    second = msg("Protection") if design.is_stretched else msg("Array")
     columns = (
         Column(msg("Volumes"), share=3),
-        Column(second, least=0 if design.is_stretched else 60),
+        Column(msg("Array"), least=60) if has_one_copy(design) else Column(msg("Protection")),
         *(Column(t, Align.RIGHT) for t in titles),
     )
     shown = None if any(row[-1] != "–" for row in rows) else -1
@@ -101,7 +86,7 @@ def _volumes_table(assessment: Assessment) -> Table:
 
 def _protection(design: Design, lun: LunPair) -> Text:
     """Without mirroring, the volumes differ only in their array."""
-    if not design.is_stretched:
+    if lun.id not in design.by_id or has_one_copy(design):
         return design.name_of(lun.r1.array)
     if not kind_of(design, lun).is_protected:
         return msg("not replicated")

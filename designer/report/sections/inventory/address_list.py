@@ -8,7 +8,7 @@ from designer.model.link import Network
 from designer.planning.network.addresses import AddressPlan, address_plan, device_name
 from designer.planning.network.routing import TRANSITS, planned_networks
 from designer.report.content import Align, Column, Row, Table, Text
-from designer.runbook.steps import is_plain_host
+from designer.report.sections.inventory.addresses import unplanned_access_points
 
 _PROPOSED = msg("proposed")
 
@@ -77,9 +77,8 @@ def _routers(design: Design, plan: AddressPlan) -> Iterator[Row]:
 
 def _access_points(design: Design, plan: AddressPlan) -> Iterator[Row]:
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
-    points = [(vm.network_name or vm.name, vm.address) for vm in design.vms if vm.address or not vm.is_vm]
-    if not (design.replica or is_plain_host(design)) and all(device.owner is not None for device in plan.devices):
-        points.insert(0, (design.cluster.name, design.cluster.access_point.address))
+    points = unplanned_access_points(design, plan)
+    points += [(vm.network_name or vm.name, vm.address) for vm in design.vms if vm.address or not vm.is_vm]
     points += [("DNS", address) for address in design.cluster.requirements.dns_addresses]
     for name, addresses in points:
         for address in addresses.split(", "):

@@ -86,6 +86,13 @@ def has_vlans(design: Design) -> bool:
     return bool(design.switches) or any(network.vlan for network in design.networks)
 
 
+def unplanned_access_points(design: Design, plan: AddressPlan) -> list[tuple[str, str]]:
+    """Return the cluster's name and entered address, unless the plan lists them."""
+    if design.replica or is_plain_host(design) or any(device.owner is None for device in plan.devices):
+        return []
+    return [(design.cluster.name, design.cluster.access_point.address)]
+
+
 def _subnet_rows(design: Design, plan: AddressPlan, network: Network, *, by_hand: bool) -> Iterator[Row]:
     sites = {site: planned for (network_id, site), planned in plan.subnets.items() if network_id == network.id}
     if design.replica and router_of(design, network) is Router.NONE:  # a single host has no cluster networks
@@ -200,9 +207,7 @@ def _device_addresses(design: Design, devices: list[DeviceAddress], *, by_hand: 
 def _access_points(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
     gap = "" if by_hand else msg("to be assigned")
-    named = [(design.cluster.name, msg("Cluster"), design.cluster.access_point.address or gap)]
-    if design.replica or is_plain_host(design) or any(device.owner is None for device in plan.devices):
-        named.clear()
+    named = [(name, msg("Cluster"), address or gap) for name, address in unplanned_access_points(design, plan)]
     named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm and (vm.address or by_hand)]
     named += [
         (vm.network_name or vm.name, role_kind_name(vm.kind), vm.address or gap) for vm in design.vms if not vm.is_vm

@@ -73,6 +73,27 @@ def network_tables(design: Design, *, with_subnets: bool = True) -> tuple[Table,
     return (*networks, _network_links(design), *ports) if design.network_links else networks
 
 
+def traffic_table(design: Design) -> Table:
+    """The short form of the table of cluster networks."""
+    rows = tuple(
+        (
+            Cell(network.name, strong=True),
+            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in carried_roles(design, network)) or "–"),
+            vlan_text(network),
+            msg("yes") if network.stretched else msg("no"),
+        )
+        for network in design.networks
+    )
+    columns = (
+        Column(msg("Network"), least=105),
+        Column(msg("Traffic"), share=3),
+        Column("VLAN"),
+        Column(msg("Stretched subnet")),
+    )
+    shown = (True, True, any(network.vlan for network in design.networks), design.is_stretched)
+    return Table("", tuple(compress(columns, shown)), tuple(tuple(compress(row, shown)) for row in rows))
+
+
 def node_records_section(studied: AnalysedDesign) -> Section:
     """One configuration record per node; in a large cluster, one for all nodes that are configured alike."""
     design = studied.design

@@ -153,7 +153,7 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message:
             "drives, the network of the management controllers, racks, core switches and CALs are not "
             "included."
         )
-        if design.switches and not design.is_single_site
+        if design.switches and (design.network_links or design.replication_links)
         else msg("Transceivers, boot drives, out-of-band management, racks, core switches and CALs are not included.")
         if design.switches
         else msg("Racks, cabling, network switches and CALs are not included."),

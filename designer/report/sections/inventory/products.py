@@ -9,7 +9,7 @@ from designer.base.units import (
 )
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.products import product_of, products_of, unstretched_product
+from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
@@ -25,8 +25,6 @@ def explained_products(design: Design) -> tuple[StorageProduct, ...]:
 
 def product_names(design: Design) -> tuple[str, ...]:
     """Return the names of the design's products, omitting replication of an unknown kind."""
-    if design.replica is not None:
-        return (unstretched_product(has_standby=True).label,)
     return tuple(
         name for product in products_of(design) if product.is_identified for name in replication_names(design, product)
     )

@@ -122,7 +122,7 @@ def storage_intro(design: Design) -> Message:
         return (
             msg("The VMs are stored on the array.") if design.luns else msg("The VMs are stored on the host's disks.")
         )
-    if _has_one_copy(design):
+    if has_one_copy(design):
         return own
     explained = explained_products(design)
     if explained and explained == products_of(design) and enabler.product is EnablerProduct.NONE:
@@ -251,16 +251,16 @@ def _lun_row(design: Design, lun: LunPair, *, grouped: bool, with_devices: bool)
     return cells
 
 
-def _has_one_copy(design: Design) -> bool:
+def has_one_copy(design: Design) -> bool:
     return not design.is_stretched and all(lun.r2 is None for lun in design.luns)
 
 
 def _pair_columns(design: Design) -> tuple[Column, ...]:
-    return () if _has_one_copy(design) else (Column(msg("Mode")), Column(msg("State")))
+    return () if has_one_copy(design) else (Column(msg("Mode")), Column(msg("State")))
 
 
 def _pair_cells(design: Design, lun: LunPair) -> tuple[Text, ...]:
-    return () if _has_one_copy(design) else (_mode(design, lun), _state(design, lun))
+    return () if has_one_copy(design) else (_mode(design, lun), _state(design, lun))
 
 
 def _copy_columns(design: Design) -> tuple[Column, ...]:
@@ -268,7 +268,7 @@ def _copy_columns(design: Design) -> tuple[Column, ...]:
     roles = {(product.words.source, product.words.target) for product in products_of(design)}
     if has_racks(design):
         return (Column(msg("Pool")),)
-    if _has_one_copy(design):
+    if has_one_copy(design):
         return (Column(msg("Array")),)
     if len(roles) > 1 or spans_racks(design) or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
@@ -283,7 +283,7 @@ def _copy_cells(design: Design, lun: LunPair, *, with_devices: bool) -> tuple[st
     if product_of(design, lun).words.source != "R1":
         copies.sort(key=lambda copy: copy.array != lun.writable_array)
     cells = [_copy_text(design, copy.array, copy.device if with_devices else "") for copy in copies]
-    return (*cells, "–")[: 1 if has_racks(design) or _has_one_copy(design) else 2]
+    return (*cells, "–")[: 1 if has_racks(design) or has_one_copy(design) else 2]
 
 
 def _mode(design: Design, lun: LunPair) -> Text:

@@ -112,7 +112,7 @@ def _zoning_rules(design: Design, zones: tuple[Zone, ...]) -> Iterator[Message]:
                 "which the cable schedule does not list. Never join different fabrics."
             )
         )
-    elif of_hosts and not design.is_single_site:
+    elif of_hosts and len({part.site for part in design.nodes + design.arrays}) > 1:
         yield msg("Nodes are zoned only to the arrays of their own site.")
     if len(of_hosts) < len(zones):
         yield msg("The arrays' replication ports (R) have zones of their own.")

@@ -72,6 +72,6 @@ def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
     site = kind_of(design, lun).owner_site(design, lun)
     return (
         msg("any node")
-        if site is None or design.is_single_site
+        if site is None or all(node.site == site for node in design.nodes)
         else msg("any node at {site}", site=design.name_of(site))
     )

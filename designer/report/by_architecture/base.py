@@ -1,0 +1,152 @@
+"""The parts of the chapters that depend on the architecture."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
+
+from designer.analysis.caveats import Result
+from designer.assessment.assess import Assessment
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.drawing.views.view import View
+from designer.model.design import Design
+from designer.model.products import products_of
+from designer.report.by_architecture.cluster_texts import controller_sentences, domain_sentences
+from designer.report.by_kind import texts_for
+from designer.report.citations import citations
+from designer.report.clusters import real_clusters
+from designer.report.content import Block, Paragraph, Text
+from designer.report.evidence import AnalysedDesign
+from designer.report.sections.inventory.products import explained_products, product_names
+from designer.report.sections.inventory.storage import storage_intro, storage_section
+from designer.report.sections.lld.volumes import volume_layout
+from designer.report.sections.topics import Topic
+
+_BETWEEN_SITES = frozenset(
+    (
+        "role_change_ms",
+        "role_change_per_device_ms",
+        "disk_off_ms",
+        "disk_on_ms",
+        "takeover_link_up_ms",
+        "takeover_link_down_ms",
+        "storage_per_group_ms",
+        "manual_storage_ms",
+    )
+)
+_OF_HOSTS = frozenset({"vm_boot_ms", "disk_io_timeout_ms", "manual_decision_ms"})
+BOOT_NOTE = msg("Times are estimates and end when the guest has booted.")
+
+
+@record
+class DesignPhrases:
+    """A design in a few words.
+
+    ``need`` and ``layout`` open the summary, ``extent`` the architecture, and ``option`` stands under the variant's
+    sketch. ``title`` replaces a new project's title, where that would be untrue.
+    """
+
+    need: Message
+    layout: Message
+    extent: Message
+    option: Message
+    scope: Message
+    title: Message | None = None
+    times_note: Message = BOOT_NOTE
+
+
+class ArchitectureWriter(ABC):
+    """The defaults are those of a cluster that stays within its site."""
+
+    usual_title = msg("Hyper-V failover cluster")
+    view_captions: ClassVar[dict[View, Message]] = {
+        View.NETWORK: msg("Network view: switches, ports and teams"),
+        View.STORAGE: msg("Storage view: paths and volumes"),
+    }
+    largest_view_scale = 1.0
+    glossary: ClassVar[dict[str, Message]] = {
+        "fabric": msg("the storage network between servers and arrays"),
+        "witness": msg("an additional quorum vote that belongs to no node; it breaks a tie between the nodes"),
+    }
+    unprinted_results: tuple[Result, ...] = (Result.MIGRATION,)
+    """The high-level design has no such figures, and so no caveat about them alone."""
+    forcing_advice = msg("Forcing quorum should be reserved to named administrators.")
+    backup_advice: tuple[Message, ...] = ()
+    alerts: tuple[Message, ...] = ()
+    collector_limits: tuple[Message, ...] = ()
+
+    @abstractmethod
+    def phrases(self, design: Design) -> DesignPhrases: ...
+
+    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
+        """Summary: what the loss of the primary site means, if the cluster does not handle it."""
+        del assessment, with_figures
+        return None
+
+    def introduction(self, assessment: Assessment) -> Message:
+        return self.phrases(assessment.design).extent
+
+    @abstractmethod
+    def operation(self, assessment: Assessment) -> Iterable[Topic]:
+        """Architecture: links, quorum and maintenance."""
+
+    def product_names(self, design: Design) -> tuple[Text, ...]:
+        return product_names(design)
+
+    def storage_principle(self, design: Design) -> tuple[Block, ...]:
+        """Open the high-level storage chapter, which is left out if this is empty."""
+        return (Paragraph(sentences(*_principle(design))),) if design.luns else ()
+
+    def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
+        return *storage_section(variant).blocks, *view, volume_layout(variant.design)
+
+    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
+        """Short networks chapter: add what crosses the sites to the ``core`` network's topics."""
+        del design
+        return core
+
+    def network_sentences(self, design: Design) -> Iterable[Message]:
+        del design
+        return ()
+
+    def wan(self, design: Design) -> Message | None:
+        """Return the requirement for a routed link, which takes the place of one for latency."""
+        del design
+        return None
+
+    @abstractmethod
+    def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
+        """Return the name services, witnesses and the like that the client provides."""
+
+    def directory(self, design: Design) -> Iterable[Message | None]:
+        accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)
+        return *domain_sentences(design, accounts), *controller_sentences(design)
+
+    def exposures(self, design: Design) -> Iterable[Message]:
+        """Security: what is exposed besides the cluster."""
+        del design
+        return ()
+
+    def outages_note(self, assessment: Assessment) -> Message:
+        return self.phrases(assessment.design).times_note
+
+    def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
+        """Keep the timings that the design uses, under titles that fit it."""
+        used = titles.keys() - _BETWEEN_SITES if real_clusters(design) else _OF_HOSTS
+        own = titles | {"manual_decision_ms": msg("Administrator decides and acts")}
+        return {name: title for name, title in own.items() if name in used}
+
+    def assumptions(self, design: Design) -> Iterable[tuple[Message, Message]]:
+        del design
+        return ()
+
+
+def _principle(design: Design) -> Iterator[Message | None]:
+    explained = explained_products(design)
+    for product in explained:
+        yield texts_for(product).principle(product)
+        yield from citations(product.sources)[:1]
+    if not explained or explained != products_of(design):
+        if not explained and (names := product_names(design)):
+            yield msg("The data is protected by {products}.", products=names)
+        yield storage_intro(design)

@@ -1,0 +1,116 @@
+"""The sentences that several architectures share: scope, quorum, domain, witness and links."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from designer.analysis.lookups import cluster_sites, oldest_era
+from designer.analysis.rule import eras_before
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import rate_text
+from designer.help.network_names import name_service_texts
+from designer.help.role_texts import role_counts
+from designer.model.defaults.names import at_site_text
+from designer.model.design import Design
+from designer.model.policy import QuorumMode
+from designer.model.reference import limits
+from designer.model.witness import WitnessKind
+from designer.model.workload import ServiceRole
+from designer.replica.clusters import each_cluster
+from designer.report.clusters import cluster_title, real_clusters
+from designer.report.content import Text
+from designer.report.sections.topics import clauses
+from designer.report.terms import QUORUM_MODE
+from designer.resilience.cluster.votes import initial_votes
+from designer.resilience.evaluation.name_lists import named
+
+_CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
+LOCAL_MAINTENANCE = msg("VMs move to another node of their cluster while they run")
+_SHARE = msg("with a file share witness")
+
+
+def cluster_scope(design: Design) -> Message:
+    return msg(
+        "This document covers the failover cluster {name} for {vms}: its nodes at {sites}, their storage, the "
+        "networks between them, and the behaviour of the whole when a part fails.",
+        name=design.cluster.name,
+        vms=role_counts(design.vms, spelled_out=True),
+        sites=tuple(site.name for site in design.sites if design.nodes_in(site.id)),
+    )
+
+
+def servers_scope(design: Design) -> Message:
+    return msg(
+        "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
+        "the whole when a part fails.",
+        systems=tuple(cluster_title(cluster) for cluster in each_cluster(design) if cluster.nodes),
+        vms=role_counts(design.vms, spelled_out=True),
+    )
+
+
+def quorum_text(design: Design, *remarks: Message, unplaced: Message = _SHARE) -> Text:
+    if design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
+        return QUORUM_MODE[QuorumMode.DISK_ONLY]
+    votes = initial_votes(design)
+    voters = msg_n("{n} voting node", "{n} voting nodes", votes.total - votes.witness)
+    parts = [
+        msg("{first}, {second}", first=voters, second=witness_phrase(design, unplaced)),
+        msg("votes needed: {need} of {total}", need=votes.need, total=votes.total),
+    ]
+    if design.witness is not None and not votes.witness:
+        parts.append(msg("the witness has no vote in normal operation"))
+    return clauses(*parts, *remarks)
+
+
+def witness_phrase(design: Design, unplaced: Message) -> Message:
+    """``unplaced`` is the phrase for a file share without a site."""
+    witness = design.witness
+    if witness is None:
+        return msg("without a witness")
+    if witness.kind is WitnessKind.CLOUD:
+        return msg("with a cloud witness")
+    if witness.kind is WitnessKind.DISK:
+        return msg("with a disk witness")
+    if witness.site is None:
+        return unplaced
+    return msg("with a file share witness {where}", where=at_site_text(design.name_of(witness.site)))
+
+
+def domain_sentences(design: Design, accounts: Message) -> Iterator[Message]:
+    if not real_clusters(design):
+        yield msg("The servers are members of one domain.")
+        return
+    yield accounts
+    if oldest_era(design) in eras_before(limits.STARTS_WITHOUT_DIRECTORY.value):
+        yield msg("On this Windows version the cluster cannot start without a domain controller.")
+    else:
+        yield msg("The cluster can start without a domain controller, but live migration and administration need one.")
+
+
+def controllers_of(design: Design) -> list[str]:
+    return [vm.id for vm in design.vms if vm.service_role in _CONTROLLERS]
+
+
+def controller_sentences(design: Design) -> Iterator[Message]:
+    if controllers := controllers_of(design):
+        yield msg("Domain controllers on these nodes: {vms}.", vms=named(design, controllers))
+    if not design.cluster.name_services_outside and real_clusters(design):
+        yield msg("The design does not yet have a domain controller and a DNS server outside the cluster.")
+
+
+def name_services_need(design: Design, need: Message) -> tuple[Message, Message]:
+    return msg("Active Directory and DNS"), sentences(need, *name_service_texts(design))
+
+
+def witness_needs(cluster: Design, title: Message) -> Iterator[tuple[Message, Message]]:
+    witness = cluster.witness
+    if witness is not None and witness.kind is WitnessKind.CLOUD:
+        yield title, msg("An Azure storage account that every node reaches on TCP 443.")
+    elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
+        yield title, msg("A file share ({host}) that every node reaches on TCP 445.", host=cluster.name_of(host))
+
+
+def link_rates(design: Design) -> tuple[Message, ...]:
+    """Count the IP links of each bandwidth between the sites that have nodes."""
+    ids = {site.id for site in cluster_sites(design)}
+    rates = Counter(link.rate_mbit for link in design.network_links if {link.a, link.b} <= ids)
+    return tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in rates.items())

@@ -1,0 +1,64 @@
+"""What a document says of one cluster, or one host, at a single site."""
+
+from collections.abc import Iterable, Iterator
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.help.role_texts import role_counts
+from designer.model.design import Design
+from designer.replica.clusters import is_single_host
+from designer.report.by_architecture.base import ArchitectureWriter, DesignPhrases
+from designer.report.by_architecture.cluster_texts import (
+    LOCAL_MAINTENANCE,
+    cluster_scope,
+    name_services_need,
+    quorum_text,
+    servers_scope,
+    witness_needs,
+)
+from designer.report.clusters import servers_text
+from designer.report.content import Text
+from designer.report.sections.topics import Topic
+from designer.runbook.steps import is_plain_host
+
+
+class OneSiteWriter(ArchitectureWriter):
+    largest_view_scale = 0.65
+    """About the scale at which two sites fill the column."""
+    backup_advice = (msg("The backup is the only other copy of the data, so it must be kept at another location."),)
+    alerts = (msg("A backup has failed."),)
+
+    def phrases(self, design: Design) -> DesignPhrases:
+        vms, servers = role_counts(design.vms, spelled_out=True), servers_text(design)
+        return DesignPhrases(
+            need=msg("The design must run {vms}.", vms=vms)
+            if is_plain_host(design)
+            else msg("The cluster must keep {vms} in service when a server fails.", vms=vms),
+            layout=msg("{servers} at one site", servers=servers),
+            extent=sentences(msg("The design is {servers} at one site.", servers=servers), _site_loss(design)),
+            option=_site_loss(design),
+            scope=servers_scope(design) if is_plain_host(design) else cluster_scope(design),
+            title=msg_in("title", "Hyper-V host") if is_single_host(design) else None,
+        )
+
+    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
+        del with_figures
+        return _site_loss(assessment.design) if assessment.design.vms else None
+
+    def operation(self, assessment: Assessment) -> Iterable[Topic]:
+        if is_plain_host(assessment.design):
+            return ((msg("Maintenance"), msg("the VMs stop with their host")),)
+        return (msg("Quorum"), quorum_text(assessment.design)), (msg("Maintenance"), LOCAL_MAINTENANCE)
+
+    def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
+        need = msg("A domain controller and a DNS server that do not depend on these servers.")
+        yield name_services_need(design, need)
+        yield from witness_needs(design, msg("Witness"))
+        yield msg("Backup"), msg("A copy kept at another location, and a tested way to restore it.")
+
+
+def _site_loss(design: Design) -> Message:
+    """Say what a single site does not survive."""
+    if design.arrays:
+        return msg("Losing the site or its array means a restore from backup.")
+    return msg("Losing the site or its storage means a restore from backup.")

@@ -1,0 +1,284 @@
+"""What a document says of one cluster that spans two sites or racks."""
+
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
+
+from designer.analysis.lookups import cluster_sites, swaps_roles
+from designer.assessment.assess import Assessment
+from designer.assessment.memory_left import Fit
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import US_PER_MS, US_PER_S, duration_text, exact_duration_text, microseconds, rate_text
+from designer.drawing.views.view import View
+from designer.help.role_texts import role_counts
+from designer.model.array import ReplicationMode
+from designer.model.design import Design
+from designer.model.link import Network, NetworkRole
+from designer.model.products import products_of
+from designer.model.site import SiteRole
+from designer.report.by_architecture.base import ArchitectureWriter, DesignPhrases
+from designer.report.by_architecture.cluster_texts import (
+    cluster_scope,
+    link_rates,
+    name_services_need,
+    quorum_text,
+    witness_needs,
+    witness_phrase,
+)
+from designer.report.by_kind import texts_for
+from designer.report.content import Text
+from designer.report.sections.topics import Topic, clauses
+from designer.report.terms import QUORUM_MODE
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.racks import SiteText, heartbeat_between_sites, worded_for
+from designer.storage.selection import protected_volumes
+from designer.topology.carriers import carriers_of
+
+_OUTSIDE = msg("with a file share witness outside both sites")
+_REVERSAL: dict[str, Message] = {
+    "role_change_ms": msg("Reversal of replication"),
+    "role_change_per_device_ms": msg("Reversal of replication, per additional volume"),
+}
+
+
+class StretchedWriter(ArchitectureWriter):
+    usual_title = msg("Two-site failover cluster")
+    view_captions: ClassVar[dict[View, Message]] = {
+        View.NETWORK: msg("Network view: switches, ports, teams and routes"),
+        View.STORAGE: msg("Storage view: paths, volumes and their copies"),
+    }
+    glossary: ClassVar[dict[str, Message]] = {}
+    unprinted_results = ()
+    forcing_advice = msg(
+        "Forcing quorum or promoting a copy can lose data and should be reserved to named administrators."
+    )
+
+    def phrases(self, design: Design) -> DesignPhrases:
+        vms = role_counts(design.vms, spelled_out=True)
+        need = SiteText(
+            msg("The cluster must keep {vms} in service when a server fails or a site is lost.", vms=vms),
+            msg("The cluster must keep {vms} in service when a server fails or a rack is lost.", vms=vms),
+        )
+        option = msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
+        return DesignPhrases(worded_for(need, design), _layout(design), _members(design), option, cluster_scope(design))
+
+    def introduction(self, assessment: Assessment) -> Message:
+        return sentences(_extent(assessment.design), *_protection(assessment))
+
+    def operation(self, assessment: Assessment) -> Iterator[Topic]:
+        design = assessment.design
+        yield from _links(design)
+        splits = any(effect.splits_brain for effect in assessment.singles.of())
+        remarks = (msg("a brief split brain is possible when the sites lose contact"),) if splits else ()
+        yield msg("Quorum"), quorum_text(design, *remarks, unplaced=_OUTSIDE)
+        if (pause_s := assessment.blackout.time_s) is not None:
+            pause = duration_text(microseconds(pause_s))
+            yield msg("Maintenance"), msg("VMs move while they run, and pause for up to {time}", time=pause)
+        elif len(cluster_sites(design)) > 1 and design.vms:
+            yield msg("Maintenance"), assessment.blackout.reason
+
+    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterator[Topic]:
+        yield from (*_routes(design), *core)
+        if addresses := tuple(_subnets(design)):
+            yield msg("VM addresses"), sentences(*addresses)
+
+    def network_sentences(self, design: Design) -> Iterable[Message]:
+        return *_subnets(design), *_paths(design)
+
+    def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
+        need = SiteText(
+            msg("A domain controller and a DNS server that each site reaches when the other is lost."),
+            msg("A domain controller and a DNS server that each rack reaches when the other is lost."),
+        )
+        return name_services_need(design, need.in_document(design)), *witness_needs(design, msg("Witness"))
+
+    def directory(self, design: Design) -> Iterable[Message | None]:
+        return *super().directory(design), _records(design)
+
+    def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
+        unused = [texts_for(product).unused_timings for product in products_of(design)] or [frozenset()]
+        own = titles if swaps_roles(design) else titles | _REVERSAL
+        return {name: title for name, title in own.items() if any(name not in of_kind for of_kind in unused)}
+
+
+def _layout(design: Design) -> Message:
+    primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
+    if primary == secondary:
+        at_sites = msg_n("{n} server at each site", "{n} servers at each site", primary)
+        in_racks = msg_n("{n} server in each rack", "{n} servers in each rack", primary)
+    else:
+        at_sites = msg_n(
+            "{n} server at the primary site and {secondary} at the secondary",
+            "{n} servers at the primary site and {secondary} at the secondary",
+            primary,
+            secondary=secondary,
+        )
+        in_racks = msg_n(
+            "{n} server in the first rack and {secondary} in the second",
+            "{n} servers in the first rack and {secondary} in the second",
+            primary,
+            secondary=secondary,
+        )
+    servers = worded_for(SiteText(at_sites, in_racks), design)
+    if design.site_with_role(SiteRole.THIRD) is None:
+        return servers
+    return msg("{servers}, with a third site that decides which side goes on", servers=servers)
+
+
+def _members(design: Design) -> Message:
+    """Say how many nodes each site or rack has, and where the witness is."""
+    primary, secondary = (
+        msg_n("{n} node", "{n} nodes", design.node_count(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
+    )
+    parts = {"primary": primary, "secondary": secondary, "witness": witness_phrase(design, _OUTSIDE)}
+    return SiteText(
+        msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts),
+        msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts),
+    ).in_document(design)
+
+
+def _extent(design: Design) -> Message:
+    sites = tuple(site.place or site.name for site in cluster_sites(design))
+    if len(sites) < 2:
+        return msg("The failover cluster has nodes at one site only: {sites}.", sites=sites)
+    ids = {site.id for site in cluster_sites(design)}
+    distances = [link.distance_km for link in design.network_links if {link.a, link.b} <= ids]
+    distances += [link.distance_km for link in design.replication_links]
+    if km := min(filter(None, distances), default=0):
+        extent = msg("One failover cluster spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
+    else:
+        extent = msg("One failover cluster spans {sites}.", sites=sites)
+    return SiteText(extent, msg("One failover cluster spans two racks.")).in_document(design)
+
+
+def _has_room_at_each_site(assessment: Assessment) -> bool:
+    """Whether all VMs run, with all the memory that they want, after the loss of any site."""
+    losses, room = assessment.after_site_losses, assessment.headroom
+    if len(cluster_sites(assessment.design)) < 2 or not losses or room is None or assessment.idle_count:
+        return False
+    return room.today.meets(0) and all(not after.effect.left_off and after.memory.fit is Fit.ENOUGH for after in losses)
+
+
+def _protection(assessment: Assessment) -> Iterator[Message]:
+    design = assessment.design
+    if _has_room_at_each_site(assessment):
+        room = SiteText(msg("Each site has memory for all VMs."), msg("Each rack has memory for all VMs."))
+        yield room.in_document(design)
+    protected = protected_volumes(design)
+    if any(lun.mode is ReplicationMode.ASYNC for lun in protected):
+        yield msg("Asynchronous replication sends writes later, so a site failure loses the most recent ones.")
+    elif protected:
+        yield SiteText(
+            msg("A write is confirmed once both sites have it."), msg("A write is confirmed once both racks have it.")
+        ).in_document(design)
+    if single := len({lun.id for lun in design.luns} - {lun.id for lun in protected} - {*log_volumes(design)}):
+        yield msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single)
+
+
+def _links(design: Design) -> Iterator[Topic]:
+    each = link_rates(design)
+    parts = [msg("LAN {rates}", rates=each)] if each else []
+    own = [link for link in design.replication_links if not carriers_of(design, link)]
+    if own:
+        parts.append(msg("{rate} for replication", rate=rate_text(sum(link.rate_mbit for link in own))))
+    elif design.replication_links:
+        parts.append(msg("replication shares the LAN"))
+    if parts:
+        yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), clauses(*parts)
+
+
+def _routes(design: Design) -> Iterator[Topic]:
+    links = design.network_links
+    if not links:
+        return
+    count = len({link.route or link.id for link in links})
+    routes = (
+        msg("One route; cutting it partitions the cluster.")
+        if count == 1
+        else msg_n("{n} separate route.", "{n} separate routes.", count)
+    )
+    delay_ms, threshold = heartbeat_between_sites(design)
+    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
+    yield (
+        msg("Routes"),
+        sentences(routes, msg("Rerouting must take less than the heartbeat timeout of {time}.", time=time)),
+    )
+
+
+def _client_networks(design: Design) -> list[Network]:
+    if len(cluster_sites(design)) < 2:
+        return []
+    return [network for network in design.networks if NetworkRole.CLIENT in network.roles]
+
+
+def _subnets(design: Design) -> Iterator[Message]:
+    clients = _client_networks(design)
+    if clients and design.switches:
+        clients = [network for network in design.networks if network.is_for_vms] or clients
+    if any(not network.stretched for network in clients):
+        yield msg(
+            "Clients use a different subnet at each site, so a VM that moves to the other site needs a new IP address."
+        )
+    elif clients and design.switches:
+        yield msg("The VMs' subnet is stretched, so a VM keeps its IP address when it moves.")
+    elif clients:
+        yield SiteText(
+            msg(
+                "The client subnet spans both sites, so a VM keeps its IP address when it moves. Its default gateway "
+                "must stay reachable when either site is lost."
+            ),
+            msg(
+                "The client subnet spans both racks, so a VM keeps its IP address when it moves. Its default gateway "
+                "must stay reachable when either rack is lost."
+            ),
+        ).in_document(design)
+
+
+def _paths(design: Design) -> Iterator[Message]:
+    if not design.network_links:
+        return
+    delay_ms, threshold = heartbeat_between_sites(design)
+    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
+    yield SiteText(
+        msg(
+            "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
+            "sites must be faster than that.",
+            time=time,
+        ),
+        msg(
+            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
+            "racks must be faster than that.",
+            time=time,
+        ),
+    ).in_document(design)
+    if len({link.route or link.id for link in design.network_links}) == 1:
+        yield SiteText(
+            msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster."),
+            msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster."),
+        ).in_document(design)
+    else:
+        yield msg(
+            "The links take separate routes. The results hold only if these share no duct, carrier equipment or power."
+        )
+    if any(carriers_of(design, link) for link in design.replication_links):
+        yield msg("Replication shares bandwidth and failures with the cluster traffic.")
+
+
+def _records(design: Design) -> Message | None:
+    """Say how long DNS delays clients, where an address changes in a failover."""
+    point, clients = design.cluster.access_point, _client_networks(design)
+    if not clients:
+        return None
+    if all(network.stretched for network in clients):
+        return msg("No address changes in a failover, so DNS does not delay clients.")
+    ttl = exact_duration_text(point.host_record_ttl_s * US_PER_S)
+    if point.register_all_addresses:
+        return msg(
+            "Cluster names register their addresses at both sites (RegisterAllProvidersIP) with a TTL of {ttl}. "
+            "Clients must try all addresses, or they time out on the one that is offline.",
+            ttl=ttl,
+        )
+    return msg(
+        "Cluster names register only their active address. After a failover to the other site, clients use the old "
+        "one for up to {ttl} (HostRecordTTL), plus the time that DNS takes to replicate.",
+        ttl=ttl,
+    )

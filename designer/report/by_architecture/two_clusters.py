@@ -1,0 +1,243 @@
+"""What a document says of a primary and a standby cluster."""
+
+from collections.abc import Iterable, Iterator
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind
+from designer.assessment.risk_texts import left_out_text
+from designer.assessment.targets import rpo_text
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import duration_text, exact_duration_text, rate_text
+from designer.help.role_texts import role_counts
+from designer.model.design import Design
+from designer.model.replica import ReplicaAuthentication
+from designer.model.site import SiteRole
+from designer.model.workload import ServiceRole
+from designer.planning.platforms import platform_of
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.replica.sizing import production_vms, replica_load
+from designer.report.by_architecture.base import BOOT_NOTE, ArchitectureWriter, DesignPhrases
+from designer.report.by_architecture.cluster_texts import (
+    LOCAL_MAINTENANCE,
+    controller_sentences,
+    controllers_of,
+    domain_sentences,
+    link_rates,
+    name_services_need,
+    quorum_text,
+    servers_scope,
+    witness_needs,
+)
+from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
+from designer.report.content import Block, Text
+from designer.report.evidence import AnalysedDesign
+from designer.report.sections.inventory.storage import arrays_table, lun_map
+from designer.report.sections.lld.volumes import volume_layout
+from designer.report.sections.replica.replication import (
+    addresses_text,
+    change_rate_text,
+    replication_blocks,
+    setup_section,
+)
+from designer.report.sections.topics import Topic
+from designer.resilience.evaluation.name_lists import named
+from designer.resilience.network.ports import MANAGEMENT_PORTS
+from designer.runbook.steps import is_plain_host
+
+_WAN = msg(
+    "The hosts of each site have their own subnets. Replication uses the management network, which is routed over the "
+    "WAN. No cluster traffic crosses the WAN. If it is cut, the VMs keep running and their replicas fall behind."
+)
+_TITLES: dict[tuple[bool, ...], Message] = {
+    (True, True): msg("Two hosts with Hyper-V Replica"),
+    (False, False): msg("Two clusters with Hyper-V Replica"),
+    (False, True): msg("Hyper-V cluster with a standby host"),
+    (True, False): msg("Hyper-V host with a standby cluster"),
+}
+"""By whether each site is a single host."""
+
+
+class TwoClustersWriter(ArchitectureWriter):
+    alerts = (msg("A VM's replication health is Warning or Critical, or its resynchronization is due."),)
+    collector_limits = (
+        msg("The collector does not read Hyper-V Replica; verify its settings with Get-VMReplication."),
+    )
+
+    def phrases(self, design: Design) -> DesignPhrases:
+        vms = role_counts(design.vms, spelled_out=True)
+        return DesignPhrases(
+            need=msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms),
+            layout=_layout(design),
+            extent=_extent(design),
+            option=msg("Manual failover to a standby site."),
+            scope=servers_scope(design),
+            title=_TITLES[tuple(map(is_single_host, each_cluster(design)))],
+            times_note=_times_note(design),
+        )
+
+    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message:
+        """Say that failover is manual, with the RTO and RPO of the primary site's loss."""
+        loss = _loss_of(assessment, SiteRole.PRIMARY)
+        if not with_figures or loss is None or not loss.changes_site or not loss.outage_us or loss.rpo_s == inf:
+            return msg("Failover to the standby is manual.")
+        figures = msg(
+            "Failover to the standby is manual: it takes about {rto} and loses up to {rpo} of data.",
+            rto=duration_text(loss.outage_us),
+            rpo=rpo_text(loss),
+        )
+        return sentences(figures, left_out_text(loss))
+
+    def operation(self, assessment: Assessment) -> Iterator[Topic]:
+        design = assessment.design
+        if rates := link_rates(design):
+            need = rate_text(replica_load(design).needed_mbit)
+            yield msg("Between the sites"), msg("WAN {rates}; replication needs {need}", rates=rates, need=need)
+        for cluster in real_clusters(design):
+            yield msg("Quorum of {name}", name=cluster.cluster.name), quorum_text(cluster)
+        alone = msg("a planned failover, or the VMs stop with their host")
+        yield msg("Maintenance"), alone if is_plain_host(clusters_of(design).primary) else LOCAL_MAINTENANCE
+
+    def product_names(self, design: Design) -> tuple[Text, ...]:
+        return (platform_of(design).product.label,)
+
+    def storage_principle(self, design: Design) -> tuple[Block, ...]:
+        return replication_blocks(design)
+
+    def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
+        design = variant.design
+        return (
+            *self.storage_principle(design),
+            arrays_table(design, variant.assessment.demand),
+            *view,
+            setup_section(design),
+            *by_cluster(design, with_replicas(design), _volumes),
+        )
+
+    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
+        return ((msg("Between the sites"), _WAN), *core) if design.network_links else core
+
+    def network_sentences(self, design: Design) -> Iterator[Message]:
+        yield addresses_text(design)
+        if design.network_links:
+            yield _WAN
+
+    def wan(self, design: Design) -> Message:
+        port = clusters_of(design).settings.authentication.tcp_port
+        link = msg(
+            "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
+            rate=rate_text(int(replica_load(design).link_mbit)),
+            need=rate_text(replica_load(design).needed_mbit),
+            port=str(port),
+        )
+        return sentences(link, MANAGEMENT_PORTS)
+
+    def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
+        need = msg("A domain controller and a DNS server that each site reaches when the other is lost.")
+        if (standby := standby_name_services(design)) is not None:
+            need = sentences(msg("The domain, with a controller and DNS that the primary site reaches."), standby)
+        yield name_services_need(design, need)
+        for cluster in each_cluster(design):
+            yield from witness_needs(cluster, msg("Witness of {name}", name=cluster.cluster.name))
+        if clusters_of(design).settings.authentication is ReplicaAuthentication.CERTIFICATE:
+            yield msg("Certificates"), msg("One for each host and each broker, from a root that both sites trust.")
+
+    def directory(self, design: Design) -> Iterator[Message]:
+        clusters = clusters_of(design)
+        names = tuple(
+            name for part in real_clusters(design) for name in (part.cluster.name, clusters.broker_name(part))
+        )
+        accounts = msg("The nodes and the computer accounts {names} belong to one domain.", names=names)
+        yield from domain_sentences(design, accounts)
+        yield standby_name_services(design) or msg(
+            "The standby site needs a domain controller and DNS that run before the first failover."
+        )
+        yield from controller_sentences(design)
+        if clusters.settings.changes_addresses:
+            yield msg("The VMs register new addresses after a failover, so their DNS records need a short TTL.")
+
+    def exposures(self, design: Design) -> Iterator[Message]:
+        if clusters_of(design).settings.authentication is ReplicaAuthentication.KERBEROS:
+            yield msg("With Kerberos, replication is not encrypted: encrypt the WAN, or use certificates.")
+        else:
+            yield msg("Certificates encrypt the replication. It stops when one expires.")
+        yield msg("The standby site holds a full copy of the replicated VMs, and needs the same protection.")
+        yield msg(
+            "A failover should be reserved to named administrators: if only the link is down, both copies of a VM "
+            "then run."
+        )
+
+    def outages_note(self, assessment: Assessment) -> Message:
+        """The table's row for a site shows the primary, which is the worse case."""
+        loss = _loss_of(assessment, SiteRole.SECONDARY)
+        standby = None if loss is None else msg("If the standby site is lost: {effect}", effect=loss.reason)
+        return sentences(_times_note(assessment.design), standby)
+
+    def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
+        settings = clusters_of(design).settings
+        yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
+        if settings.changes_addresses:
+            yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
+        elif clusters_of(design).moves_subnet:
+            yield msg("The VMs' subnet is moved"), exact_duration_text(settings.move_subnet_ms * 1000)
+        yield msg("Change rate"), change_rate_text(design)
+
+
+def standby_name_services(design: Design) -> Message | None:
+    """Name the standby's own domain controllers; None if it has none."""
+    own = clusters_of(design).standby
+    if not (controllers := controllers_of(own)):
+        return None
+    has_dns = any(vm.service_role in {ServiceRole.DNS, ServiceRole.DOMAIN_CONTROLLER_AND_DNS} for vm in own.vms)
+    return sentences(
+        msg("The standby site has its own domain controller: {vms}.", vms=named(design, controllers)),
+        None if has_dns else msg("It also needs a DNS server."),
+    )
+
+
+def _layout(design: Design) -> Message:
+    clusters = clusters_of(design)
+    return msg(
+        "{primary} at the primary site and {standby} on standby, with Hyper-V Replica",
+        primary=servers_text(clusters.primary),
+        standby=servers_text(clusters.standby),
+    )
+
+
+def _extent(design: Design) -> Message:
+    clusters = clusters_of(design)
+    pair = (clusters.primary, clusters.standby)
+    primary, standby = (tuple(site.place or site.name for site in cluster.sites[:1]) or "–" for cluster in pair)
+    bare = len(production_vms(design)) - len(clusters.replicated)
+    return sentences(
+        msg(
+            "Production is {first} ({primary}), and the standby is {second} ({standby}). Hyper-V Replica copies the "
+            "VMs to the standby, where they stay off until an administrator fails them over.",
+            first=servers_text(clusters.primary),
+            primary=primary,
+            second=servers_text(clusters.standby),
+            standby=standby,
+        ),
+        None
+        if any(map(is_single_host, pair))
+        else msg("Each cluster has its own quorum and storage, so neither needs the other to keep running."),
+        msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
+    )
+
+
+def _times_note(design: Design) -> Message:
+    if clusters_of(design).settings.changes_addresses:
+        return msg("Times are estimates; a failover includes the guests' boot and change of address.")
+    if clusters_of(design).moves_subnet:
+        return msg("Times are estimates; a failover includes the guests' boot and the move of their subnet.")
+    return BOOT_NOTE
+
+
+def _loss_of(assessment: Assessment, role: SiteRole) -> Effect | None:
+    site, losses = assessment.design.site_with_role(role), assessment.singles.of(FailureKind.SITE)
+    return next((effect for effect in losses if site and effect.event == f"site:{site.id}"), None)
+
+
+def _volumes(cluster: Design) -> tuple[Block, ...]:
+    return (lun_map(cluster), volume_layout(cluster)) if cluster.luns else ()
