@@ -7,10 +7,11 @@ from designer.model.era import Era, facts
 from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings
 from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
-from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, is_unstretched
+from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct
 from designer.model.site import SiteRole
 from designer.planning.extent import oldest_era
 from designer.planning.network.layouts import with_following_network
+from designer.planning.storage_choice import is_unstretched
 from designer.storage.racks import site_fault_domains
 
 
