@@ -14,7 +14,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.analysis.run import RULES, analyse
 from designer.analysis.single_verdicts import shared_matrix
-from designer.assessment.blackout import Blackout, worst_blackout
+from designer.assessment.blackout import Blackout
 from designer.assessment.demand import Demand, demand_of
 from designer.assessment.downtime import SHIPPED, annual_minutes, downtime_of
 from designer.assessment.effect import Effect
@@ -26,7 +26,7 @@ from designer.assessment.purchase import Purchase, purchase_of
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.sequences import site_then_node
 from designer.assessment.settings import ChangedSetting, changed_settings
-from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch
+from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.texts import Message

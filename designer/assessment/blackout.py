@@ -25,12 +25,8 @@ class Blackout:
 
 
 @lru_cache(maxsize=16)
-def worst_blackout(design: Design) -> Blackout:
+def simulated_blackout(design: Design) -> Blackout:
     """Simulate the worst cross-site live migration."""
-    if design.is_single_site:
-        return Blackout(None, msg("The design has one site."))
-    if design.replica is not None:
-        return Blackout(None, msg("VMs cannot be live migrated between the two clusters."))
     vm, node_id = _worst_migration(design)
     if vm is None or node_id is None:
         return Blackout(None, msg("No VM can be moved to the other site."))

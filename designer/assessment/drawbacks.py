@@ -5,6 +5,7 @@ from math import inf
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
+from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import left_out_note
@@ -66,17 +67,10 @@ def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
     kinds = {kind for kind, _ in struck}
     is_one_kind = len(kinds) == 1 and memory is None and (case is FailureCase.SITE or FailureKind.ARRAY not in kinds)
     condition = _ONLY.get(next(iter(kinds)), _ANY[case]) if is_one_kind else _ANY[case]
-    if case is FailureCase.SITE and len(kinds) > 1:
-        condition = msg("If a site or an array is lost")
-    if case is FailureCase.SITE and not design.is_stretched and FailureKind.SITE in kinds:
-        condition = _unstretched_loss(design, has_array=FailureKind.ARRAY in kinds)
+    if FailureKind.SITE in kinds:
+        words = failure_words_of(design)
+        condition = words.if_site_or_array_is_lost if FailureKind.ARRAY in kinds else words.if_site_is_lost
     return msg("{condition}, {what}", condition=worded_for(condition, design), what=tuple(harms))
-
-
-def _unstretched_loss(design: Design, *, has_array: bool) -> Message:
-    if design.is_single_site:
-        return msg("If the site or its array is lost") if has_array else msg("If the site is lost")
-    return msg("If the primary site or its array is lost") if has_array else msg("If the primary site is lost")
 
 
 def _harms(design: Design, worst: WorstCase) -> Iterator[Message]:

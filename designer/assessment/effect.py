@@ -75,6 +75,7 @@ class Effect:
     migrated_count: int = 0
     moved_count: int = 0
     is_path_pause: bool = False
+    needs_resync: bool = False
 
     @property
     def on_site_count(self) -> int:

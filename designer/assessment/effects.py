@@ -8,9 +8,7 @@ from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
 from designer.assessment.outcome_words import (
-    changes_site,
     impact_of,
-    is_at_other_site,
     is_loss_assumed,
     is_only_migration,
     is_path_pause,
@@ -42,6 +40,7 @@ from designer.resilience.evaluation.single_failures import (
     route_losses,
     worse_ending,
 )
+from designer.resilience.evaluation.summary import changes_site, is_at_other_site
 from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
@@ -155,6 +154,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         misfits=worse.misfits,
         left_out=worse.left_out,
         protection_note=protection_note(design, worse),
+        needs_resync=bool(worse.resync_due),
         is_race=bool(verdict.branches),
         can_end_well=bool(verdict.branches) and not all(map(does_harm, endings)),
         is_idle=bool(worse.vms) and all(vm.never_ran for vm in worse.vms),

@@ -17,8 +17,9 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
 from designer.resilience.cluster.outcome import VmVerdict, grounds_of
-from designer.resilience.evaluation.matrix import events_of, node_pairs
+from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.single_failures import does_harm, left_down, losing_writes, worse_ending
+from designer.resilience.evaluation.standard_events import node_pairs
 from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 
@@ -114,9 +115,9 @@ def _by_element(design: Design, instant: Instant) -> Iterator[Loss]:
         yield from failing(design.nodes_in(loss.id)) if loss.kind is LossKind.NODES else (loss,)
 
 
-def _loss_grade(design: Design, effect: Effect) -> int:
+def _loss_grade(effect: Effect) -> int:
     """Return 0 without loss of data. A replica that has fallen behind loses more than its interval."""
-    return effect.loses_data + (design.replica is not None and effect.rpo_s == inf and effect.loses_data)
+    return 1 if effect.data_loss is DataLoss.INTERVAL and effect.rpo_s < inf else 2 * effect.loses_data
 
 
 def _minimal(design: Design, effects: Mapping[Event, Effect]) -> Iterator[Event]:
@@ -131,7 +132,7 @@ def _minimal(design: Design, effects: Mapping[Event, Effect]) -> Iterator[Event]
         return losses.union(route for route, links in routes.items() if links <= losses)
 
     for _, of_one_size in groupby(sorted(effects, key=_size), key=_size):
-        graded = {event: (with_routes(_losses(event)), _loss_grade(design, effects[event])) for event in of_one_size}
+        graded = {event: (with_routes(_losses(event)), _loss_grade(effects[event])) for event in of_one_size}
         kept = {
             event: (whole, whole_loses)
             for event, (whole, whole_loses) in graded.items()

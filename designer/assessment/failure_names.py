@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from functools import reduce
 
+from designer.assessment.by_architecture import failure_words_of
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -46,7 +47,6 @@ _NAMES: dict[PartClass, Message | SiteText] = {
     PartClass.ARRAY: msg_in("what fails", "an array"),
     PartClass.DRIVE: msg_in("what fails", "a drive"),
     PartClass.ROUTE: msg_in("what fails", "a switch or a route"),
-    PartClass.LAN: msg_in("what fails", "the LAN link"),
     PartClass.REPLICATION: msg_in("what fails", "replication"),
     PartClass.PATH: msg_in("what fails", "a path to the storage"),
     PartClass.SERVER_PATHS: msg_in("what fails", "a server's whole storage connection"),
@@ -63,14 +63,6 @@ _NAMES: dict[PartClass, Message | SiteText] = {
     ),
     PartClass.FABRIC: msg_in("what fails", "a site's storage network"),
     PartClass.ARRAYS: msg_in("what fails", "both arrays"),
-}
-_UNSTRETCHED_NAMES = {
-    PartClass.ROUTE: msg_in("what fails", "a switch"),
-    PartClass.LAN: msg_in("what fails", "the link between the sites"),
-}
-_SITES = {
-    SiteRole.PRIMARY: msg_in("what fails", "the primary site"),
-    SiteRole.SECONDARY: msg_in("what fails", "the secondary site"),
 }
 _BY_KIND = {
     LossKind.NODE: PartClass.SERVER,
@@ -139,15 +131,15 @@ def _names(design: Design, parts: Sequence[PartClass], instants: Sequence[Instan
     sites = {loss.id for instant in instants for loss in instant if _part(design, loss) is PartClass.SITE}
     site = _name(design, PartClass.SITE)
     if len(sites) == 1:
-        lost = design.site(sites.pop())
-        site = worded_for(SiteText(_SITES[lost.role], msg("{name}", name=lost.name)), design)
-        site = msg_in("what fails", "the site") if design.is_single_site else site
+        site = failure_words_of(design).site_name(design, design.site(sites.pop()))
     return tuple(site if part is PartClass.SITE else _name(design, part) for part in parts)
 
 
 def _name(design: Design, part: PartClass) -> Message:
-    if part in _UNSTRETCHED_NAMES and not design.is_stretched and len(design.network_links) < 2:
-        return _UNSTRETCHED_NAMES[part]
+    if part is PartClass.LAN:
+        return failure_words_of(design).only_link
+    if part is PartClass.ROUTE and len(design.network_links) < 2:
+        return failure_words_of(design).switch
     if part is not PartClass.ARBITER:
         return worded_for(_NAMES[part], design)
     if design.site_with_role(SiteRole.THIRD) is not None:

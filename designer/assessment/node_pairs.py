@@ -9,8 +9,8 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, failing
-from designer.resilience.evaluation.matrix import node_pairs
 from designer.resilience.evaluation.single_failures import does_harm, worse_ending
+from designer.resilience.evaluation.standard_events import node_pairs
 from designer.resilience.evaluation.verdict import can_lose_data
 
 

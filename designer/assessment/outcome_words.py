@@ -5,16 +5,18 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.caveats import has_synchronous_replica
+from designer.assessment.by_architecture import failure_words_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
+from designer.replica.sizing import replicated_vms
+from designer.resilience.cluster.outcome import RANK, Outcome, affected
+from designer.resilience.evaluation.summary import changes_site
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
-from designer.storage.lookup import kinds_of
 from designer.storage.racks import SiteText, worded_for
 
 
@@ -127,16 +129,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
 
 def fails_over_in_part(design: Design, verdict: Verdict) -> bool:
     """Whether replicas start, although roles that cannot have one stay off."""
-    return design.replica is not None and verdict.outcome is Outcome.O and changes_site(design, verdict)
-
-
-def changes_site(design: Design, verdict: Verdict) -> bool:
-    """Whether any affected VM restarts at another site than the one it is designed to run at."""
-    return any(is_at_other_site(design, vm) for vm in affected(verdict.vms))
-
-
-def is_at_other_site(design: Design, vm: VmVerdict) -> bool:
-    return vm.started and vm.node is not None and design.node(vm.node).site != design.node(design.vm(vm.vm).node).site
+    return verdict.outcome is Outcome.O and changes_site(design, verdict) and bool(replicated_vms(design))
 
 
 def is_only_migration(verdict: Verdict) -> bool:
@@ -168,13 +161,7 @@ def _io_pause_note(verdict: Verdict) -> Message | None:
 
 def protection_note(design: Design, verdict: Verdict) -> Message | None:
     """Say that the data has fewer copies after the failure; None if it has as many."""
-    if not verdict.unprotected:
-        return None
-    if design.replica is not None:
-        if verdict.resync_due:
-            return msg("replicas need a resync")
-        return None if changes_site(design, verdict) else msg("replicas fall behind")
-    return msg("replication stops") if any(kind.has_replica for kind in kinds_of(design)) else msg("redundancy reduced")
+    return failure_words_of(design).protection_note(design, verdict) if verdict.unprotected else None
 
 
 def left_out_note(count: int) -> Message:

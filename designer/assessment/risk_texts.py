@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
-from designer.analysis.outage_causes import Cause
+from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.outcome_words import left_out_note
@@ -11,35 +11,9 @@ from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.resilience.cluster.host_fit import Misfit
-from designer.resilience.cluster.misfit_texts import LACKS
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
-_MECHANISMS = {
-    Cause.NOT_CLUSTERED: msg("Only clustered VMs are restarted."),
-    Cause.NO_NODE: msg("No server is left."),
-    Cause.QUORUM: msg("The cluster loses quorum."),
-    Cause.MEMORY: msg("The other servers have too little memory."),
-    Cause.PROCESSORS: LACKS[Misfit.PROCESSORS],
-    Cause.VERSION: LACKS[Misfit.VERSION],
-    Cause.NO_OWNER: msg("No possible owner is left."),
-    Cause.NO_RESTART: msg("The failover settings prevent a restart."),
-    Cause.TIMEOUT: msg("A resource does not come online in time."),
-    Cause.DOMINO: msg("Domino mode blocks the storage at both sites."),
-    Cause.SHARED_STORAGE: msg("Storage that VMs share is held at the other site."),
-    Cause.NO_STORAGE: msg("No server can use the storage."),
-    Cause.STALE_COPY: msg("The remaining copy is out of date."),
-    Cause.SUSPENDED: msg("The array suspends its volumes to prevent split brain."),
-    Cause.MANUAL_FAILOVER: msg("The failover must be started by hand."),
-    Cause.DISCONNECTED: msg("The VMs have no network."),
-    Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
-}
-_REPLICA_MECHANISMS = _MECHANISMS | {
-    Cause.NO_NODE: msg("No server is left that can run the VMs."),
-    Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
-    Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
-}
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -51,13 +25,13 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
     worst, effect = failure.worst, failure.worst.gravest
     if failure.cause is not None:
         is_some = 0 < worst.off_count < len(design.vms)
-        mechanisms = _REPLICA_MECHANISMS if design.replica else _MECHANISMS
+        mechanisms = failure_words_of(design).mechanisms
         harm = sentences(
             mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None, left_out_text(effect)
         )
         return _with_race(design, worst, harm)
     if effect.stopped_count:
-        is_exposed = design.replica is not None and effect.protection_note is not None and effect.on_site_count
+        is_exposed = effect.needs_resync and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
         return sentences(*_recoveries(design, effect), exposure)
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)

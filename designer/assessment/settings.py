@@ -10,7 +10,7 @@ from designer.help.choice_labels import name_of_choice
 from designer.model.defaults.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
 from designer.model.design import Design
 from designer.model.policy import HeartbeatSettings, Isolation, MigrationSettings, ResiliencySettings
-from designer.replica.clusters import each_cluster, is_single_host
+from designer.replica.clusters import has_only_single_hosts, voting_clusters
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
@@ -29,9 +29,7 @@ class ChangedSetting:
 
 def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
     """Return the changed settings that the cluster's Windows version has; none without nodes or for single hosts."""
-    clusters = (
-        part for part in each_cluster(design) if part.nodes and (design.is_stretched or not is_single_host(part))
-    )
+    clusters = () if has_only_single_hosts(design) else voting_clusters(design)
     readers = _resiliency, _heartbeats, _quorum, _migration
     return tuple(dict.fromkeys(setting for cluster in clusters for read in readers for setting in read(cluster)))
 

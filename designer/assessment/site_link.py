@@ -3,7 +3,7 @@
 from math import ceil, fsum
 
 from designer.analysis.figures.migration_estimate import moves_of
-from designer.assessment.blackout import worst_blackout
+from designer.assessment.blackout import Blackout, simulated_blackout
 from designer.assessment.demand import Demand
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -44,6 +44,14 @@ class LinkNeed:
     @property
     def is_assumed(self) -> bool:
         return self.writes.is_assumed
+
+
+def worst_blackout(design: Design) -> Blackout:
+    if design.is_single_site:
+        return Blackout(None, msg("The design has one site."))
+    if design.replica is not None:
+        return Blackout(None, msg("VMs cannot be live migrated between the two clusters."))
+    return simulated_blackout(design)
 
 
 def site_switch(design: Design) -> SiteSwitch | None:

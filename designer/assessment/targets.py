@@ -8,11 +8,12 @@ from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import synchronous_links, write_budget
 from designer.analysis.headroom import Headroom, after_growth, checked_headroom, worst_cpu_load
-from designer.assessment.blackout import Blackout, worst_blackout
+from designer.assessment.blackout import Blackout
 from designer.assessment.demand import demand_of
 from designer.assessment.downtime import annual_minutes
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
+from designer.assessment.site_link import worst_blackout
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text

@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict
@@ -66,8 +67,8 @@ class FailoverAdvice:
 @lru_cache(maxsize=16)
 def failover_advice(design: Design) -> FailoverAdvice | None:
     """Return the smallest change; None if failover is already automatic or no witness and votes would help."""
-    sites = _main_sites(design)
-    if not design.is_stretched or len(sites) < 2 or _without_failover(design, sites) is None:
+    sites = voting_sites(design)
+    if len(sites) < 2 or _without_failover(design, sites) is None:
         return None
     try:
         present = shape_of(design)
@@ -88,9 +89,11 @@ def failover_advice(design: Design) -> FailoverAdvice | None:
     return None
 
 
-def _main_sites(design: Design) -> tuple[str, ...]:
-    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    return tuple(site.id for site in sites if site is not None and design.nodes_in(site.id))
+def voting_sites(design: Design) -> tuple[str, ...]:
+    """Return the sites over which the production cluster's nodes are spread, the primary first."""
+    cluster = each_cluster(design)[0]
+    sites = (cluster.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    return tuple(site.id for site in sites if site is not None and cluster.nodes_in(site.id))
 
 
 def _without_failover(design: Design, sites: tuple[str, ...]) -> Verdict | None:

@@ -7,7 +7,8 @@ from designer.assessment.assess import Assessment, assess
 from designer.assessment.downtime import SHIPPED
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.comparison.criteria import OF_TWO_SITES, criteria_of, criterion_title
+from designer.comparison.by_architecture import contender_of
+from designer.comparison.criteria import criteria_of, criterion_title
 from designer.comparison.criterion import Criterion
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import Recommendation, dismissed_questions, recommendation_of
@@ -86,9 +87,9 @@ class Comparison:
 
     @property
     def shown_criteria(self) -> tuple[Criterion, ...]:
-        """The criteria, without those that need two sites if every variant has one."""
-        has_two_sites = not all(column.design.is_single_site for column in self.columns)
-        return tuple(criterion for criterion in self.criteria if has_two_sites or criterion.id not in OF_TWO_SITES)
+        """The criteria that say something about at least one variant."""
+        moot = [contender_of(column.design).moot_criteria for column in self.columns]
+        return tuple(criterion for criterion in self.criteria if not all(criterion.id in ids for ids in moot))
 
     def criterion(self, criterion_id: str) -> Criterion:
         """The criterion with this id; raises ``KeyError``."""

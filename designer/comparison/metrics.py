@@ -10,13 +10,13 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.figures.memory import use_text
 from designer.analysis.headroom import today_and_grown, verdict_text
 from designer.assessment.assess import Assessment
-from designer.assessment.blackout import worst_blackout
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.hardware import hardware_of
 from designer.assessment.memory_left import Fit, fullest, shortage, squeezed
 from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
+from designer.assessment.site_link import worst_blackout
 from designer.assessment.survivors import Survivors
 from designer.assessment.targets import exceeds_rto
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -198,7 +198,7 @@ def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
     """Count the VMs that fit on no surviving node."""
     if effect is None:
         return NOT_APPLICABLE
-    if effect.is_idle or (design.is_single_site and effect.outcome is Outcome.O):
+    if effect.is_idle or (effect.outcome is Outcome.O and len({node.site for node in design.nodes}) < 2):
         return CriterionValue(None, effect.reason)
     off = effect.not_started
     if not off:

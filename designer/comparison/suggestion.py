@@ -13,18 +13,17 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import memory_text
-from designer.comparison.automatic_failover import failover_advice
+from designer.comparison.automatic_failover import failover_advice, voting_sites
+from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.order import ranked
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project_data.prices import PriceList
-from designer.model.site import SiteRole
-from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 
@@ -128,7 +127,7 @@ def _with_mediator(draft: _Draft) -> Iterator[_Draft]:
 def _with_quorum(draft: _Draft) -> Iterator[_Draft]:
     yield draft
     design = draft.design
-    if not design.is_stretched:
+    if len(voting_sites(design)) < 2:
         return
     try:
         present = shape_of(design)
@@ -159,20 +158,11 @@ def _quorum_changes(before: Design, after: Design) -> Iterator[tuple[Message, Me
 
 
 def _with_memory(draft: _Draft) -> Iterator[_Draft]:
-    """Size each site's nodes for all VMs, and for the site's own VMs without one node."""
     yield draft
-    design, targets = draft.design, draft.design.cluster.targets
-    growth = design.cluster.requirements.workload_growth_percent or 0
+    design = draft.design
     grown: dict[str, int] = {}
     for nodes in filter(None, (design.nodes_in(site.id) for site in design.sites)):
-        vms = clusters_of(design).failed_over.vms if _is_standby(design, nodes[0].site) else design.vms
-        needed = memory_for_vms_mib(list(map(memory_need_mib, vms)), len(nodes), targets.headroom_percent or 0, growth)
-        if targets.restart_on_site and len(nodes) > 1:
-            own = [memory_need_mib(vm) for node in nodes for vm in design.vms_on(node.id)]
-            headroom = 0 if design.is_stretched else targets.headroom_percent or 0
-            needed = max(
-                needed, memory_for_vms_mib(own, len(nodes) - 1, headroom, 0 if design.is_stretched else growth)
-            )
+        needed = contender_of(design).needed_mib(design, nodes)
         mib, short = memory_step_mib(needed), (node for node in nodes if node.available_mib < needed)
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:
@@ -187,7 +177,3 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
         )
         more = msg_in("variant with", "more memory")
         yield draft.then(design.evolve(nodes=nodes), *((more, change) for change in changes))
-
-
-def _is_standby(design: Design, site_id: str) -> bool:
-    return design.replica is not None and design.site(site_id).role is SiteRole.SECONDARY

@@ -20,6 +20,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
+from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
 from designer.comparison.ranking.wording import status_sentence
 from designer.model.design import Design
@@ -69,8 +70,8 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         count = msg_n("{some} of {n} VM", "{some} of {n} VMs", effect.stopped_count, some=some)
     elif effect.stopped_count:
         count = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
-    if not design.is_stretched and effect.down_count == len(design.vms) and worst.off_count in {0, len(design.vms)}:
-        count = None  # all VMs fare alike, and the note needs the room
+    if effect.down_count == len(design.vms) and worst.off_count in {0, len(design.vms)}:
+        count = contender_of(design).count_of_all(count)
     time = time_text(worst.rto_s) if 0 < worst.rto_s < inf else None
     if time is not None and effect.is_race:
         time = msg("{time} at worst", time=time)
@@ -90,16 +91,13 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:
-    """Say which data is lost, or with Hyper-V Replica, how the failure puts it at risk."""
+    """Say which data is lost, or how the failure puts it at risk."""
     lossiest = worst.lossiest
     if lossiest.data_loss is DataLoss.INTERVAL:
         return lost_data_note(lossiest.rpo_s)
     if lossiest.is_loss_assumed:
         return ASSUMED_LOSS
-    if worst.rpo_s:
-        return msg("restore from backup") if worst.off_count and not design.is_stretched else msg("data may be lost")
-    notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
-    return next(filter(None, notes), None) if design.replica else None
+    return contender_of(design).data_note(worst)
 
 
 def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
@@ -183,7 +181,7 @@ def link_need(variant: Assessment) -> OverviewAnswer:
     if need is None:
         return _blank(msg("Nothing is replicated."))
     rate, limit = estimated_rate_text(need.mbit), need.max_rtt_us
-    latency = msg("no latency limit")
+    latency = contender_of(variant.design).without_latency_limit
     if limit is not None:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.value))
         if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:
@@ -193,7 +191,7 @@ def link_need(variant: Assessment) -> OverviewAnswer:
         msg("The VMs write {rate} on average.", rate=need.writes.text),
     )
     text = msg("about {rate}", rate=rate) if need.is_assumed else rate
-    return OverviewAnswer(text, reason, latency if limit is not None or variant.design.replica else None)
+    return OverviewAnswer(text, reason, latency)
 
 
 def headroom(variant: Assessment) -> OverviewAnswer:

@@ -6,6 +6,7 @@ from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import impact_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.comparison.by_architecture import contender_of
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
@@ -126,7 +127,8 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
         return (_SINGLE_ORDER.index(LossKind.LINK), int(is_route)), msg("any one route") if is_route else None
     if len(losses) > 1:
         title = worded_for(SiteText(msg("one node at each site"), msg("one node in each rack")), design)
-        return ((_DOUBLE, 0), title) if kinds == {LossKind.NODE} and design.is_stretched else ((_DOUBLE, 1), None)
+        is_pair = kinds == {LossKind.NODE} and len({design.node(loss.id).site for loss in losses}) > 1
+        return ((_DOUBLE, 0), title) if is_pair else ((_DOUBLE, 1), None)
     kind = losses[0].kind
     rank = _SINGLE_ORDER.index(kind) if kind in _SINGLE_ORDER else _OTHER
     if kind is LossKind.DRIVE:
@@ -136,10 +138,7 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
     if kind is not LossKind.NODE:
         return (rank, 0), None
     role = design.site(design.node(losses[0].id).site).role
-    if design.is_single_site:
-        return (rank, 0), msg("any node")
-    titles = {SiteRole.PRIMARY: msg("any primary node"), SiteRole.SECONDARY: msg("any secondary node")}
-    return (rank, list(SiteRole).index(role)), titles.get(role)
+    return (rank, list(SiteRole).index(role)), contender_of(design).any_node.get(role)
 
 
 def _title(group: Sequence[_Event], family_size: int) -> Message:

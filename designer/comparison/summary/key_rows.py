@@ -12,6 +12,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rounded_s, two_digits
+from designer.comparison.by_architecture import contender_of, hardware_scope, moot_topics
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
@@ -34,18 +35,6 @@ __all__ = [
     "key_rows",
     "rows_before_downtime",
 ]
-
-
-_BETWEEN_SITES = frozenset(
-    {
-        OverviewTopic.LINK,
-        OverviewTopic.SITE_THEN_NODE,
-        OverviewTopic.SITE_SWITCH,
-        OverviewTopic.LINK_NEED,
-        OverviewTopic.HEADROOM,
-    }
-)
-"""The rows that a single site would win only because it has no second site to fail over to."""
 
 
 @record
@@ -118,11 +107,7 @@ def differences_note(designs: Sequence[Design], *, with_values: int = 3) -> Mess
 
 def _rows(variants: Sequence[Assessment], pending: Collection[OverviewTopic] = ()) -> tuple[KeyRow, ...]:
     designs = [variant.design for variant in variants]
-    are_alike = len({(design.is_stretched, design.is_single_site) for design in designs}) < 2
-    omitted = {
-        OverviewTopic.SITE_SWITCH: are_alike,
-        OverviewTopic.LINK_NEED: are_alike,
-        OverviewTopic.SITE_THEN_NODE: bool(designs) and all(design.is_single_site for design in designs),
+    omitted = dict.fromkeys(moot_topics(designs), True) | {
         OverviewTopic.COST: all(variant.cost is None for variant in variants),
         OverviewTopic.WARNINGS: OverviewTopic.TARGETS in pending or not _errors_decide(variants),
     }
@@ -167,7 +152,7 @@ def _with_best(
 
 def _can_be_best(topic: OverviewTopic, variant: Assessment) -> bool:
     """Failures flatter a variant whose VMs do not run."""
-    if variant.design.is_single_site and topic in _BETWEEN_SITES:
+    if topic in contender_of(variant.design).flattering_topics:
         return False
     return bool(variant.design.vms) and (
         topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} or not variant.idle_count
@@ -200,12 +185,12 @@ def _row_table(
     variants: Sequence[Assessment],
 ) -> dict[OverviewTopic, tuple[Message | SiteText, Message | SiteText, Callable[[Assessment], OverviewAnswer]]]:
     """Return the title, the scope and the cell of each row."""
-    worst, has_one_site = msg("worst case"), any(variant.design.is_single_site for variant in variants)
+    worst = msg("worst case")
     return {
         OverviewTopic.TARGETS: (msg("Targets"), msg("any single failure"), answers.targets),
         OverviewTopic.HARDWARE: (
             msg("Hardware"),
-            msg("all servers") if has_one_site else SiteText(msg("both sites"), msg("both racks")),
+            hardware_scope([variant.design for variant in variants]),
             partial(answers.hardware, variants=variants),
         ),
         OverviewTopic.COST: (msg("Cost"), msg("as entered"), partial(answers.cost, variants=variants)),

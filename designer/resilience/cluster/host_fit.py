@@ -9,6 +9,7 @@ from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 
 _OLDEST_SELECTABLE_VERSION = 5
 
@@ -49,10 +50,10 @@ def why_off(design: Design, vm: VirtualMachine, node_ids: Iterable[str]) -> Misf
 
 def possible_hosts(design: Design, vm: VirtualMachine) -> tuple[Node, ...]:
     """Return the nodes that may be asked to run the VM or its replica."""
-    group, home = design.group_of(vm.id), design.node(vm.node)
+    group, home, cluster = design.group_of(vm.id), design.node(vm.node), _own_cluster(design, vm)
 
     def may_host(node: Node) -> bool:
-        if design.replica is not None and node.site != home.site:
+        if node.id not in cluster.node_ids:
             return _has_replica(design, vm)
         return node is home or (group is not None and bool(vm.luns) and (group.hosts is None or node.id in group.hosts))
 
@@ -72,10 +73,12 @@ def configuration_version(design: Design, vm: VirtualMachine) -> int:
 
     If there is none, it is the highest that its own node shares with most of their Windows versions.
     """
-    home, eras = design.node(vm.node), design.eras
-    if design.replica is not None and not _has_replica(design, vm):
-        eras = frozenset(node.os for node in design.nodes_in(home.site))
-    return _common_version(home.os, eras)
+    eras = design.eras if _has_replica(design, vm) else _own_cluster(design, vm).eras
+    return _common_version(design.node(vm.node).os, eras)
+
+
+def _own_cluster(design: Design, vm: VirtualMachine) -> Design:
+    return next(cluster for cluster in each_cluster(design) if vm.node in cluster.node_ids)
 
 
 def _has_replica(design: Design, vm: VirtualMachine) -> bool:

@@ -8,6 +8,7 @@ from designer.base.units import US_PER_S, seconds_text
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
+from designer.resilience.by_architecture import failure_model_of
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
@@ -21,7 +22,6 @@ from designer.storage.path_failover import path_pause_text
 from designer.storage.volumes import needs_cluster
 
 _BY_OUTCOME = {
-    Outcome.L: say.LOCAL,
     Outcome.X: say.SWAP,
     Outcome.T: say.STORAGE_FAILOVER,
     Outcome.T_SPLIT: say.STORAGE_FAILOVER,
@@ -123,8 +123,6 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
 def _wording(design: Design, vm: VmVerdict) -> tuple[Message, str, Message | None]:
     """Return the verdict's sentence, the faulty resource that it names, and a warning of split brain."""
     sentence = _sentence_for(design, vm)
-    if sentence is say.LOCAL and design.is_single_site:
-        sentence = say.RESTART
     splits = vm.outcome is Outcome.T_SPLIT and sentence in {say.STORAGE_FAILOVER, say.DESTINATION_ONLINE}
     return sentence, vm.broken, _split_brain_text(design, vm) if splits else None
 
@@ -196,7 +194,7 @@ def _sentence_for(design: Design, vm: VmVerdict) -> Message:
     if vm.outcome in {Outcome.M_X, Outcome.M_T}:
         return _manual_failover_sentence(design, vm)
     if vm.outcome is Outcome.L:
-        return say.AT_OPEN_SIDE if vm.row in _OPEN_SIDES else say.LOCAL
+        return say.AT_OPEN_SIDE if vm.row in _OPEN_SIDES else failure_model_of(design).restart_sentence
     return (_BY_OUTCOME_IF_NODES_REPLICATE if _nodes_replicate(design, vm) else _BY_OUTCOME)[vm.outcome]
 
 

@@ -2,6 +2,7 @@
 
 from designer.base.record import evolve, record
 from designer.base.texts import Message
+from designer.model.design import Design
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
@@ -86,6 +87,15 @@ def summed_up(
         quorum=quorum,
         after=after,
     )
+
+
+def changes_site(design: Design, verdict: Verdict) -> bool:
+    """Whether any affected VM restarts at another site than the one it is designed to run at."""
+    return any(is_at_other_site(design, vm) for vm in affected(verdict.vms))
+
+
+def is_at_other_site(design: Design, vm: VmVerdict) -> bool:
+    return vm.started and vm.node is not None and design.node(vm.node).site != design.node(design.vm(vm.vm).node).site
 
 
 def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:

@@ -1,0 +1,93 @@
+"""How each architecture names its failures and their harm."""
+
+from designer.analysis.outage_causes import Cause
+from designer.base.texts import Message, msg, msg_in
+from designer.model.architecture import Architecture
+from designer.model.design import Design
+from designer.model.site import Site, SiteRole
+from designer.resilience.cluster.host_fit import Misfit
+from designer.resilience.cluster.misfit_texts import LACKS
+from designer.resilience.evaluation.summary import Verdict, changes_site
+from designer.storage.lookup import kinds_of
+from designer.storage.racks import SiteText, worded_for
+
+_SITES = {
+    SiteRole.PRIMARY: msg_in("what fails", "the primary site"),
+    SiteRole.SECONDARY: msg_in("what fails", "the secondary site"),
+}
+_MECHANISMS = {
+    Cause.NOT_CLUSTERED: msg("Only clustered VMs are restarted."),
+    Cause.NO_NODE: msg("No server is left."),
+    Cause.QUORUM: msg("The cluster loses quorum."),
+    Cause.MEMORY: msg("The other servers have too little memory."),
+    Cause.PROCESSORS: LACKS[Misfit.PROCESSORS],
+    Cause.VERSION: LACKS[Misfit.VERSION],
+    Cause.NO_OWNER: msg("No possible owner is left."),
+    Cause.NO_RESTART: msg("The failover settings prevent a restart."),
+    Cause.TIMEOUT: msg("A resource does not come online in time."),
+    Cause.DOMINO: msg("Domino mode blocks the storage at both sites."),
+    Cause.SHARED_STORAGE: msg("Storage that VMs share is held at the other site."),
+    Cause.NO_STORAGE: msg("No server can use the storage."),
+    Cause.STALE_COPY: msg("The remaining copy is out of date."),
+    Cause.SUSPENDED: msg("The array suspends its volumes to prevent split brain."),
+    Cause.MANUAL_FAILOVER: msg("The failover must be started by hand."),
+    Cause.DISCONNECTED: msg("The VMs have no network."),
+    Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
+}
+
+
+class FailureWords:
+    if_site_is_lost: Message | SiteText
+    if_site_or_array_is_lost: Message
+    switch = msg_in("what fails", "a switch")
+    only_link = msg_in("what fails", "the link between the sites")
+    mechanisms = _MECHANISMS
+
+    def site_name(self, design: Design, site: Site) -> Message:
+        return worded_for(SiteText(_SITES[site.role], msg("{name}", name=site.name)), design)
+
+    def protection_note(self, design: Design, verdict: Verdict) -> Message | None:
+        """Say what it means that the verdict leaves the data unprotected."""
+        has_replica = any(kind.has_replica for kind in kinds_of(design))
+        return msg("replication stops") if has_replica else msg("redundancy reduced")
+
+
+class _OneSite(FailureWords):
+    if_site_is_lost = msg("If the site is lost")
+    if_site_or_array_is_lost = msg("If the site or its array is lost")
+
+    def site_name(self, design: Design, site: Site) -> Message:
+        return msg_in("what fails", "the site")
+
+
+class _Stretched(FailureWords):
+    if_site_is_lost = SiteText(msg("If a site is lost"), msg("If a rack is lost"))
+    if_site_or_array_is_lost = msg("If a site or an array is lost")
+    switch = msg_in("what fails", "a switch or a route")
+    only_link = msg_in("what fails", "the LAN link")
+
+
+class _TwoClusters(FailureWords):
+    if_site_is_lost = msg("If the primary site is lost")
+    if_site_or_array_is_lost = msg("If the primary site or its array is lost")
+    mechanisms = _MECHANISMS | {
+        Cause.NO_NODE: msg("No server is left that can run the VMs."),
+        Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
+        Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
+    }
+
+    def protection_note(self, design: Design, verdict: Verdict) -> Message | None:
+        if verdict.resync_due:
+            return msg("replicas need a resync")
+        return None if changes_site(design, verdict) else msg("replicas fall behind")
+
+
+_WORDS = {
+    Architecture.ONE_SITE: _OneSite(),
+    Architecture.STRETCHED: _Stretched(),
+    Architecture.TWO_CLUSTERS: _TwoClusters(),
+}
+
+
+def failure_words_of(design: Design) -> FailureWords:
+    return _WORDS[design.architecture]

@@ -1,0 +1,117 @@
+"""How a variant of each architecture takes part in a comparison."""
+
+from collections.abc import Mapping, Sequence
+
+from designer.assessment.effect import WorstCase
+from designer.base.texts import Message, msg
+from designer.comparison.criteria import OF_TWO_SITES
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.model.architecture import Architecture
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.site import SiteRole
+from designer.model.workload import VirtualMachine
+from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
+from designer.replica.clusters import clusters_of
+from designer.storage.racks import SiteText
+
+
+class Contender:
+    """``flattering_topics`` are the rows that it would win only for lack of a site to fail over to."""
+
+    moot_criteria = frozenset[str]()
+    flattering_topics = frozenset[OverviewTopic]()
+    any_node: Mapping[SiteRole, Message] = {
+        SiteRole.PRIMARY: msg("any primary node"),
+        SiteRole.SECONDARY: msg("any secondary node"),
+    }
+    without_latency_limit: Message | None = None
+
+    def count_of_all(self, count: Message | None) -> Message | None:
+        """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
+        return None
+
+    def data_note(self, worst: WorstCase) -> Message | None:
+        if not worst.rpo_s:
+            return None
+        return msg("restore from backup") if worst.off_count else msg("data may be lost")
+
+    def needed_mib(self, design: Design, nodes: Sequence[Node]) -> int:
+        """Size one site's nodes for all VMs that they may get, and for their own VMs without one node."""
+        needed = _with_margins_mib(design, self._vms_for(design, nodes[0]), len(nodes))
+        if not design.cluster.targets.restart_on_site or len(nodes) == 1:
+            return needed
+        own = [vm for node in nodes for vm in design.vms_on(node.id)]
+        return max(needed, self._restart_mib(design, own, len(nodes) - 1))
+
+    def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
+        return design.vms
+
+    def _restart_mib(self, design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
+        return _with_margins_mib(design, vms, node_count)
+
+
+class _OneSite(Contender):
+    moot_criteria = OF_TWO_SITES
+    flattering_topics = frozenset(
+        {
+            OverviewTopic.LINK,
+            OverviewTopic.SITE_THEN_NODE,
+            OverviewTopic.SITE_SWITCH,
+            OverviewTopic.LINK_NEED,
+            OverviewTopic.HEADROOM,
+        }
+    )
+    any_node = dict.fromkeys(SiteRole, msg("any node"))
+
+
+class _Stretched(Contender):
+    def count_of_all(self, count: Message | None) -> Message | None:
+        return count
+
+    def data_note(self, worst: WorstCase) -> Message | None:
+        return msg("data may be lost") if worst.rpo_s else None
+
+    def _restart_mib(self, design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
+        """The other site provides the headroom."""
+        return memory_for_vms_mib(list(map(memory_need_mib, vms)), node_count, 0, 0)
+
+
+class _TwoClusters(Contender):
+    without_latency_limit = msg("no latency limit")
+
+    def data_note(self, worst: WorstCase) -> Message | None:
+        notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
+        return super().data_note(worst) or next(filter(None, notes), None)
+
+    def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
+        standby = clusters_of(design).failed_over
+        return standby.vms if node.id in standby.node_ids else design.vms
+
+
+_CONTENDERS = {
+    Architecture.ONE_SITE: _OneSite(),
+    Architecture.STRETCHED: _Stretched(),
+    Architecture.TWO_CLUSTERS: _TwoClusters(),
+}
+
+
+def contender_of(design: Design) -> Contender:
+    return _CONTENDERS[design.architecture]
+
+
+def moot_topics(designs: Sequence[Design]) -> set[OverviewTopic]:
+    """Return the rows of the overview that cannot tell these variants apart."""
+    architectures = {design.architecture for design in designs}
+    moot = set() if len(architectures) > 1 else {OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}
+    return moot | {OverviewTopic.SITE_THEN_NODE} if architectures == {Architecture.ONE_SITE} else moot
+
+
+def hardware_scope(designs: Sequence[Design]) -> Message | SiteText:
+    has_one_site = any(design.is_single_site for design in designs)
+    return msg("all servers") if has_one_site else SiteText(msg("both sites"), msg("both racks"))
+
+
+def _with_margins_mib(design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
+    headroom, growth = design.cluster.targets.headroom_percent, design.cluster.requirements.workload_growth_percent
+    return memory_for_vms_mib(list(map(memory_need_mib, vms)), node_count, headroom or 0, growth or 0)
