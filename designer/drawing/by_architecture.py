@@ -56,8 +56,9 @@ class ArchitectureLook:
 
 class _Unstretched(ArchitectureLook):
     def hosts_on_own_disks(self) -> tuple[Node, ...]:
-        clusters = each_cluster(self.design) if self.design.vms and not self.design.pools else ()
-        return tuple(cluster.nodes[0] for cluster in clusters if is_single_host(cluster) and not cluster.arrays)
+        clusters = each_cluster(self.design) if self.design.vms else ()
+        hosts = (cluster.nodes[0] for cluster in clusters if is_single_host(cluster) and not cluster.arrays)
+        return tuple(host for host in hosts if host.id not in self.design.pool_by_node)
 
     def csvs_text(self, count: int) -> Message:
         return msg_n("{n} CSV", "{n} CSVs", count)

@@ -14,7 +14,8 @@ from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
-from designer.storage.lookup import kind_of
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.lookup import pool_of
 
 FORMAT = "geocluster/run/1"
 
@@ -138,11 +139,12 @@ def _replica_json(timeline: Timeline) -> dict[str, Any]:
 
 
 def _pool_json(pair: PairCondition, end: ClusterState, design: Design | None) -> dict[str, Any]:
-    """Give a pool's volume the status of the pool, unless that is healthy."""
-    if design is None or not kind_of(design, design.lun(pair.id)).spans_racks:
+    """Give a data volume that lies in one pool the status of the pool, unless that is healthy."""
+    if design is None or pair.target or not (pool := pool_of(design, design.lun(pair.id))):
         return {}
-    health = pool_health(design, end, design.lun(pair.id).r1.array)
-    return {} if health == HEALTHY else {"state": health, "writable": None if end.pools_offline else pair.writable}
+    if (health := pool_health(design, end, pool.id)) == HEALTHY or pair.id in log_volumes(design):
+        return {}
+    return {"state": health, "writable": None if pool.id in end.pools_offline else pair.writable}
 
 
 def pair_json(pair: PairCondition, account: PairWrites) -> dict[str, Any]:

@@ -48,13 +48,14 @@ def arrange(design: Design) -> Layout:
     heights += [SITE_HEAD + WITNESS_HEIGHT + SITE_PADDING] if _has_external_witness(design) else []
     top = MARGIN + (max(heights) + MARGIN if heights else 0)
     arbiters = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
-    height = _lane_height(rows, has_arrays=has_arrays, has_pool=bool(design.pools), arbiters=arbiters)
+    storage = max((_storage_height(design, site, rows) for site in lanes), default=0)
+    height = _lane_height(rows, storage, arbiters)
     columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
     spare = _ROOM_PER_COLUMN * max(columns - 2, 0)
     gap, height = SITE_GAP + 2 * spare, height + spare * (3 if has_arrays else 1)
     gap, height = gap + _ARROW_ROOM * bool(design.replica), height + _cluster_head(design)
     has_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
-    height += _DISKS_HEIGHT * (has_host and not has_arrays and bool(design.vms))
+    height += _DISKS_HEIGHT * (has_host and not storage and bool(design.vms))
     places: list[Place] = []
     x = MARGIN
     for site in lanes:
@@ -92,13 +93,16 @@ def _lane_width(design: Design, site: Site) -> int:
     return 2 * SITE_PADDING + columns * NODE_WIDTH + (columns - 1) * COLUMN_GAP
 
 
-def _lane_height(rows: int, *, has_arrays: bool, has_pool: bool, arbiters: int) -> int:
-    if not rows and not has_arrays and not has_pool and not arbiters:
+def _storage_height(design: Design, site: Site, rows: int) -> int:
+    arrays = (STORAGE_GAP if rows else 0) + ARRAY_HEIGHT if design.arrays_in(site.id) else 0
+    return arrays + (POOL_GAP + POOL_HEIGHT) * any(pool.site in {None, site.id} for pool in design.pools)
+
+
+def _lane_height(rows: int, storage: int, arbiters: int) -> int:
+    if not rows and not storage and not arbiters:
         return EMPTY_HEIGHT
     nodes = rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP
-    arrays = (STORAGE_GAP if rows else 0) + ARRAY_HEIGHT if has_arrays else 0
-    pool = POOL_GAP + POOL_HEIGHT if has_pool else 0
-    return SITE_HEAD + nodes + arrays + pool + arbiters * (ROW_GAP + WITNESS_HEIGHT) + 2 * SITE_PADDING
+    return SITE_HEAD + nodes + storage + arbiters * (ROW_GAP + WITNESS_HEIGHT) + 2 * SITE_PADDING
 
 
 def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid

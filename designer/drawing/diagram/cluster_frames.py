@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from designer.base.texts import msg, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
@@ -13,7 +13,7 @@ from designer.drawing.graphics.marks import Mark, Path, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.link import LinkKind, stroke_of
-from designer.drawing.symbols.pill import label, label_height
+from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.drawing.symbols.site import RADIUS
 from designer.model.design import Design
 from designer.model.node import Node
@@ -65,12 +65,20 @@ def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, let
         yield lettering.line(members, Point(cards.right, y), _MEMBERS, anchor="end")
 
 
+def own_disks_texts(host: Node) -> tuple[Message, ...]:
+    """``own disks · 4 × 1,788 GiB`` and its shorter forms; only the words if the drives are not known."""
+    words = msg("own disks")
+    drives = msg("{n}\u00a0× {facts}", n=host.drives, facts=msg("{value}\u00a0GiB", value=host.drive_gib))
+    return (msg("{name} · {facts}", name=words, facts=drives), drives, words) if host.drives else (words,)
+
+
 def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
     """Yield a label below each host that uses its own disks."""
     for host in architecture_look(design).hosts_on_own_disks():
         card, half = placing.cards[host.id], label_height(lettering) / 2
         at = Point(card.centre.x, min(card.bottom + SITE_PADDING + half, placing.sites[host.site].bottom - half - 2))
         stem = Path(polyline((Point(at.x, card.bottom), at)), None, stroke_of(LinkKind.DRIVES, weight=lettering.weight))
-        pill = label(lettering, msg("own disks"), at, role=Role.REPLICATION)
+        text = lettering.fitting(own_disks_texts(host), label_style(Role.REPLICATION), card.width - 2 * half)
+        pill = label(lettering, text, at, role=Role.REPLICATION)
         marks, outline = (stem, *pill.marks), rounded_rectangle(pill.rect, half)
         yield SceneItem(f"{host.id}:disks", host.id, SYMBOL_Z, marks, outline, bounds_of(marks), part_of=host.id)

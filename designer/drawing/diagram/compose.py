@@ -256,7 +256,7 @@ class _SceneBuilder:
         site = self.design.site(node.site)
         taken, health = self._memory_used(node, tenants), self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
-        drives = node.drives if self.design.pools else 0, self.condition.failed_drives.get(node.id, 0)
+        drives = node.drives if node.id in self.design.pool_by_node else 0, self.condition.failed_drives.get(node.id, 0)
         yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering)
         is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
         if self._replicas[node.id] and health is not Health.DOWN and is_calm and (self.options.vms or not tenants):

@@ -6,6 +6,7 @@ from math import ceil
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -89,6 +90,8 @@ def migration_sketch(design: Design, nodes: tuple[Node, Node], moment: Migration
 def _storage_at(design: Design, site: Site) -> Label | None:
     pools = (pool.name for pool in design.pools if pool.site == site.id)
     names = (*(array.name for array in design.arrays_in(site.id)), *pools)
+    if any(host.site == site.id and host.drives for host in architecture_look(design).hosts_on_own_disks()):
+        return Label(msg("own disks"), Role.REPLICATION)
     return Label(msg("{name}", name=names), Role.REPLICATION) if names else None
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
+from itertools import chain
 
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
@@ -41,12 +42,18 @@ class StorageCards:
     lettering: Lettering
 
     def items(self) -> Iterator[SceneItem]:
-        for cluster in each_cluster(self.design):
+        clusters = each_cluster(self.design)
+        for cluster in clusters:
             cards = self if cluster is self.design else replace(self, design=cluster)
-            for item in (item for array in cluster.arrays for item in cards.array_items(array, self.design)):
+            stores = (
+                *(cards.array_items(it, self.design) for it in cluster.arrays),
+                *map(cards.pool_items, cluster.pools),
+            )
+            for item in chain(*stores):
                 yield item if item.element_id in self.design.by_id else replace(item, element_id=item.part_of)
         for pool in self.design.pools:
-            yield from self._pool(pool)
+            if not any(pool.id in cluster.by_id for cluster in clusters):
+                yield from self.pool_items(pool)
         for mediator in self.design.mediators:
             in_cloud = mediator.site is None
             marks = mediator_card(
@@ -111,7 +118,7 @@ class StorageCards:
         )
         return msg("I/O stopped") if luns and has_lost and not serving else None
 
-    def _pool(self, pool: StoragePool) -> Iterator[SceneItem]:
+    def pool_items(self, pool: StoragePool) -> Iterator[SceneItem]:
         rect = self.placing.cards[pool.id]
         racks = sorted(sites_of_pool(self.design, pool), key=lambda site: self.placing.sites[site.id].x)[:2]
         health = self.condition.health_of(pool.id)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -40,7 +41,8 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
         )
         marks += _nodes(design.nodes_in(site.id), lettering, frame, role)
         pools = [pool.id for pool in design.pools if pool.site in {None, site.id}]
-        for store in (*pools, *(array.id for array in design.arrays_in(site.id)))[:1]:
+        hosts = [it.id for it in architecture_look(design).hosts_on_own_disks() if it.site == site.id and it.drives]
+        for store in (*pools, *hosts, *(array.id for array in design.arrays_in(site.id)))[:1]:
             box = Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT)
             boxes[store] = boxes[store].united(box) if store in boxes else box
     storage = list(boxes.values())

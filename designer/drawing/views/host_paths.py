@@ -7,6 +7,7 @@ from functools import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.cluster_frames import own_disks_texts
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
@@ -151,7 +152,7 @@ class HostPathPainter:
         counted = lettering.width(nodes.count, DIM) + 8 if nodes.count else 0.0
         marks: list[Mark] = [
             lettering.line(nodes.name, Point(10, 20), NAME, room=room - counted),
-            lettering.line(self._hardware(node), Point(10, 36), DIM, room=room),
+            lettering.line(self._hardware(node, room), Point(10, 36), DIM, room=room),
         ]
         if nodes.count:
             marks.append(lettering.line(nodes.count, Point(rect.width - 10, 20), DIM, anchor="end"))
@@ -175,11 +176,11 @@ class HostPathPainter:
                 paths = (f"ports.{at}.switch" for at, port in enumerate(node.ports) if port.name == cables[0].a.port)
                 yield replace(item, spots=(Spot(item.bounds, next(paths, "hbas")),))
 
-    def _hardware(self, node: Node) -> Message:
+    def _hardware(self, node: Node, room: float) -> Message | str:
         if node.id in self.frame.design.pool_by_node:
             return msg("{n}\u00a0× {facts}", n=node.drives, facts=size_text(node.drive_gib))
         if node in architecture_look(self.frame.design).hosts_on_own_disks():
-            return msg("own disks")
+            return self.frame.lettering.fitting(own_disks_texts(node), DIM, room)
         if self.frame.design.uses_iscsi:
             cables = [cable for switch in self._switches for cable in _own(switch.hosts, node.id)]
             return rates_text(cables) if cables and self.frame.design.san_links_of(node.id) else msg("no host paths")

@@ -123,7 +123,7 @@ class _StorageView:
 
     def _cluster_of(self, shelf: _Shelf) -> Design:
         clusters = each_cluster(self.frame.design)
-        return next((cluster for cluster in clusters if shelf.store in cluster.arrays), self.frame.design)
+        return next((cluster for cluster in clusters if shelf.store.id in cluster.by_id), self.frame.design)
 
     def _shelves(self, site: Site) -> list[_Shelf]:
         design = self.frame.design

@@ -13,6 +13,7 @@ from designer.model.design import Design
 class ClusterNarrator:
     """Words the steps of a cluster at one site."""
 
+    pool_source = "S101"
     _without_period = msg("With a period of 0 the VMs would restart at once.")
     _failback_reason = msg("Automatic failback is disabled, so an administrator starts it.")
 
@@ -48,6 +49,7 @@ class ClusterNarrator:
 
 
 class _Stretched(ClusterNarrator):
+    pool_source = "S87, S101"
     _without_period = msg(
         "With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters."
     )

@@ -4,46 +4,48 @@ from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, duration_text, memory_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
+from designer.model.pool import StoragePool
 
-_SOURCE = "S87, S101"
 _REPAIR_SOURCE = "S100; assumed"
 
 
-def explain_left_behind(pool: str, nodes: tuple[str, ...]) -> Narration:
+def explain_left_behind(pool: str, nodes: tuple[str, ...], source: str) -> Narration:
     return Narration(
         msg("{pool} continues without the drives of {nodes}", pool=pool, nodes=nodes),
         msg("The remaining nodes have pool quorum and a current copy of all data. The absent copies now miss writes."),
         msg("Without pool quorum or a complete copy, all volumes would go offline."),
-        _SOURCE,
+        source,
         StepKind.POOL_DEGRADED,
     )
 
 
-def explain_offline(pool: str, why: Message) -> Narration:
+def explain_offline(pool: str, why: Message, source: str) -> Narration:
     return Narration(
         msg("The volumes of {pool} are offline", pool=pool),
         why,
         msg("They would stay online with cluster quorum, pool quorum and a current copy of all data."),
-        _SOURCE,
+        source,
         StepKind.POOL_OFFLINE,
     )
 
 
-def explain_online(pool: str) -> Narration:
+def explain_online(pool: str, source: str) -> Narration:
     return Narration(
         msg("The volumes of {pool} are online again", pool=pool),
         msg("The cluster has pool quorum and a current copy of all data."),
         msg("The VMs would have no storage."),
-        _SOURCE,
+        source,
         StepKind.POOL_ONLINE,
     )
 
 
-def explain_repair_start(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
+def explain_repair_start(pool: StoragePool, node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
     size, time = memory_text(-(-volume_kib // KIB_PER_MIB)), duration_text(time_us)
     if of_drive:
         text = msg("The pool rebuilds the failed drive of {node}: {size} in {time}", node=node, size=size, time=time)
         why = msg("Its copies are written to free space in the same rack while the volumes stay online.")
+        if pool.site:
+            why = msg("Its copies are written to free space on other drives while the volumes stay online.")
     else:
         text = msg("The pool repairs the copies on {node}: {size} in {time}", node=node, size=size, time=time)
         why = msg("Only the writes that the node has missed are copied, while the volumes stay online.")
@@ -76,10 +78,12 @@ def explain_interrupted_repair(node: str) -> Narration:
     )
 
 
-def explain_no_room(node: str) -> Narration:
+def explain_no_room(pool: StoragePool, node: str) -> Narration:
     return Narration(
         msg("The pool cannot rebuild the failed drive of {node} until it is replaced", node=node),
-        msg("The other drives of its rack have too little free space."),
+        msg("The other drives have too little free space.")
+        if pool.site
+        else msg("The other drives of its rack have too little free space."),
         msg("With reserve capacity, the repair would start at once."),
         "S100",
         StepKind.POOL_REPAIR_BLOCKED,

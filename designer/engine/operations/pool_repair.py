@@ -10,6 +10,7 @@ from designer.base.units import US_PER_S
 from designer.engine.kernel.compile import rate_kib_s
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage
+from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.pool import (
     explain_interrupted_repair,
     explain_left_behind,
@@ -55,7 +56,7 @@ def record_without_room(context: EventContext, down: Down) -> None:
         if not can_rebuild(context.plan.design, context.down, context.plan.nodes[node_id]):
             pool = context.plan.design.pool_by_node[node_id]
             before = pool_health(context.plan.design, context.state, pool.id)
-            _record(context, pool, explain_no_room(context.plan.name(node_id)), Phase.DETECT, before=before)
+            _record(context, pool, explain_no_room(pool, context.plan.name(node_id)), Phase.DETECT, before=before)
 
 
 def evaluate_pool(context: EventContext) -> None:
@@ -71,7 +72,10 @@ def evaluate_pool(context: EventContext) -> None:
 def begin_repair(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a repair."""
     node, of_drive = context.plan.name(procedure.target), stage.trigger == _DRIVE
-    narration = explain_repair_start(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
+    pool = context.plan.design.pool_by_node[procedure.target]
+    narration = explain_repair_start(
+        pool, node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us
+    )
     context.record_stage(narration, stage, subject=procedure.subject, before="Degraded", after="In Service")
 
 
@@ -93,9 +97,9 @@ def _switch_volumes(context: EventContext, pool: StoragePool) -> None:
     before, name = pool_health(context.plan.design, context.state, pool.id), pool.name
     context.set(pools_offline=tuple(sorted({pool.id}.symmetric_difference(context.state.pools_offline))))
     why = offline_text(design, pool, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
-    _record(
-        context, pool, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before
-    )
+    source = narrator_for(design).pool_source
+    narration = explain_offline(name, why, source) if offline else explain_online(name, source)
+    _record(context, pool, narration, Phase.REGROUP, before=before)
 
 
 def _mark_absent(context: EventContext, pool: StoragePool) -> None:
@@ -107,7 +111,8 @@ def _mark_absent(context: EventContext, pool: StoragePool) -> None:
     before = pool_health(plan.design, context.state, pool.id)
     for node in nodes:
         context.put_node(replace(node, missed_us=(context.now_us,)))
-    narration = explain_left_behind(pool.name, tuple(plan.name(node.id) for node in nodes))
+    names = tuple(plan.name(node.id) for node in nodes)
+    narration = explain_left_behind(pool.name, names, narrator_for(plan.design).pool_source)
     _record(context, pool, narration, Phase.REGROUP, before=before)
 
 

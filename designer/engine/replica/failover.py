@@ -49,7 +49,7 @@ class ReplicaFailovers:
     def follow(self) -> None:
         """Say once that a failover is needed, and once that the old copies stay off."""
         run, primary = self._run, self._run.primary
-        busy = (task for task in primary.state.procedures if task.kind is not ProcedureKind.RETRY)
+        busy = (task for task in primary.work if task.kind is not ProcedureKind.RETRY)
         if primary.running_nodes and (not primary.quorum.living or any(busy)):
             return
         down = [] if self._subnet_stays() else self._down_vms()

@@ -26,6 +26,7 @@ from designer.engine.kernel.state import (
     PartState,
     Phase,
     Procedure,
+    ProcedureKind,
     QuorumState,
     ReplicaState,
     ReplicaStatus,
@@ -69,6 +70,11 @@ class Side:
     def counts_votes(self) -> bool:
         """Whether there is a cluster to speak of: a single host has none, and neither has a site without nodes."""
         return not is_single_host(self.plan.design) and bool(self.running_nodes)
+
+    @property
+    def work(self) -> Iterator[Procedure]:
+        """The procedures but for a pool's repair, which goes on in the background and holds nothing up."""
+        return (task for task in self.state.procedures if task.kind is not ProcedureKind.POOL_REPAIR)
 
     @property
     def procedures(self) -> Sequence[Procedure]:
@@ -242,6 +248,7 @@ class JoinedRun:
                 for link_id, quality in self.qualities.items()
                 if quality != NO_DEGRADATION
             ),
+            pools_offline=first.pools_offline + other.pools_offline,
             switches_down=first.switches_down + other.switches_down,
             replica=self._replica(),
         )

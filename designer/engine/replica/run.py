@@ -70,7 +70,7 @@ class TwoClusters:
     def _outline(self) -> tuple[object, ...]:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
         run = self._run
-        sides = ((side.plan.down(side.state), side.state.quorum, bool(side.state.procedures)) for side in run.sides)
+        sides = ((side.plan.down(side.state), side.state.quorum, any(side.work)) for side in run.sides)
         return *sides, run.links, run.sites, *run.qualities.items()
 
     def _watch(self, step: Step) -> None:
@@ -100,7 +100,7 @@ class TwoClusters:
                 self._request(entry, movement)
             case CancelMovement(vm_id):
                 if not self._failovers.cancel(vm_id):
-                    moving = run.standby if run.standby.state.procedures else run.primary
+                    moving = run.standby if any(run.standby.work) else run.primary
                     self._react(run.side_of(vm_id) if vm_id else moving, entry, event)
             case _:
                 self._react(run.side_of_entry.pop(entry.sequence), entry, event)
