@@ -1,14 +1,15 @@
-"""Captions for Hyper-V Replica: the stages of a failover, each told once for all VMs, and how the run ends."""
+"""Captions for two clusters: the stages of a failover, each told once for all VMs, and how the run ends."""
 
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text
+from designer.base.units import US_PER_MS, duration_text
 from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
+from designer.model.replica import ReplicaProduct
 from designer.replica.clusters import clusters_of
 from designer.resilience.failover.replica_failover import network_change_us
 
@@ -62,6 +63,11 @@ def _own_reason(title: Message) -> Callable[[Design, Passage], Caption]:
 def _boots(design: Design, _passage: Passage) -> Caption:
     clusters = clusters_of(design)
     title = msg("The replicas boot at {site}", site=clusters.standby.sites[0].name)
+    if (settings := clusters.settings).product is ReplicaProduct.OTHER:
+        time = duration_text(settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS)
+        return title, msg(
+            "{product} is assumed to take {time} to fail over all VMs.", product=settings.title, time=time
+        )
     return title, msg("The VMs are failed over one after another, in order of priority.")
 
 

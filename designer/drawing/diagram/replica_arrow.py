@@ -1,4 +1,4 @@
-"""The arrow of Hyper-V Replica between two clusters. It stands for the link that carries the replication."""
+"""The arrow between two clusters. It stands for the link that carries the replication."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -19,11 +19,12 @@ from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
-from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
+_LEAST_NAME_EMS = 8
+"""A name this short is never broken, however large the text."""
 
 
 def interval_texts(design: Design) -> tuple[Message, Message]:
@@ -31,6 +32,12 @@ def interval_texts(design: Design) -> tuple[Message, Message]:
     first, *others = (exact_duration_text(microseconds(interval_s)) for interval_s in vms_by_interval(design))
     time = msg("{shortest} to {longest}", shortest=first, longest=others[-1]) if others else first
     return msg("every {time}", time=time), time
+
+
+def name_lines(design: Design, style: Style, room: float, lettering: Lettering) -> list[str]:
+    """Break the product's name into at most three lines."""
+    block = lettering.block(clusters_of(design).settings.title, Point(0, 0), style, room=room, leading=0, lines=3)
+    return [line.text for line in block]
 
 
 def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneItem]:
@@ -55,9 +62,10 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     vms = msg_n("{n} VM", "{n} VMs", len(clusters_of(design).replicated))
     title = Style(12, Face.SEMIBOLD, stroke.role)
     facts, role = _link_facts(design, link)
+    name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     marks = (
         *pill.marks,
-        *_lines((platform_of(design).product.label, vms), title, pill.rect, -room, lettering=lettering),
+        *_lines((*name, vms), title, pill.rect, -room, lettering=lettering),
         *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
         *(cross(Point(pill.rect.x - _CLEARANCE, pill.rect.centre.y)) if is_cut else ()),
     )
@@ -76,9 +84,9 @@ def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Messa
 def _lines(
     parts: Sequence[Message | str], style: Style, pill: Rect, room: float, *, lettering: Lettering
 ) -> Iterator[Mark]:
-    """Write two parts in one line if they fit, else in two: below the pill, or above it if ``room`` is negative."""
+    """Write two parts in one line if they fit, else a line each: below the pill; above it if ``room`` is negative."""
     whole, size = msg("{name} · {facts}", name=parts[0], facts=parts[1]), lettering.size(style)
-    texts = (whole,) if lettering.width(whole, style) <= abs(room) else parts
+    texts = (whole,) if not parts[2:] and lettering.width(whole, style) <= abs(room) else parts
     top = pill.bottom + 4 if room > 0 else pill.y - 4 - len(texts) * _LEADING * size
     for row, text in enumerate(texts):
         at = Point(pill.centre.x, baseline(top + (row + 0.5) * _LEADING * size, size))

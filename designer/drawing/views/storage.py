@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import sites_of_pool
-from designer.drawing.diagram.replica_arrow import interval_texts
+from designer.drawing.diagram.replica_arrow import interval_texts, name_lines
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Point, Rect, point_along, polyline, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -30,7 +30,6 @@ from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
-from designer.planning.platforms import platform_of
 from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import witness_mirror
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -246,7 +245,7 @@ class _StorageView:
     # Between the sites
 
     def _replica_arrow(self) -> Iterator[SceneItem]:
-        """Yield Hyper-V Replica at the level of the nodes, because the hosts replicate and the arrays do not."""
+        """Yield the replication between two clusters at the level of the nodes, because it is modelled by VM."""
         design, lettering = self.frame.design, self.frame.lettering
         if (link := architecture_look(design).arrow_link()) is None:
             return
@@ -255,8 +254,9 @@ class _StorageView:
         stroke, at = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(link.id)), point_along(points, 0.5)
         marks = (
             *directed(points, replace(stroke, width=2.2), forward=True, backward=False),
-            lettering.line(
-                platform_of(design).product.label, Point(at.x, at.y - 10), _HEADING, anchor="middle", room=room
+            *(
+                lettering.line(text, Point(at.x, at.y - 10 - row * _LEADING), _HEADING, anchor="middle")
+                for row, text in enumerate(reversed(name_lines(design, _HEADING, room, lettering)))
             ),
             lettering.line(interval_texts(design)[0], Point(at.x, at.y + 18), DIM, anchor="middle", room=room),
         )

@@ -1,4 +1,4 @@
-"""Step explanations for Hyper-V Replica. A step about many VMs is told once for all of them."""
+"""Step explanations for two clusters. A step about many VMs is told once for all of them."""
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, two_digits
@@ -7,7 +7,7 @@ from designer.engine.kernel.state import ReplicaState
 from designer.engine.kernel.step_kind import StepKind
 from designer.resilience.cluster.host_fit import Misfit
 
-_OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
+REPLICA_SOURCES = _OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
 
 CANCELLED = msg("an administrator requested it")
 LINK_DOWN = msg("the link to the standby site is down")
@@ -23,6 +23,7 @@ NOTHING_DOWN = msg("no replicated VM is down")
 NOTHING_REPLICATED = msg("no running VM is replicated")
 RESYNC_DUE = msg("VMs have gone down and must be resynchronized first")
 SUBNET_IN_USE = msg("moving the subnet would cut off the VMs that still run")
+VMS_DOWN = msg("some replicated VMs are down")
 STANDBY_DOWN = msg("the standby site cannot start the replicas")
 
 
@@ -83,6 +84,16 @@ def explain_backlog_begins(count: int, limit_us: int, filling: Message | None) -
         ),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_RESYNC}; assumed",
+        StepKind.REPLICA_BEHIND,
+    )
+
+
+def explain_replicas_age(count: int, product: Message | str) -> Narration:
+    return Narration(
+        msg_n("Replication of {n} VM stops", "Replication of {n} VMs stops", count),
+        msg("The VMs keep running. {product} is assumed to catch up after an outage of any length.", product=product),
+        msg("The replicas would stay within one interval of the VMs."),
+        "assumed",
         StepKind.REPLICA_BEHIND,
     )
 

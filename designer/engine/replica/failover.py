@@ -136,7 +136,7 @@ class ReplicaFailovers:
     def _obstacle(self, vms: list[VmState], starts: tuple[ReplicaStart, ...], *, has_stages: bool) -> Message | None:
         misfits = [narration.MISFITS[start.misfit] for start in starts if start.misfit]
         obstacles = (
-            (any(vm.down_since_us is not None for vm in vms), narration.RESYNC_DUE),
+            (any(vm.down_since_us is not None for vm in vms), self._protection.while_vms_are_down),
             (not any(map(is_serving, vms)), narration.NOTHING_REPLICATED),
             (not starts or not self._run.standby.quorum.living, narration.STANDBY_DOWN),
             (not self._protection.reaching().issuperset(start.vm for start in starts), narration.LINK_DOWN),

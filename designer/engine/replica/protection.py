@@ -6,6 +6,7 @@ from functools import partial
 from math import inf, isfinite
 
 from designer.base.record import evolve
+from designer.base.texts import Message
 from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import Narration
@@ -22,9 +23,12 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
+from designer.engine.kernel.timeline import Step
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
 from designer.engine.replica.lag import Lag, backlog_growth
+from designer.model.replica import ReplicaProduct
+from designer.model.workload import VirtualMachine
 from designer.replica.links import replica_mbit
 from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.condition import joined_condition
@@ -42,7 +46,13 @@ def is_serving(vm: VmState) -> bool:
 
 
 class Protection:
-    """Follows replication from the primary. An outage is told until ``last_action_us``, or for the usual time."""
+    """Follows replication from the primary. An outage is told until ``last_action_us``, or for the usual time.
+
+    Nothing is known of the product's change tracking, so it is assumed to survive a crash and an outage of any length.
+    """
+
+    while_vms_are_down = narration.VMS_DOWN
+    """Why a planned failover is refused."""
 
     def __init__(self, run: JoinedRun, last_action_us: int) -> None:
         self._run, self._load, self._last_action_us = run, replica_load(run.design), last_action_us
@@ -84,11 +94,12 @@ class Protection:
         """Note that the VM's next boot follows no crash of its host."""
         self._spared.add(vm_id)
 
-    def break_log(self, vm: VmState) -> None:
-        if vm.id not in self._spared:
-            self._lags[vm.id] = self._lag_of(vm)
-            self._broken.add(vm.id)
+    def note_restart(self, vm: VmState) -> None:
         self._spared.discard(vm.id)
+
+    def cited(self, step: Step) -> Step:
+        """Return the step with the sources that hold for the product."""
+        return evolve(step, source="assumed") if step.source.startswith(narration.REPLICA_SOURCES) else step
 
     def write_off(self, lost_us: dict[str, int | None]) -> int | None:
         """Record what the VMs of an unplanned failover lose, and return the most that any has lost so far."""
@@ -181,21 +192,18 @@ class Protection:
         """Tell the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
         vms, growth = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
-        self._growing_at_mbit, self._full_after_s = link_mbit, seconds_until_full(run.design, vms)
+        self._growing_at_mbit = link_mbit
         passed_us, backlog_s = run.now_us - since_us, min(seconds(self._backlog_us()), load.log_limit_s)
         end_us = max(run.now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1) - since_us
         room_us = (load.log_limit_s - backlog_s) * US_PER_S / growth if growth > 0 else inf
         limit_us = round(min(passed_us + room_us, end_us + 1))
-        filling = None if link_mbit else filling_text(run.design, vms)
-        words = (
-            narration.explain_slow_link(len(vms), link_mbit)
-            if link_mbit
-            else narration.explain_backlog_begins(len(vms), microseconds(load.log_limit_s), filling)
-        )
+        words, filling = self._start_backlog(vms)
+        if link_mbit:
+            words, filling = narration.explain_slow_link(len(vms), link_mbit), None
         for mark_us in sorted({mark for mark in (US_PER_H, limit_us, end_us) if passed_us < mark <= end_us}):
-            before_gb = load.backlog_gb(backlog_s)
+            before_gb = min(load.backlog_gb(backlog_s), load.data_gb)
             backlog_s = min(backlog_s + growth * seconds(mark_us - passed_us), load.log_limit_s)
-            after_gb = load.backlog_gb(backlog_s)
+            after_gb = min(load.backlog_gb(backlog_s), load.data_gb)
             yield self._tell(words, mark_us - passed_us, before_gb, after_gb)
             self._advance()
             passed_us = mark_us
@@ -203,6 +211,10 @@ class Protection:
             if mark_us >= limit_us:
                 words = narration.explain_log_limit(mark_us, after_gb, filling)
         self._tell(words, 0, after_gb, after_gb)
+
+    def _start_backlog(self, vms: Collection[VirtualMachine]) -> tuple[Narration, Message | None]:
+        """Return the words for the stop of replication, and for a volume that the backlog will fill."""
+        return narration.explain_replicas_age(len(vms), self._run.clusters.settings.title), None
 
     def _catch_up(self) -> Story:
         load = self._logged_load()
@@ -243,3 +255,26 @@ class Protection:
 
     def _in_order(self, vm_ids: Collection[str]) -> tuple[str, ...]:
         return tuple(sorted(vm_ids, key=self._run.replicated.__getitem__))
+
+
+class _LoggedProtection(Protection):
+    """Hyper-V Replica, whose logs lie beside the disks, have a limit, and do not survive a host's crash (S274)."""
+
+    while_vms_are_down = narration.RESYNC_DUE
+
+    def note_restart(self, vm: VmState) -> None:
+        if vm.id not in self._spared:
+            self._lags[vm.id] = self._lag_of(vm)
+            self._broken.add(vm.id)
+        super().note_restart(vm)
+
+    def cited(self, step: Step) -> Step:
+        return step
+
+    def _start_backlog(self, vms: Collection[VirtualMachine]) -> tuple[Narration, Message | None]:
+        design, limit_us = self._run.design, microseconds(self._logged_load().log_limit_s)
+        self._full_after_s, filling = seconds_until_full(design, vms), filling_text(design, vms)
+        return narration.explain_backlog_begins(len(vms), limit_us, filling), filling
+
+
+PROTECTIONS = {ReplicaProduct.HYPER_V: _LoggedProtection, ReplicaProduct.OTHER: Protection}

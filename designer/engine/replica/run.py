@@ -19,7 +19,7 @@ from designer.engine.narration.movement import explain_refusal
 from designer.engine.operations.faults import changed_parts
 from designer.engine.replica.failover import ReplicaFailovers
 from designer.engine.replica.joined import JoinedRun, Side
-from designer.engine.replica.protection import Protection
+from designer.engine.replica.protection import PROTECTIONS
 from designer.engine.step import react
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
@@ -30,13 +30,14 @@ from designer.resilience.network.link_quality import NO_DEGRADATION
 
 
 class TwoClusters:
-    """One run of a design with Hyper-V Replica. Each cluster's invariants are checked on its own state."""
+    """One run of a design with two clusters. Each cluster's invariants are checked on its own state."""
 
     def __init__(self, design: Design, scenario: Scenario, step_limit: int) -> None:
         self._run = run = JoinedRun(design, scenario.begins_at_min)
         self.plan, self.start, self._step_limit = Plan(design), run.state, step_limit
         self._schedule = Schedule(self.plan, scenario, run.agenda)
-        self._protection = Protection(run, max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS)
+        last_action_us = max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS
+        self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us)
         self._failovers = ReplicaFailovers(run, self._protection)
         self._followed = self._outline()
 
@@ -60,7 +61,7 @@ class TwoClusters:
             for step in run.steps[yielded:]:
                 yielded += 1
                 self._watch(step)
-                yield step
+                yield self._protection.cited(step)
             if is_over:
                 return
 
@@ -74,13 +75,13 @@ class TwoClusters:
         return *sides, run.links, run.sites, *run.qualities.items()
 
     def _watch(self, step: Step) -> None:
-        """A VM that boots after anything but a crash of its guest has a broken log (S274)."""
+        """Pass on which replicated VMs restart, and whether only their guest had crashed."""
         if step.subject not in self._run.replicated or step.subject in self._run.failed_over:
             return
         if step.kind is StepKind.GUEST_CRASHED:
             self._protection.spare_log(step.subject)
         elif step.kind is StepKind.VM_BOOTING and step.phase is Phase.RESTART:
-            self._protection.break_log(step.state.vms[self.plan.vm_index[step.subject]])
+            self._protection.note_restart(step.state.vms[self.plan.vm_index[step.subject]])
         elif step.kind is StepKind.VM_RUNNING and not self._run.primary.counts_votes:
             self._followed = ()  # a single host has no procedures whose end would show
 
