@@ -12,6 +12,7 @@ from designer.base.texts import Decimal, Message, msg
 from designer.base.units import MIB_PER_GIB
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.policy import ClusterSettings
 from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
 
 USUAL_CHANGE_PERCENT = 5.0
@@ -161,6 +162,13 @@ class WriteLoad:
 @memoize(same=lambda a, b: a.vms is b.vms and a.luns is b.luns and a.cluster is b.cluster)
 def write_load(design: Design) -> WriteLoad:
     return WriteLoad(design.vms, design.luns, entered_change_percent(design), design.cluster.host_peak_mib_s)
+
+
+def with_change_percent(cluster: ClusterSettings, percent: float | None) -> ClusterSettings:
+    """Enter the daily change rate, in place of the one that an older file has for its replication."""
+    return cluster.evolve(
+        change_percent=percent, replica=cluster.replica and cluster.replica.evolve(change_percent=None)
+    )
 
 
 def entered_change_percent(design: Design) -> float | None:

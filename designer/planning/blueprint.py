@@ -34,7 +34,6 @@ from designer.planning.arithmetic.hardware import NodeSize, hardware_of
 from designer.planning.arithmetic.packing import (
     apportion,
     memory_for_vms_mib,
-    surviving_nodes,
     volume_size_gib,
 )
 from designer.planning.arithmetic.vm_mix import VmMix
@@ -383,7 +382,7 @@ def _sufficient_node_mib(blueprint: Blueprint) -> int:
     """Raise the default memory in steps of 16 GiB until one node hosts all VMs and the headroom is kept."""
     memory = VmMemory(startup_mib=blueprint.vm_memory_mib)
     needs = [memory.startup_mib + memory.overhead_mib] * blueprint.vms
-    survivors = surviving_nodes(blueprint.primary, blueprint.secondary, is_stretched=blueprint.is_stretched)[0]
+    survivors = min(blueprint.primary, blueprint.secondary) or max(blueprint.primary - 1, 1)
     needed = max(sum(needs), memory_for_vms_mib(needs, survivors, Targets().headroom_percent or 0))
     size = _DEFAULT_NODE_MIB
     # The host reserve grows with memory, so adding the shortfall never overshoots.

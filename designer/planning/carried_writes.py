@@ -5,7 +5,7 @@ from math import isclose
 
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.model.write_load import WriteLoad, WriteOrigin, entered_change_percent, write_load
+from designer.model.write_load import WriteLoad, WriteOrigin, entered_change_percent, with_change_percent, write_load
 
 _MAX_MIB_S = 1e6
 
@@ -38,8 +38,7 @@ def with_writes_of(design: Design, source: Design, source_ids: Mapping[str, str]
 def _with_settings_of(design: Design, source: Design) -> Design:
     cluster = design.cluster.evolve(host_peak_mib_s=source.cluster.host_peak_mib_s)
     if (percent := entered_change_percent(source)) != entered_change_percent(design):
-        replica = cluster.replica and cluster.replica.evolve(change_percent=None)
-        cluster = cluster.evolve(change_percent=percent, replica=replica)
+        cluster = with_change_percent(cluster, percent)
     return design if cluster == design.cluster else design.evolve(cluster=cluster)
 
 

@@ -8,7 +8,7 @@ from designer.model.products import without_replication
 from designer.model.storage.product import StorageProduct
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import is_unstretched, storage_choice_of
-from designer.planning.structure.unstretched import with_reachable_targets
+from designer.planning.structure.by_architecture import with_reachable_targets
 
 
 def label_of(primary: int, secondary: int, product: StorageProduct | None, words: DefaultNames = ENGLISH_NAMES) -> str:

@@ -72,6 +72,10 @@ class StoragePlan:
         """Return the node count that decides the chosen number of copies."""
         return min(primary, secondary)
 
+    def pool_nodes(self, design: Design, pool: StoragePool) -> int:
+        """Return the node count that this pool's copies follow."""
+        return min(node_counts(design), default=0)
+
     def copies_misfit(self, copies: Copies, site_nodes: int) -> Message | None:
         """Say why this many nodes cannot keep one of ``copy_counts``."""
         return None
@@ -283,6 +287,9 @@ class _SitePools(_AtEachSite, _Unreplicated):
 
     def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
         return next(iter(self._pool_sizes(primary, secondary)), POOL_NODES[0])
+
+    def pool_nodes(self, design: Design, pool: StoragePool) -> int:
+        return len(design.nodes_in(pool.site or ""))
 
     def copies_misfit(self, copies: Copies, site_nodes: int) -> Message | None:
         if copies == 4 and site_nodes != 2:

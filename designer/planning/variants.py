@@ -15,14 +15,12 @@ from designer.planning.extent import node_counts
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.reshape import Shape, reshape, shape_of, with_quorum, witness_after
-from designer.planning.sizing.link_need import bandwidth_need
-from designer.planning.sizing.links import with_rates
+from designer.planning.sizing.links import lacks_bandwidth, with_rates
 from designer.planning.sizing.nodes import node_needs, size_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.structure.storage_change import with_enough_drives, with_storage
 from designer.replica.links import site_links
-from designer.replica.sizing import replica_load
 
 _OF_NODES = frozenset((SizedPart.MEMORY, SizedPart.CPU))
 
@@ -94,7 +92,7 @@ def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, gro
         grows = grows_nodes and own.available_mib < min(need.memory_mib, new.available_mib)
         return new if grows else new.evolve(memory_mib=own.memory_mib)
 
-    is_short = bool(chosen) and _lacks_bandwidth(design)
+    is_short = bool(chosen) and lacks_bandwidth(design)
     kept = {
         key: chosen[key] if mbit == rates[key] and not is_short else max(mbit, chosen[key])
         for key, mbit in _rates(fresh).items()
@@ -105,13 +103,6 @@ def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, gro
 
 def _rates(design: Design) -> dict[str, int]:
     return {link.id: link.rate_mbit for link in design.network_links + design.replication_links}
-
-
-def _lacks_bandwidth(design: Design) -> bool:
-    if design.replica is not None:
-        return replica_load(design).needed_mbit > sum(link.rate_mbit for link in site_links(design))
-    links, mirrored = design.replication_links, [lun for lun in design.luns if lun.r2]
-    return bool(links) and bandwidth_need(design, links, mirrored).replication > sum(link.rate_mbit for link in links)
 
 
 def _with_plain_lan(design: Design, keeping: Container[str]) -> Design:

@@ -16,7 +16,7 @@ from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import misfit, usual_choice
-from designer.planning.structure.unstretched import with_following_targets
+from designer.planning.structure.by_architecture import with_following_targets
 
 
 @record

@@ -11,7 +11,7 @@ from designer.model.project import Project
 from designer.planning.extent import oldest_era
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import StorageChoice, misfit
-from designer.planning.structure.unstretched import with_following_targets
+from designer.planning.structure.by_architecture import with_following_targets
 from designer.planning.variants import with_product
 
 

@@ -57,10 +57,10 @@ class _Stretched(ClusterNarrator):
         "Automatic failback is disabled, so an administrator starts it when replication has caught up."
     )
 
-    def lost_quorum(self, *, has_nodes: bool) -> Narration:  # noqa: ARG002 - shared signature
+    def lost_quorum(self, *, has_nodes: bool) -> Narration:
         return explain_manual_intervention()
 
-    def lost_array(self, vm: str) -> None:  # noqa: ARG002 - shared signature
+    def lost_array(self, vm: str) -> None:
         return None
 
 

@@ -1,5 +1,4 @@
 """What the import sizes each architecture for, and how it says so."""
-# ruff: noqa: ARG002 - one signature for all architectures
 
 from collections.abc import Iterator, Sequence
 from itertools import chain

@@ -151,15 +151,6 @@ def _smallest_drives(count_of: Callable[[int], int]) -> tuple[int, int]:
     return min(count_of(size), _MOST_DRIVES), size
 
 
-def surviving_nodes(primary: int, secondary: int, *, is_stretched: bool) -> tuple[int, int]:
-    """Return how many nodes of each site must run all VMs.
-
-    Those are the smaller site's in a stretched cluster; otherwise the primary's but one, and the standby's.
-    """
-    fewer = min(primary, secondary)
-    return (fewer, fewer) if is_stretched else (max(primary - 1, 1), max(secondary, 1))
-
-
 def rack_link_mbit(rack_nodes: int, port_mbit: int) -> int:
     """Return the bandwidth between the racks of a pool: two storage ports for each node of a rack (S88)."""
     return min(2 * rack_nodes * port_mbit, 10_000_000)

@@ -23,7 +23,7 @@ _FIBRE_CHANNEL_SPAN = 8
 
 
 def with_sized_links(design: Design) -> Design:
-    """Size replication links, the routes that carry storage traffic, rack links and the WAN of Hyper-V Replica."""
+    """Size replication links, the routes that carry storage traffic, rack links and the WAN between two clusters."""
     if design.replica is not None:
         return with_link_rate(design, usual_mbit(replica_load(design).needed_mbit))
     rates = dict(_rack_rates(design))
@@ -51,6 +51,13 @@ def with_link_rate(design: Design, rate_mbit: int) -> Design:
     mirrors = design.replication_links
     routes = replica_links(design) if design.replica else [ln for link in mirrors for ln in carriers_of(design, link)]
     return with_rates(design, {link.id: rate_mbit for links in (mirrors, routes) for link in links})
+
+
+def lacks_bandwidth(design: Design) -> bool:
+    if design.replica is not None:
+        return replica_load(design).needed_mbit > sum(link.rate_mbit for link in site_links(design))
+    links, mirrored = design.replication_links, [lun for lun in design.luns if lun.r2]
+    return bool(links) and bandwidth_need(design, links, mirrored).replication > sum(link.rate_mbit for link in links)
 
 
 def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int:

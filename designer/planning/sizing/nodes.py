@@ -13,7 +13,7 @@ from designer.model.requirements import USUAL_VCPUS_PER_CORE
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import clusters_of, each_cluster
 
 
 @record
@@ -57,7 +57,7 @@ def node_needs(design: Design) -> dict[str, NodeNeed]:
     """Return each node's need, which is the same throughout a cluster. A standby need not survive a node."""
     wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
     margins = Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
-    cluster = clusters_of(design).primary if design.replica else design
+    cluster = each_cluster(design)[0]
     each = list(_needs(cluster, margins))
     needs = {
         node.id: NodeNeed(max(it.memory_mib for it in each), max(it.shared_cores for it in each), each[0].widest)

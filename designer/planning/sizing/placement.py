@@ -9,6 +9,7 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
 from designer.planning.sizing.capacity import writable_at_both_sites
+from designer.replica.clusters import each_cluster
 
 
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
@@ -75,8 +76,9 @@ def _groups(
     """Prefer the VM's node, then its site, then the remote node that keeps the other site balanced."""
     at = [[node.id for node in design.nodes_in(site.id)] for site in design.sites]
     owners = local_owners((vms[key] for key in loads), at)
-    for local in at if design.is_stretched else ():
-        away = [node.id for node in design.nodes if node.id not in local]
+    for local in at:
+        clusters = (cluster for cluster in each_cluster(design) if cluster.node_ids.intersection(local))
+        away = [node.id for cluster in clusters for node in cluster.nodes if node.id not in local]
         moving = {key: load for key, load in loads.items() if away and vms[key].node in local}
         for key, refuge in balance(moving, dict.fromkeys(away, 1), held).items():
             owners[key] += starting_at(away, refuge)

@@ -11,7 +11,6 @@ from designer.base.texts import msg
 from designer.model.array import Array, ReplicationMode
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
-from designer.model.design_platform import Platform
 from designer.model.era import facts
 from designer.model.layout import Layout
 from designer.model.link import LinkProtocol, ReplicationLink, SanLink, WitnessPath
@@ -23,13 +22,12 @@ from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.arithmetic.packing import drives_for, drives_needed, mirrored_drives_for
 from designer.planning.carried_writes import with_writes_of
-from designer.planning.extent import main_sites, node_counts, oldest_era
+from designer.planning.extent import node_counts, oldest_era
 from designer.planning.layout_update import updated_layout
 from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_choice import (
@@ -37,11 +35,10 @@ from designer.planning.storage_choice import (
     MediatorPlace,
     StorageChoice,
     host_paths,
-    is_unstretched,
     storage_choice_of,
 )
 from designer.planning.storage_plans import POOL_RESERVE_MIB, plan_for, plan_of
-from designer.planning.structure import unstretched
+from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.volumes import Stores, Volumes, volumes_on
 from designer.replica.clusters import each_cluster
 from designer.replica.own_disks import mirrored_gib, own_disks_gib
@@ -57,38 +54,11 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
     if choice.product.uses_csv and not 1 <= choice.volumes <= MAX_VOLUMES:
         message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
         raise DesignerError("storage-volumes", message)
-    start, product = design, choice.product
-    if is_unstretched(design) and design.is_single_site and main_sites(design) and not product.is_for_one_site:
-        start = unstretched.with_second_site(unstretched.with_roles(design), words)
-    if product in OFFERED:
-        changed = _Change(
-            unstretched.as_one_cluster(start) if is_unstretched(design) else start, choice, words
-        ).result()
-    else:
-        changed = _unstretched(start, choice, words)
-    if product.is_for_one_site or (design.platform and (is_unstretched(design) or changed.replica)):
-        changed = changed.evolve(platform=Platform(era=oldest_era(design), storage=product.id))
+    structure = structure_of(choice.product)
+    start = structure.with_sites(design, words)
+    changed = structure.converted(design, start, choice, lambda ready: _Change(ready, choice, words).result())
     changed = with_following_network(start, with_enough_drives(changed))
     return changed.evolve(layout=updated_layout(design, changed))
-
-
-def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> Design:
-    """Return the design as two clusters or at one site. If it was so already, its VMs and arrays stay."""
-    is_replica = not choice.product.is_for_one_site
-    stays = design.replica is not None if is_replica else design.is_single_site
-    home = design.site_with_role(SiteRole.PRIMARY)
-    if home is not None and not stays:
-        design = unstretched.with_vms_at(design, home)
-    if not is_replica and home is not None and any(design.node(vm.node).site != home.id for vm in design.vms):
-        raise DesignerError(
-            "storage-sites", msg("{site} has no node for the VMs.", site=home.name), subjects=(home.id,)
-        )
-    changed = _Change(design, choice, words).result()
-    if is_replica:
-        changed = unstretched.with_replica(changed, unstretched.replica_settings(design, choice))
-    elif not stays:
-        changed = unstretched.at_one_site(changed)
-    return unstretched.with_own_disks(changed, frozenset(design.by_id if stays else ()))
 
 
 def with_enough_drives(design: Design) -> Design:
@@ -123,10 +93,7 @@ def with_fitting_pools(before: Design, design: Design) -> Design:
     plan = plan_of(design)
 
     def fitted(pool: StoragePool) -> StoragePool:
-        old, new = (
-            min(node_counts(it), default=0) if design.is_stretched else len(it.nodes_in(pool.site or ""))
-            for it in (before, design)
-        )
+        old, new = (plan.pool_nodes(state, pool) for state in (before, design))
         follows = pool.copies == plan.usual_copies(old) or (old != new and plan.copies_misfit(pool.copies, new))
         return pool.evolve(copies=plan.usual_copies(new)) if follows else pool
 
@@ -150,11 +117,6 @@ class _Change:
 
     def __init__(self, design: Design, choice: StorageChoice, words: DefaultNames) -> None:
         primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-        if primary is None or (secondary is None and not choice.product.is_for_one_site):
-            message = msg(
-                "To choose a storage product, {design} needs a primary and a secondary site.", design=design.label
-            )
-            raise DesignerError("storage-sites", message, subjects=(design.id,))
         self._design, self._choice, self._product, self._words = design, choice, choice.product, words
         self._ends = {letter: site.id for letter, site in (("P", primary), ("S", secondary)) if site}
         self._kind, self._plan = kind_for(choice.product), plan_for(choice.product)

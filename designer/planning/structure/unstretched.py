@@ -1,10 +1,9 @@
 """Move a design's VMs, sites and links between a stretched cluster, two clusters and a single site.
 
-Arrays and volumes are left to ``storage_change``, which calls these steps.
+Arrays and volumes are left to ``storage_change``; ``by_architecture`` orders the steps.
 """
 
 from collections import Counter
-from collections.abc import Sequence
 from math import ceil
 
 from designer.base.ids import next_id
@@ -12,10 +11,9 @@ from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import NetworkLink, WitnessPath
-from designer.model.policy import ClusterSettings, QuorumMode, Targets
+from designer.model.policy import QuorumMode
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.model.write_load import entered_change_percent
@@ -27,7 +25,7 @@ from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
 from designer.planning.storage_choice import StorageChoice
-from designer.replica.clusters import clusters_of, each_cluster, on_nodes
+from designer.replica.clusters import clusters_of, on_nodes
 from designer.replica.links import site_links
 from designer.replica.sizing import disks_gib
 from designer.topology.carriers import management_network
@@ -73,37 +71,6 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
     others = (link for link in design.network_links if link not in links)
     networks = tuple(network.evolve(stretched=False) for network in design.networks)
     return with_parts(changed, networks=networks, network_links=(*wan, *others))
-
-
-def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
-    """Drop from default targets what none of the variants of a new project is built for."""
-    if any(design.is_stretched for design in designs):
-        return designs
-    has_cluster = any(len(each_cluster(design)[0].nodes) > 1 for design in designs)
-    has_standby = any(design.replica for design in designs)
-    return [
-        design.evolve(cluster=_with_usual_targets(design.cluster, has_standby=has_standby, has_cluster=has_cluster))
-        if design.cluster.has_default_targets
-        else design
-        for design in designs
-    ]
-
-
-def with_following_targets(design: Design, old: StorageProduct, new: StorageProduct) -> Design:
-    """Give a design that has the usual targets of the ``old`` product those of the ``new`` one."""
-
-    def usual(product: StorageProduct) -> ClusterSettings:
-        quorum = design.cluster.quorum.evolve(automatic_failover_wanted=True)
-        cluster = design.cluster.evolve(targets=Targets(), quorum=quorum)
-        is_stretched = not (product.replicates_vms or product.is_for_one_site)
-        return cluster if is_stretched else _with_usual_targets(cluster, has_standby=product.replicates_vms)
-
-    return design.evolve(cluster=usual(new)) if design.cluster == usual(old) != usual(new) else design
-
-
-def _with_usual_targets(cluster: ClusterSettings, *, has_standby: bool, has_cluster: bool = True) -> ClusterSettings:
-    targets = Targets(automatic_recovery=has_cluster, restart_on_site=has_cluster, covers_site_loss=has_standby)
-    return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=not has_standby))
 
 
 def at_one_site(design: Design) -> Design:
