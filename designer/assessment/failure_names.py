@@ -30,6 +30,7 @@ class PartClass(Enum):
     SERVER_PATHS = auto()
     ARBITER = auto()
     SERVERS = auto()
+    THREE_SERVERS = auto()
     SITE_SERVERS = auto()
     ROUTES = auto()
     ALL_LINKS = auto()
@@ -51,6 +52,7 @@ _NAMES: dict[PartClass, Message | SiteText] = {
     PartClass.PATH: msg_in("what fails", "a path to the storage"),
     PartClass.SERVER_PATHS: msg_in("what fails", "a server's whole storage connection"),
     PartClass.SERVERS: msg_in("what fails", "two servers"),
+    PartClass.THREE_SERVERS: msg_in("what fails", "three servers"),
     PartClass.SITE_SERVERS: SiteText(
         msg_in("what fails", "all servers of a site"), msg_in("what fails", "all servers of a rack")
     ),
@@ -79,6 +81,7 @@ _SEVERAL = {PartClass.SERVER: PartClass.SERVERS, PartClass.ARRAY: PartClass.ARRA
 _PLURAL = frozenset(
     {
         PartClass.SERVERS,
+        PartClass.THREE_SERVERS,
         PartClass.SITE_SERVERS,
         PartClass.ROUTES,
         PartClass.ALL_LINKS,
@@ -149,6 +152,8 @@ def _name(design: Design, part: PartClass) -> Message:
 
 def _parts_at(design: Design, instant: Instant) -> tuple[PartClass, ...]:
     counts = Counter(_part(design, loss) for loss in instant)
+    if counts == {PartClass.SERVER: 3}:
+        return (PartClass.THREE_SERVERS,)
     routes = set(failing(design.network_links))
     if routes and routes <= set(instant):
         takes_replication = counts.pop(PartClass.REPLICATION, 0) or (

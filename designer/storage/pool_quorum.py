@@ -2,8 +2,8 @@
 
 Each rack holds an equal share of the copies of every slab, on different nodes. Slabs are spread over all drives, so a
 rack lacks some slab as soon as it misses as many nodes as it has copies. If every rack lacks some, it is assumed that
-one slab is missing from all of them. On 1+1, four copies are a nested mirror, with two in each node (S110). The pool of
-one site counts as a single rack.
+one slab is missing from all of them. On two nodes, four copies are a nested mirror, with two in each (S110). The pool
+of one site counts as a single rack.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -25,7 +25,15 @@ class PoolLayout:
 
     def __init__(self, design: Design, pool: StoragePool) -> None:
         self.racks = {site: nodes for site, nodes in racks_of(design).items() if pool.site in {None, site}}
+        self.nodes = tuple(node for nodes in self.racks.values() for node in nodes)
         self.copies = pool.copies
+        self._design = design
+
+    @cached_property
+    def needs_majority(self) -> bool:
+        """Whether half of the drives is too few: four nodes without a witness are rated for one failure (S101)."""
+        is_whole_cluster = len(self.racks) == 1 and len(self.nodes) == len(self._design.nodes)
+        return is_whole_cluster and len(self.nodes) == 4 and self._design.witness is None
 
     def copies_in(self, site_id: str) -> int:
         """Return the number of nodes over which the rack spreads the copies of one slab."""
@@ -40,7 +48,8 @@ class PoolLayout:
     @property
     def copies_per_node(self) -> int:
         """The most copies of one slab that a node holds, on different drives."""
-        return 2 if all(len(nodes) == 1 for nodes in self.racks.values()) and self.has_four_copies else 1
+        is_pair = len(self.nodes) == 2 and self.nodes[0].drives == self.nodes[1].drives
+        return 2 if is_pair and self.copies == 4 else 1
 
 
 class PoolQuorum(Generic[Truth]):
@@ -82,6 +91,8 @@ class PoolQuorum(Generic[Truth]):
 
     def _ways_to_quorum(self, members: Mapping[str, Truth]) -> Iterator[Truth]:
         logic = self._logic
+        if self.layout.copies_per_node > 1:
+            yield from (members.get(node.id, logic.false) for node in self.layout.nodes)
         for nodes in self.layout.racks.values() if self.layout.has_four_copies else ():
             present = {node.id: members.get(node.id, logic.false) for node in nodes}
             whole = [(logic.both(here, self._up("drives", node_id)), 1) for node_id, here in present.items()]
@@ -95,15 +106,14 @@ class PoolQuorum(Generic[Truth]):
         """
         votes = self.drive_votes(members)
         total = sum(drives for _, drives in votes)
-        return self._logic.at_least(max((total + 1) // 2, 1), votes)
+        return self._logic.at_least(max((total + 1 + self.layout.needs_majority) // 2, 1), votes)
 
     def drive_votes(self, members: Mapping[str, Truth]) -> list[tuple[Truth, int]]:
         """Return all drives of the pool as (whether they work in the partition, how many). One per node can fail."""
         logic, votes = self._logic, list[tuple[Truth, int]]()
-        for nodes in self.layout.racks.values():
-            for node in nodes:
-                here = members.get(node.id, logic.false)
-                votes += [(here, node.drives - 1), (logic.both(here, self._up("drives", node.id)), 1)]
+        for node in self.layout.nodes:
+            here = members.get(node.id, logic.false)
+            votes += [(here, node.drives - 1), (logic.both(here, self._up("drives", node.id)), 1)]
         return votes
 
 

@@ -21,6 +21,8 @@ def offline_text(design: Design, pool: StoragePool, down: Down, node_ids: Collec
     """Explain why these nodes cannot bring the pool's volumes online."""
     if not has_pool_quorum(design, pool, down, node_ids):
         held, total = drive_votes(design, pool, down, node_ids)
+        if 0 < total == 2 * held:
+            return msg("Without a witness, Microsoft rates a pool of four nodes for the failure of only one.")
         return msg(
             "The pool has lost quorum: {held} of {total} drives are left, and it needs at least half.",
             held=held,
@@ -71,7 +73,7 @@ def _minority_text(
     design: Design, pool: StoragePool, down: Down, living: Collection[str], *, survivors: Collection[str]
 ) -> Message:
     """Say what the result rests on where four copies stay usable on fewer than half of the drives."""
-    if not living:
+    if not living and pool.site is None:
         return msg(
             "Microsoft states that four copies survive a rack and a node at once, but the cluster's votes do not "
             "suffice for that. After forced quorum, the volumes may have to be brought online by hand."

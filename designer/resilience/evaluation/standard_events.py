@@ -51,6 +51,11 @@ def local_events(design: Design, primary: str) -> Iterator[str]:
     yield from (f"node:{node.id}" for node in design.nodes)
     if len(ours) > 2:
         yield from (f"node:{ours[0].id}{joint}node:{ours[1].id}" for joint in "+>")
+    yield from (f"drive:{node.id}" for node in design.pool_nodes)
+    if len(pooled := [node.id for node in design.pool_nodes if node.site == primary]) > 1:
+        yield f"node:{pooled[0]}+drive:{pooled[1]}"
+    if len(pooled) > 3:
+        yield "+".join(f"node:{node_id}" for node_id in pooled[:3])
     yield from (f"array:{array.id}" for array in design.arrays)
     for site in design.sites:
         if design.arrays_in(site.id):

@@ -138,12 +138,14 @@ def _cluster_text(
     site = cluster.sites[0].name
     if affected(vms) or any(vm.path_pause_us for vm in vms):
         quorum = None if is_single_host(cluster) or not verdict.quorum.standings else verdict.quorum
-        return reason(cluster, quorum, vms, unprotected=False)
+        return reason(cluster, quorum, vms, unprotected=False, pool=verdict.pool)
     if is_single_host(cluster) or not verdict.quorum.standings:
         return None
-    if verdict.quorum.living:
-        return msg("The cluster at {site} keeps quorum.", site=site)
-    return msg("The cluster at {site} loses quorum.", site=site)
+    kept, lost = (
+        msg("The cluster at {site} keeps quorum.", site=site),
+        msg("The cluster at {site} loses quorum.", site=site),
+    )
+    return sentences(kept if verdict.quorum.living else lost, verdict.pool)
 
 
 def _own_vms_text(design: Design, standby: Verdict) -> Message | None:
