@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.link import PortUse
-from designer.model.replica import ReplicaAuthentication
+from designer.model.replica import ReplicaAuthentication, ReplicaProduct
 from designer.model.site import SiteRole
 from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation import outcome_sentences as say
@@ -50,7 +50,9 @@ class _TwoClusters(FailureModel):
         return super().events(design, primary, (*stale_replica_events(design, primary), *further))
 
     def link_ports(self, design: Design, cluster_ports: tuple[PortUse, ...]) -> tuple[PortUse, ...]:
-        return (REPLICA_PORTS[clusters_of(design).settings.authentication],)
+        """Another product's ports are not modelled."""
+        settings = clusters_of(design).settings
+        return (REPLICA_PORTS[settings.authentication],) if settings.product is ReplicaProduct.HYPER_V else ()
 
 
 _MODELS = {

@@ -1,4 +1,4 @@
-"""Join the verdicts of the two clusters of a design with Hyper-V Replica (docs/storage/hyper-v-replica.md).
+"""Join the verdicts of the two clusters of a design (docs/storage/hyper-v-replica.md).
 
 Each cluster is evaluated alone. What stays down at the primary is then failed over by an administrator.
 """
@@ -53,7 +53,8 @@ def join_verdicts(
     uncovered = _uncovered(clusters, local, fails_over=any(vm.started for vm in moved.values()))
     vms = tuple(replace(vm, uncovered=True) if vm.vm in uncovered else vm for vm in vms)
 
-    crashed = {vm.id for vm in clusters.replicated if _restarts_after_crash(local[vm.id], before, primary.after)}
+    logged = clusters.replicated if replica_load(design).log_limit_percent else ()
+    crashed = {vm.id for vm in logged if _restarts_after_crash(local[vm.id], before, primary.after)}
     crashed -= moved.keys()
     after = joined_condition(design, down, (primary.after, standby.after))
     running = {vm.id for vm in clusters.replicated if vm.id not in moved and primary.after.node_of(vm.id)}
@@ -73,7 +74,7 @@ def join_verdicts(
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
         _own_vms_text(design, standby),
         *_failover_texts(clusters, moved, local),
-        _protection_text(len(behind), len(resync_due)),
+        _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
         msg("Replication continues.") if running and not (after.stale or moved) else None,
     )
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
@@ -191,7 +192,13 @@ def _failover_texts(
     )
 
 
-def _protection_text(behind: int, crashed: int) -> Message | None:
+def _protection_text(behind: int, crashed: int, *, has_logs: bool) -> Message | None:
+    if behind and not has_logs:
+        return msg_n(
+            "{n} VM keeps running, but its replica falls behind.",
+            "{n} VMs keep running, but their replicas fall behind.",
+            behind,
+        )
     if behind:
         return msg_n(
             "{n} VM keeps running and logs its changes, but its replica falls behind.",

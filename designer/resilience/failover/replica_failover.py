@@ -1,4 +1,4 @@
-"""Failover with Hyper-V Replica: which VMs are protected, and where and when their replicas start.
+"""Failover between two clusters: which VMs are protected, and where and when their replicas start.
 
 The evaluator and the engine both ask here. Each cluster's condition comes from its own evaluation.
 """
@@ -63,7 +63,7 @@ def planned_failovers(
 ) -> dict[str, PlannedFailover]:
     """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval.
 
-    The VMs, by default all, go in start order. Each boots while the next shuts down.
+    The VMs, by default all, go in start order and share the time to fail over. Each boots while the next shuts down.
     """
     design, settings, load = clusters.design, clusters.settings, load or replica_load(clusters.design)
     if not load.keeps_up:
@@ -71,11 +71,12 @@ def planned_failovers(
     writes, total_mib_s = write_load(design), replica_writes(design).average_mib_s
     sending_s = {vm.id: load.catch_up_s(schedule_of(settings, vm).interval_s) for vm in clusters.replicated}
     moves, turn_us = {}, 0
-    for vm in in_start_order(design, clusters.replicated if vm_ids is None else design.vms_by_id(vm_ids)):
+    vms = clusters.replicated if vm_ids is None else tuple(design.vms_by_id(vm_ids))
+    for vm in in_start_order(design, vms):
         moves[vm.id] = move = PlannedFailover(
             stop_us(design, vm),
             microseconds(sending_s[vm.id] * writes.of_vms((vm.id,)).average_mib_s / (total_mib_s or 1)),
-            settings.failover_ms * US_PER_MS,
+            settings.failover_time_ms(len(vms)) * US_PER_MS // len(vms),
             start_ms(design, vm) * US_PER_MS,
             readdress_us=0,
             turn_us=turn_us,
@@ -140,7 +141,7 @@ def failover_starts(
     """Fail over the VMs that have ``hosts`` one after another, in start order; each boots while the next follows."""
     design, settings = clusters.failed_over, clusters.settings
     loads = Loads(design, ((node_id, (vm_id,)) for vm_id, node_id in standby.vms if node_id is not None))
-    starts, now_us = [], 0
+    starts, placed = [], 0
     for vm in in_start_order(design, design.vms_by_id(vm_id for vm_id in vm_ids if hosts.get(vm_id))):
         original = clusters.design.vm(vm.id)
         able = (host for host in hosts[vm.id] if not incompatibility(clusters.design, design.node(host), original))
@@ -149,7 +150,8 @@ def failover_starts(
             starts.append(ReplicaStart(vm.id, None, misfit=why_off(clusters.design, original, hosts[vm.id])))
             continue
         loads.add(vm, node_id)
-        now_us += settings.failover_ms * US_PER_MS
+        placed += 1
+        now_us = settings.failover_time_ms(placed) * US_PER_MS
         booted_us = now_us + start_ms(design, vm) * US_PER_MS
         starts.append(ReplicaStart(vm.id, node_id, now_us, booted_us))
     reached = _reached_us(clusters, {start.vm: start.booted_us for start in starts if start.node})
