@@ -13,19 +13,22 @@ import pytest
 
 from designer.analysis.sources import SOURCES
 from designer.cli.main import main
-from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA, NO_REPLICATION, OFFERED
+from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS
 from designer.model.storage.product import StorageProduct, Switching
 
 Run = Callable[..., str]
 STRETCHED = {product.id for product in OFFERED}
-TWO_SITES = STRETCHED | {HYPER_V_REPLICA.id}
+POOLED = {product.id for product in ON_POOLS if product.array is None}
+ALL = (*CHOICES, *(product for product in ON_POOLS if product.id in POOLED))
+TWO_SITES = {product.id for product in ALL if not product.is_for_one_site}
+TYPED_NAME = "Acme Vault"
 OWN_WORDS = {
     r"SRDF|symrdf": {"srdf-ce", "srdf-metro"},
     r"MirrorView|naviseccli": {"mirrorview-ce"},
     r"\bR[12]\b(?<!20\d\d.R2)": {"srdf-ce", "mirrorview-ce", "srdf-metro"},
     r"Cluster Enabler|changes sides|\bswap": {"srdf-ce", "mirrorview-ce"},
     r"Storage Replica\b|SRPartnership": {"storage-replica", "s2d-stretch"},
-    r"Storage Spaces Direct|\bS2D\b": {"s2d-campus", "s2d-stretch"},
+    r"Storage Spaces Direct|\bS2D\b": {"s2d-campus", "s2d-stretch", *POOLED},
     r"\b[Rr]acks?\b(?!, cabling)": {"s2d-campus"},
     r"ActiveCluster|purepod": {"activecluster"},
     r"Peer Persistence|rcopy": {"peer-persistence"},
@@ -34,8 +37,9 @@ OWN_WORDS = {
     r"VPLEX": {"vplex-metro"},
     r"\b[Mm]ediator": {product.id for product in OFFERED if product.arbitration},
     r"\b[Aa]rrays?\b": {product.id for product in CHOICES if product.array},
-    r"Hyper-V Replica|[Bb]roker|VMReplication|VMFailover": {"hyper-v-replica"},
-    r"[Ss]tretch(ed)? cluster|[Mm]irror|\b[Ss]ynchronous|[Pp]referred ?[Ss]ite|CrossSite": STRETCHED,
+    r"Hyper-V Replica|[Bb]roker|VMReplication|VMFailover": {"hyper-v-replica", "hyper-v-replica-s2d"},
+    r"[Mm]irror": STRETCHED | POOLED,
+    r"[Ss]tretch(ed)? cluster|\b[Ss]ynchronous|[Pp]referred ?[Ss]ite|CrossSite": STRETCHED,
     r"[Rr]eplica|([Ss]econd|[Ss]econdary|other|[Ss]tandby|[Ee]ach|either) site": TWO_SITES,
     r"([Bb]oth|two|between( the)?) sites|([Ii]nter|[Cc]ross)-site": TWO_SITES,
 }
@@ -54,12 +58,16 @@ def foreign_words(product: StorageProduct, text: str) -> list[str]:
 
 def smallest(product: StorageProduct) -> str:
     """Return the fewest nodes that form a cluster at each of the product's sites."""
-    return {"s2d-stretch": "2+2", "hyper-v-replica": "2+2", "none": "2+0"}.get(product.id, "1+1")
+    return (
+        "2+0" if product.is_for_one_site else "2+2" if product.replicates_vms or product.id == "s2d-stretch" else "1+1"
+    )
 
 
 def named_in(product: StorageProduct) -> str:
     """Return what an output must name: the product, or the array of a single site."""
-    return "Array P" if product is NO_REPLICATION else product.label
+    if product.plain_id == "other-replication":
+        return TYPED_NAME
+    return "Array P" if product.id == "none" else product.label
 
 
 def strings_in(data: Any) -> Iterator[str]:
@@ -75,7 +83,7 @@ def pdf_text(path: Path) -> str:
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in document).split())
 
 
-@pytest.fixture(scope="module", params=CHOICES, ids=lambda product: product.id)
+@pytest.fixture(scope="module", params=ALL, ids=lambda product: product.id)
 def product(request: pytest.FixtureRequest) -> StorageProduct:
     return request.param
 
@@ -84,8 +92,21 @@ def product(request: pytest.FixtureRequest) -> StorageProduct:
 def project(product: StorageProduct, tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("product") / "design.geocluster"
     era = "2012r2" if product.switching is Switching.ENABLER else "2025"
-    witness = "third" if product in OFFERED else "disk"
-    options = ["--nodes", smallest(product), "--vms", "2", "--era", era, "--witness", witness, "--storage", product.id]
+    witness = "third" if product in OFFERED or product.pooled_sites else "disk"
+    options = [
+        "--nodes",
+        smallest(product),
+        "--vms",
+        "2",
+        "--era",
+        era,
+        "--witness",
+        witness,
+        "--storage",
+        product.plain_id,
+    ]
+    options += ["--site-storage", "s2d"] if product.pooled_sites else []
+    options += ["--product-name", TYPED_NAME] if named_in(product) == TYPED_NAME else []
     assert main(["new", str(path), *options]) == 0
     return path
 
@@ -121,11 +142,11 @@ def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, r
     events = {event["id"]: event for event in result(run, "failures")["events"]}
     lost = events["site:site-p"]
 
-    if product is NO_REPLICATION:
+    if product.is_for_one_site:
         assert (lost["outcome"], lost["rpo_s"], "site:site-s" in events) == ("O", None, False)
         return
     assert (events["site:site-s"]["outcome"], events["site:site-s"]["rpo_s"]) == ("N", 0)
-    if product is HYPER_V_REPLICA:
+    if product.replicates_vms:
         assert (lost["outcome"], lost["data_loss"]) == ("M-T", "interval")
         assert 300 <= lost["rpo_s"] < 600
         assert (events["link:link-lan"]["outcome"], events["link:link-lan"]["unprotected"]) == ("N", True)
@@ -137,7 +158,7 @@ def test_a_vm_migrates_within_its_cluster_only(product: StorageProduct, run: Run
     target = "s1" if product in OFFERED else "p2"
 
     assert result(run, "simulate", "--migrate", "vm-01", "--to", target)["outcome"] == "completed"
-    if product is HYPER_V_REPLICA:
+    if product.replicates_vms:
         assert result(run, "simulate", "--migrate", "vm-01", "--to", "s1", code=1)["outcome"] == "refused"
         assert result(run, "simulate", "--planned-failover")["outcome"] == "completed"
 
@@ -155,7 +176,7 @@ def test_the_availability_is_estimated(run: Run) -> None:
 
 @pytest.mark.sweep(every=7)
 def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
-    assert ("2, one site" if product is NO_REPLICATION else smallest(product)) in run("compare")
+    assert ("2, one site" if product.is_for_one_site else smallest(product)) in run("compare")
     run("compare", "--full")
 
 
@@ -168,7 +189,7 @@ def test_only_a_cluster_enabler_is_configured(
 
     assert (code, out.exists()) == (0, True), printed.out + printed.err
     assert ("needs no Cluster Enabler" in printed.out + printed.err) == (product.switching is not Switching.ENABLER)
-    assert ("a single site" if product is NO_REPLICATION else product.label) in " ".join(
+    assert ("a single site" if product.is_for_one_site else named_in(product)) in " ".join(
         (printed.out + printed.err).split()
     )
 
@@ -188,7 +209,7 @@ def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_pa
     text = (tmp_path / f"runbook.{ending}").read_text("utf-8-sig")
 
     assert named_in(product) in text
-    assert product is NO_REPLICATION or re.search(r"\bS1\b", text)
+    assert product.is_for_one_site or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
@@ -225,5 +246,5 @@ def test_the_document_names_the_product(product: StorageProduct, run: Run, tmp_p
     text = pdf_text(tmp_path / "design.pdf")
 
     assert named_in(product) in text
-    assert product is NO_REPLICATION or re.search(r"\bS1\b", text)
+    assert product.is_for_one_site or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)
