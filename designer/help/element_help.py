@@ -327,7 +327,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("How often this VM's changes are sent. The longest interval of all VMs sets the design's RPO."), ("S270",)
     ),
     "VirtualMachine.replica_history_h": Meaning(
-        msg("Hourly recovery points kept for this VM besides the latest one. They take space at the standby site."),
+        msg("How long this VM's earlier recovery points are kept. They take space at the standby site."),
         ("S270",),
     ),
     "VirtualMachine.kind": Meaning(

@@ -25,7 +25,7 @@ class SwapSiteRoles(DesignCommand):
     Production runs at the primary site, which holds R1 and the preferred owners (docs/model/failures.md, CL11). If most
     VMs would end up at the secondary site, the sites therefore exchange their VMs and the pairs swap R1/R2. A VM stays
     if its disks have no copy at the other site or it has no possible owner there. Nodes, arrays, votes and links are
-    unchanged; default site names follow the role. With Hyper-V Replica, the VMs take their volumes along.
+    unchanged; default site names follow the role. With two clusters, the VMs take their volumes along.
     """
 
     wording: DefaultNames = ENGLISH_NAMES

@@ -154,7 +154,7 @@ def free_space_for(
     """Build the collision model for symbols that are moved or ``copied``, optionally into a site.
 
     A member of a site avoids the other members and symbols outside all sites; whole sites are pushed apart separately.
-    A witness outside all sites also avoids the site frames, and a note avoids their headers. With Hyper-V Replica,
+    A witness outside all sites also avoids the site frames, and a note avoids their headers. With two clusters,
     a witness stays out of the frame round the nodes.
     """
     boxes, requested = bounds.boxes(design), tuple(element_ids)

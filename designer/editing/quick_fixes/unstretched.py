@@ -1,4 +1,4 @@
-"""Quick fixes for a single site and for Hyper-V Replica, in place of those that would stretch the cluster."""
+"""Quick fixes for a single site and for two clusters, in place of those that would stretch the cluster."""
 
 from designer.base.texts import Message, msg
 from designer.editing.commands.drawing import WireStorage

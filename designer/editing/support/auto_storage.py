@@ -28,6 +28,7 @@ from designer.planning.storage_choice import (
     host_paths,
     is_unstretched,
     mediator_place,
+    storage_choice_of,
     usual_choice,
 )
 from designer.planning.storage_plans import plan_for
@@ -66,6 +67,8 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
     counts = node_counts(design)
     choice = usual_choice(product, counts[0], counts[-1]).keeping(None, None if place is MediatorPlace.NONE else place)
     choice = replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES)
+    if old := storage_choice_of(design):
+        choice = replace(choice, interval_s=old.interval_s, product_name=old.product_name)
     if product == platform_of(design).product:  # the drawing has only become complete
         after = sized(with_storage(design, choice, words), () if design.replication_links else {SizedPart.LINKS})
     else:

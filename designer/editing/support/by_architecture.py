@@ -95,7 +95,7 @@ class TwoClustersEditing(_LocalEditing):
         return (self.design.site_of(lun.r1.array),)
 
     def replication_link_refusal(self) -> Message:
-        return msg("With Hyper-V Replica the hosts replicate, not the arrays. Link the two sites instead.")
+        return msg("Two clusters replicate over the link between their sites. Link the two sites instead.")
 
     def networks_beside(self, twin: NetworkLink) -> tuple[str, ...]:
         return twin.networks

@@ -15,7 +15,7 @@ from designer.model.site import SiteRole
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
 from designer.planning.sizing.sized import SizedPart, sized
-from designer.planning.storage_choice import is_unstretched, mediator_places
+from designer.planning.storage_choice import StorageChoice, is_unstretched, mediator_places
 from designer.planning.structure import unstretched
 from designer.planning.structure.era_change import in_era
 
@@ -25,7 +25,7 @@ _Value = TypeVar("_Value", bound=Frozen)
 def started_on(design: Design, platform: Platform) -> Design:
     """Give a design without nodes or storage the wizard's cluster settings; entered ones are kept."""
     old = ClusterSettings() if design.platform is None else _settings(design.platform)
-    replica = (design.replica or ReplicaSettings()) if platform.product.replicates_vms else None
+    replica = _replication(design, platform) if platform.product.replicates_vms else None
     cluster = _rebased(design.cluster, old, _settings(platform)).evolve(replica=replica)
     return design.evolve(platform=platform, cluster=cluster)
 
@@ -71,10 +71,16 @@ def _reshaped(design: Design, new: Platform) -> Design:
     """Give a half-drawn design the sites, clusters and links of the platform."""
     if new.product.replicates_vms:
         design = without(design, tuple(link.id for link in design.replication_links))
-        return sized(unstretched.with_replica(design, ReplicaSettings()), {SizedPart.LINKS})
+        return sized(unstretched.with_replica(design, _replication(design, new)), {SizedPart.LINKS})
     design = unstretched.as_one_cluster(design)
     standby = design.site_with_role(SiteRole.SECONDARY)
     return without(design, (standby.id,)) if standby and new.product.is_for_one_site else design
+
+
+def _replication(design: Design, platform: Platform) -> ReplicaSettings:
+    old = design.replica or ReplicaSettings()
+    choice = StorageChoice(platform.product, interval_s=old.interval_s, product_name=old.product_name)
+    return unstretched.replica_settings(design, choice)
 
 
 def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:

@@ -3,17 +3,19 @@
 from collections.abc import Mapping
 from typing import ClassVar
 
-from designer.app.panels.fields.field_spec import SectionSpec
-from designer.app.panels.fields.replica_fields import SETTINGS, VM_PATHS
+from designer.app.panels.fields.field_spec import FieldSpec, SectionSpec
+from designer.app.panels.fields.replica_fields import HYPER_V_FIELDS, OTHER_FIELDS, VM_PATHS
 from designer.editing.support.by_architecture import intended_architecture
 from designer.model.architecture import Architecture
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import Network
 from designer.model.node import Node
+from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of, is_single_host
 
+_PRODUCTS = {ReplicaProduct.HYPER_V: HYPER_V_FIELDS, ReplicaProduct.OTHER: OTHER_FIELDS}
 _SECOND_COPY = ("r2.array", "r2.size_gib", "mode", "state")
 _SECOND_SUBNET = ("stretched", "secondary_subnet")
 _STRETCHED_SETTINGS = frozenset(
@@ -36,6 +38,10 @@ class StretchedFields:
     def own_settings(self, design: Design) -> tuple[SectionSpec, ...]:
         """Return the sections of cluster settings that only this architecture has."""
         return ()
+
+    def vm_field(self, design: Design, spec: FieldSpec) -> FieldSpec:
+        """Return a VM's field as the design's product has it."""
+        return spec
 
 
 class OneSiteFields(StretchedFields):
@@ -61,7 +67,11 @@ class TwoClustersFields(StretchedFields):
                 return ("licences",) if isinstance(element, Array) else ()
 
     def own_settings(self, design: Design) -> tuple[SectionSpec, ...]:
-        return (SETTINGS,)
+        return (_PRODUCTS[clusters_of(design).settings.product].section,)
+
+    def vm_field(self, design: Design, spec: FieldSpec) -> FieldSpec:
+        own = _PRODUCTS[clusters_of(design).settings.product].of_vm
+        return next((field for field in own if field.path == spec.path), spec)
 
 
 _FIELDS = {

@@ -82,6 +82,8 @@ class FieldSpec:
     """Returns why a typed text is refused, for a field in which the model accepts any text."""
     is_settable: bool = False
     """Whether a computed field takes a value, which its command passes on to what it is computed from."""
+    references: tuple[str, ...] | None = None
+    """The sources that the help cites instead of the usual ones."""
     scope: str = ""
     """Selected elements share the field only if their scopes are equal, such as the site whose switches it offers."""
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from enum import Enum
+from functools import partial
 
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
@@ -88,7 +89,7 @@ _USUAL: dict[type, str] = {
     ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths carried.rate_mbit carried.rtt_us carried.paths",
     NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
     ClusterSettings: "name quorum.mode quorum.preferred_site "
-    "replica.standby_name replica.authentication replica.has_recovery_rights",
+    "replica.standby_name replica.product_name replica.authentication replica.has_recovery_rights",
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
 
@@ -137,6 +138,8 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
         case VirtualMachine():
             unused = frozenset() if element.memory.is_dynamic else _DYNAMIC
             sections = _reduced(sections, unused) if element.is_vm else _role_sections(element)
+            fitted = partial(fields_of(design).vm_field, design)
+            sections = tuple(replace(part, fields=tuple(map(fitted, part.fields))) for part in sections)
         case ResourceGroup():
             sections = _group_sections(design.vm(element.vm))
         case Witness():

@@ -1,10 +1,11 @@
-"""The fields of Hyper-V Replica."""
+"""The fields of the replication between two clusters: Hyper-V Replica offers lists, another product any value."""
 
 from designer.app.formatting import quantities as q
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
-from designer.base.texts import msg, msg_n
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, microseconds
-from designer.model.replica import INTERVALS_S, ReplicaAuthentication
+from designer.model.replica import ASSUMED_FAILOVER_MS, INTERVALS_S, ReplicaAuthentication
 
 _INTERVALS = tuple((interval_s, duration_text(microseconds(interval_s))) for interval_s in INTERVALS_S)
 _HISTORIES = (
@@ -16,30 +17,70 @@ _FOLLOWS = msg("as in the design")
 VM_FIELDS = (
     FieldSpec("replicated", EditorKind.YES_NO),
     FieldSpec("replica_interval_s", EditorKind.CHOICE, q.SECONDS, is_optional=True, entries=_INTERVALS, unset=_FOLLOWS),
-    FieldSpec("replica_history_h", EditorKind.CHOICE, is_optional=True, entries=_HISTORIES, unset=_FOLLOWS),
+    FieldSpec("replica_history_h", EditorKind.CHOICE, q.HOURS, is_optional=True, entries=_HISTORIES, unset=_FOLLOWS),
 )
 VM_PATHS = tuple(spec.path for spec in VM_FIELDS)
-MAIN_SETTINGS = (
-    FieldSpec("replica.interval_s", EditorKind.CHOICE, q.SECONDS, brief=msg("Interval"), entries=_INTERVALS),
-    FieldSpec("replica.history_h", EditorKind.CHOICE, brief=msg("History"), entries=_HISTORIES),
-    FieldSpec(
-        "replica.changes_addresses",
-        EditorKind.CHOICE,
-        brief=msg("Addresses"),
-        entries=((True, msg("change at failover")), (False, msg("stay the same"))),
-    ),
+_STANDBY = FieldSpec("replica.standby_name", EditorKind.TEXT)
+_ADDRESSES = FieldSpec(
+    "replica.changes_addresses",
+    EditorKind.CHOICE,
+    brief=msg("Addresses"),
+    entries=((True, msg("change at failover")), (False, msg("stay the same"))),
 )
-"""The settings that the guide shows too."""
+_RIGHTS = FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO)
+_NETWORK_TIMES = (
+    FieldSpec("replica.readdress_ms", EditorKind.QUANTITY, q.DURATION),
+    FieldSpec("replica.move_subnet_ms", EditorKind.QUANTITY, q.DURATION),
+)
 
-SETTINGS = SectionSpec(
+
+@record
+class ReplicationFields:
+    """The fields of one product. The guide shows the ``main`` settings too."""
+
+    title: Message
+    main: tuple[FieldSpec, ...]
+    further: tuple[FieldSpec, ...]
+    of_vm: tuple[FieldSpec, ...]
+
+    @property
+    def section(self) -> SectionSpec:
+        return SectionSpec(self.title, (_STANDBY, *self.main, *self.further, *_NETWORK_TIMES))
+
+
+HYPER_V_FIELDS = ReplicationFields(
     msg("Hyper-V Replica"),
-    (
-        FieldSpec("replica.standby_name", EditorKind.TEXT),
-        *MAIN_SETTINGS,
+    main=(
+        FieldSpec("replica.interval_s", EditorKind.CHOICE, q.SECONDS, brief=msg("Interval"), entries=_INTERVALS),
+        FieldSpec("replica.history_h", EditorKind.CHOICE, brief=msg("History"), entries=_HISTORIES),
+        _ADDRESSES,
+    ),
+    further=(
         FieldSpec("replica.authentication", EditorKind.CHOICE, choices=ReplicaAuthentication),
-        FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO),
+        _RIGHTS,
         FieldSpec("replica.failover_ms", EditorKind.QUANTITY, q.DURATION),
-        FieldSpec("replica.readdress_ms", EditorKind.QUANTITY, q.DURATION),
-        FieldSpec("replica.move_subnet_ms", EditorKind.QUANTITY, q.DURATION),
+    ),
+    of_vm=VM_FIELDS,
+)
+OTHER_FIELDS = ReplicationFields(
+    msg("Replication"),
+    main=(
+        FieldSpec("replica.product_name", EditorKind.TEXT, brief=msg("Product"), is_optional=True),
+        FieldSpec("replica.interval_s", EditorKind.QUANTITY, q.SECONDS, brief=msg("Interval"), references=()),
+        FieldSpec("replica.history_h", EditorKind.QUANTITY, q.RETENTION, brief=msg("History"), references=()),
+        FieldSpec(
+            "replica.product_failover_ms",
+            EditorKind.QUANTITY,
+            q.MINUTES,
+            brief=msg("Failover"),
+            is_optional=True,
+            unset=msg("{value} (assumed)", value=duration_text(microseconds(ASSUMED_FAILOVER_MS / 1000))),
+        ),
+        _ADDRESSES,
+    ),
+    further=(_RIGHTS,),
+    of_vm=tuple(
+        FieldSpec(path, EditorKind.QUANTITY, quantity, is_optional=True, unset=_FOLLOWS, references=())
+        for path, quantity in (("replica_interval_s", q.SECONDS), ("replica_history_h", q.RETENTION))
     ),
 )

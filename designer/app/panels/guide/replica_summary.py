@@ -1,13 +1,14 @@
-"""The rows of Hyper-V Replica in the guide's summary, edited in place."""
+"""The rows of the replication product in the guide's summary, edited in place."""
 
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QFormLayout
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.fields.by_architecture import fields_of
+from designer.app.panels.fields.commit_fields import CommitLine
 from designer.app.panels.fields.field_table import value_at
-from designer.app.panels.fields.replica_fields import MAIN_SETTINGS
-from designer.app.panels.properties.field_rows import ROWS
+from designer.app.panels.fields.replica_fields import HYPER_V_FIELDS, OTHER_FIELDS
+from designer.app.panels.properties.field_rows import ROWS, FieldRow
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, plain_label
 from designer.base.errors import DesignerError
@@ -19,8 +20,8 @@ from designer.model.design import Design
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import schedule_of, schedules
 
-_SCHEDULE_ROWS = 2
-"""The interval and the history come first."""
+_SPECS = (*HYPER_V_FIELDS.main[:-1], *OTHER_FIELDS.main)
+"""Both products end with the same row, for the addresses."""
 
 
 class ReplicaRows(QObject):
@@ -30,21 +31,24 @@ class ReplicaRows(QObject):
         super().__init__(form)
         self._controller = controller
         self._form = form
-        self.rows = {spec.path: ROWS[spec.look](spec, context, None) for spec in MAIN_SETTINGS}
-        for path, row in self.rows.items():
+        self._all = [ROWS[spec.look](spec, context, None) for spec in _SPECS]
+        self.rows: dict[str, FieldRow] = {}
+        for row in self._all:
             title = plain_label(context, row.spec.short, role=Role.DIM)
             title.setAlignment(Qt.AlignmentFlag.AlignTop)
             title.setContentsMargins(0, UNIT, 0, 0)
-            meaning = context.text(CLUSTER_MEANINGS[f"ReplicaSettings.{path.removeprefix('replica.')}"].text)
+            meaning = context.text(CLUSTER_MEANINGS[f"ReplicaSettings.{row.spec.path.removeprefix('replica.')}"].text)
             title.setToolTip(meaning)
             row.describe(meaning)
             row.label.hide()
             row.committed.connect(self._commit)
+            if isinstance(row.editor, CommitLine):
+                controller.open_field.wanted.connect(row.editor.finish)
             form.addRow(title, row)
         self._context = context
         self.exceptions = plain_label(context, "", role=Role.DIM)
         self.exceptions.setWordWrap(True)
-        form.insertRow(form.rowCount() - len(MAIN_SETTINGS) + _SCHEDULE_ROWS, self.exceptions)
+        form.insertRow(form.rowCount() - 1, self.exceptions)
 
     def show_design(self, design: Design) -> None:
         usual = schedule_of(clusters_of(design).settings)
@@ -52,16 +56,19 @@ class ReplicaRows(QObject):
         note = msg_n("{n} VM has another interval or history.", "{n} VMs have another interval or history.", others)
         self.exceptions.setText(self._context.text(note) if others else "")
         self._form.setRowVisible(self.exceptions, others > 0)
-        used = {spec.path for section in fields_of(design).own_settings(design) for spec in section.fields}
-        for path, row in self.rows.items():
-            self._form.setRowVisible(row, path in used)
-            if path not in used:
-                row.discard_input()
+        used = [spec for section in fields_of(design).own_settings(design) for spec in section.fields]
+        self.rows = {row.spec.path: row for row in self._all if row.spec in used}
+        for row in self._all:
+            if row.spec in used:
+                row.show_values(design, [value_at(design.cluster, row.spec.path)], (), "")
             else:
-                row.show_values(design, [value_at(design.cluster, path)], (), "")
+                row.discard_input()
+            self._form.setRowVisible(row, row.spec in used)
 
     def _commit(self, path: str, value: object) -> None:
         row = self.rows[path]
+        if row.is_being_typed:  # "24" is not yet "24 h"
+            return
         self._controller.break_merging()
         try:
             self._controller.attempt(SetClusterSetting(self._controller.design_id, path, value))

@@ -16,12 +16,13 @@ from designer.app.services.presets import GRADES, Preset
 from designer.app.widgets.parts import styled_label
 from designer.app.widgets.theme import PADDING, TABS
 from designer.base.frozen import Frozen
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice
 from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.help.element_help import ELEMENT_MEANINGS
 from designer.help.field_help import Meaning
+from designer.model.reference.limits import Standing
 
 _WIDTH = 348
 _UNLIMITED = 1e9
@@ -61,6 +62,8 @@ def help_for(
     meaning = None if spec.look is EditorKind.COMPUTED else meaning_of(owner, spec.path)
     if meaning is None:
         return None
+    if spec.references is not None:
+        meaning = evolve(meaning, references=spec.references, standing=Standing.JUDGEMENT)
     text = context.text
     facts = [
         (msg("Origin"), origin),

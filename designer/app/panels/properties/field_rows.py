@@ -286,7 +286,8 @@ class ChoiceRow(FieldRow):
                     self._box.addItem(text, value)
             wanted = self._value.value if isinstance(self._value, Enum) else self._value
             self._box.setCurrentIndex(next((at for at, (_, value) in enumerate(entries) if value == wanted), -1))
-            self._box.setPlaceholderText("" if same else MIXED)
+            unlisted = self.spec.quantity.shown(wanted, self._context.translator) if isinstance(wanted, int) else ""
+            self._box.setPlaceholderText(unlisted if same else MIXED)
             self._box.setToolTip(self._box.currentText())
 
     def _options(self, design: Design) -> list[tuple[object, str]]:

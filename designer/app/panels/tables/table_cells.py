@@ -126,7 +126,7 @@ def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
     """Return a table's columns without those of ports that no node has, and those that mean nothing in the design."""
     if rows is not Rows.PORTS:
         unused = (*fields_of(design).unused_columns, *("hbas",) * design.uses_iscsi)
-        return tuple(spec for spec in columns_of(rows) if spec.path not in unused)
+        return tuple(fields_of(design).vm_field(design, spec) for spec in columns_of(rows) if spec.path not in unused)
     count = max((len(node.ports) for node in design.nodes), default=0)
     return spec_of(rows, "name"), *(spec for port in _PORT_COLUMNS[:count] for spec in port)
 
@@ -160,7 +160,7 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
         return ""
     if isinstance(element, LunPair) and isinstance(value, PairState):
         return words.render(dict(words_of(design, element).states).get(value) or name_of_choice(value))
-    if spec.look is EditorKind.CHOICE:
+    if spec.look is EditorKind.CHOICE and (isinstance(value, Enum) or value in dict(spec.entries)):
         return words.render(name_of_choice(value) if isinstance(value, Enum) else dict(spec.entries)[value])
     if spec.look is EditorKind.SEVERAL and isinstance(value, tuple):
         return ", ".join(words.render(name_of_choice(member)) for member in value)
@@ -169,7 +169,7 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
         return ", ".join(design.name_of(str(element_id)) for element_id in ids)
     if spec.look is EditorKind.YES_NO:
         return words.render(msg("yes") if value else msg("no"))
-    if spec.look is EditorKind.QUANTITY and isinstance(value, int | float):
+    if spec.look in {EditorKind.QUANTITY, EditorKind.CHOICE} and isinstance(value, int | float):
         return spec.quantity.shown(value, words)
     return str(value)
 
@@ -203,7 +203,7 @@ def without_apostrophe(cell: str) -> str:
 
 def parsed(design: Design, spec: FieldSpec, text: str, language: Language = "en") -> object:
     """Parse a cell's text. Raises ``ValueError`` with a :class:`Message` as its argument."""
-    typed = text.strip()
+    typed, spec = text.strip(), fields_of(design).vm_field(design, spec)
     if spec.check and (reason := spec.check(typed)):
         raise ValueError(reason)
     if spec.look is EditorKind.QUANTITY:

@@ -334,7 +334,7 @@ class TableEditor(QWidget):
             return
         self._fit_tabs()
         design = self._controller.design
-        if design is not None and len(used_columns(design, self.model.rows)) != len(self.model.columns):
+        if design is not None and used_columns(design, self.model.rows) != self.model.columns:
             self._fill()
             return
         known = [element.id for element in self.model.elements]

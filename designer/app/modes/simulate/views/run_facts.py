@@ -92,7 +92,7 @@ class RunFacts:
         return self._blackout(moment), *copying, *storage, *votes
 
     def _clusters(self, state: ClusterState) -> Iterator[tuple[str, Design, QuorumState]]:
-        """Yield the subject, the design and the quorum of each cluster. With Hyper-V Replica, a host is none."""
+        """Yield the subject, the design and the quorum of each cluster. With two clusters, a host is none."""
         clusters = zip((CLUSTER, STANDBY_CLUSTER), each_cluster(self.design), state.quorums, strict=False)
         return (part for part in clusters if state.replica is None or not is_single_host(part[1]))
 

@@ -28,7 +28,7 @@ class StateTable(FactTable):
             rows.append(
                 FactRow(
                     (
-                        FactCell(item.name, bold=is_new),
+                        FactCell(text(item.name), bold=is_new),
                         FactCell(text(item.kind), Role.DIM),
                         FactCell(text(item.state), item.role, bold=True),
                         FactCell(text(item.detail), bold=is_new, hint=text(item.detail)),

@@ -22,7 +22,8 @@ from designer.film.replica_captions import protection_texts
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
-from designer.model.products import product_of, unstretched_product, words_of
+from designer.model.products import product_of, words_of
+from designer.replica.clusters import clusters_of
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, pool_of
 
@@ -50,7 +51,7 @@ class ObjectState:
     """One row of the state table."""
 
     id: str
-    name: str
+    name: Message | str
     kind: Message
     state: Message | str
     role: Role
@@ -110,7 +111,7 @@ class StorageFacts:
     def objects(self, state: ClusterState) -> Iterator[ObjectState]:
         if state.replica is not None:
             words, detail = _REPLICA_STATES[state.replica.status], sentences(*protection_texts(state))
-            yield ObjectState(REPLICA, unstretched_product(has_standby=True).label, msg("Replication"), *words, detail)
+            yield ObjectState(REPLICA, clusters_of(self.design).settings.title, msg("Replication"), *words, detail)
         for array in state.arrays:
             yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *health_words(array.health))
         for fabric in state.fabrics:
