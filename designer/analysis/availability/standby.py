@@ -50,9 +50,12 @@ class Standby:
     def __init__(self, design: Design, primary: Wiring, whole: Wiring) -> None:
         self._design = design
         parts, variables = {part.id for part in primary.parts}, {variable.id for variable in primary.variables}
+        added = tuple(variable for variable in whole.variables if variable.id not in variables)
+        # A WAN that is the path to the witness already has its variable, with other parts.
+        new_parts = {name for variable in added for name in variable.gate.names()} - parts
         self.wiring = Wiring(
-            (*primary.parts, *(part for part in whole.parts if part.id not in parts)),
-            (*primary.variables, *(variable for variable in whole.variables if variable.id not in variables)),
+            (*primary.parts, *(part for part in whole.parts if part.id in new_parts)),
+            (*primary.variables, *added),
             whole.effects,
         )
 
