@@ -21,7 +21,7 @@ from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import StoragePainter, rows_for_replication
 from designer.film.closeup_surroundings import NODE_FAULTS, card_marks, surroundings
 from designer.model.design import Design
-from designer.storage.lookup import pool_of
+from designer.storage.lookup import kind_of
 
 _NO_CLOSEUP = "a close-up needs a run that migrates a single VM"
 _FROZEN = frozenset({VmCondition.PAUSED, VmCondition.PAUSED_CRITICAL, VmCondition.STALLED})
@@ -67,9 +67,7 @@ class CloseUp:
         self._layout = layout = lay_out(design, migration, max(len(resources), rows_for_replication(design, migration)))
         self._stack = Stack(resources, layout, lettering)
         self._upwards = tuple(online_directions(timeline, migration))
-        sites = {site.id for site in layout.sites}
-        pools = (pool_of(design, lun) for lun in map(design.lun, design.vm(migration.vm).luns) if lun.r2 is None)
-        pooled = any(pool and (pool.site is None or sites == {pool.site}) for pool in pools)
+        pooled = any(kind_of(design, design.lun(lun)).spans_racks for lun in design.vm(migration.vm).luns)
         self._storage = (PoolStorage if pooled else StoragePainter)(design, migration, layout, lettering)
         self._volumes = round_volumes(timeline, migration)
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)

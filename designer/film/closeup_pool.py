@@ -1,4 +1,4 @@
-"""A storage pool in a close-up: one band below the nodes of its site or of both racks, with the VM's volumes."""
+"""A storage pool in a close-up: one band below the nodes of both racks, with the VM's volumes in each."""
 
 from collections.abc import Iterator
 

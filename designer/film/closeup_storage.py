@@ -115,6 +115,9 @@ class StoragePainter:
         rows = [(row, lun) for row, lun in enumerate(self.luns) if lun.arrays.intersection(arrays)]
         more = len({lun.id for array in arrays for lun in design.luns_on(array)}) - len(rows)
         count = msg_n("+ {n} LUN", "+ {n} LUNs", more) if rows else msg_n("{n} LUN", "{n} LUNs", more)
+        if isinstance(design.store(arrays[0]), StoragePool) and not any(lun.r2 for lun in self.luns):
+            volumes = msg_n("{n} volume", "{n} volumes", more)
+            count = msg("+ {volumes}", volumes=volumes) if rows else volumes
         failed = bool(down.intersection(arrays))
         title = ", ".join(self._lettering.shown(design.name_of(array)) for array in arrays)
         note = FAILED if failed else count if more else ""

@@ -80,6 +80,8 @@ def places_of(design: Design) -> Placing:
             sites[home] = site.united(cards[key].grown(SITE_PADDING))
     for pool in design.pools:
         cards[pool.id] = _free(_pool_band(design, pool, sites, cards), tuple(cards.values()))
+        if pool.site and cards[pool.id].bottom > sites[pool.site].bottom:
+            sites[pool.site] = sites[pool.site].united(cards[pool.id].grown(SITE_PADDING))
     return Placing(sites, cards)
 
 
@@ -96,9 +98,10 @@ def sites_of_pool(design: Design, pool: StoragePool) -> list[Site]:
 
 
 def _pool_band(design: Design, pool: StoragePool, sites: dict[str, Rect], cards: dict[str, Rect]) -> Rect:
-    """Return the pool's rectangle: across its sites, below their nodes."""
+    """Return the pool's rectangle: across its sites, below their nodes and those of a site beside them."""
     racks = around([sites[site.id] for site in sites_of_pool(design, pool)] or [_EMPTY])
-    top = max((cards[node.id].bottom for node in design.nodes), default=racks.y + SITE_HEAD) + POOL_GAP
+    level = (node for node in design.nodes if sites[node.site].y < racks.bottom)
+    top = max((cards[node.id].bottom for node in level), default=racks.y + SITE_HEAD) + POOL_GAP
     width = max(racks.width - 2 * SITE_PADDING, NODE_WIDTH * (1 if pool.site else 2))
     return Rect(racks.x + SITE_PADDING, top, width, POOL_HEIGHT)
 

@@ -76,6 +76,8 @@ class TwoClusters:
 
     def _watch(self, step: Step) -> None:
         """Pass on which replicated VMs restart, and whether only their guest had crashed."""
+        if step.kind is StepKind.POOL_ONLINE:  # a pool returns only with its cluster's quorum, not with the repair
+            self._failovers.keep_old_copies_off()
         if step.subject not in self._run.replicated or step.subject in self._run.failed_over:
             return
         if step.kind is StepKind.GUEST_CRASHED:
