@@ -86,11 +86,8 @@ def _sentences(node: ast.AST, scope: _Scope, seen: set[ast.AST]) -> Iterator[str
         if not _PLACEHOLDER.sub("", text).strip(" .:;"):
             for word in node.keywords:
                 yield from _sentences(word.value, scope, seen)
-    elif (other := _lookup(node, scope[0])) is not None:
+    elif (other := _lookup(node, scope[0]) or _members(node)) is not None:
         yield from _sentences(other[1], other, seen)
-    elif isinstance(node, ast.Attribute) and ast.unparse(node.value) in {"analysis", "analysis_of(design)"}:
-        for member in _members(node.attr):
-            yield from _sentences(member, (by_architecture, member), seen)
     elif isinstance(node, ast.Name):
         for value in _assigned(node.id, scope[1]):
             yield from _sentences(value, scope, seen)
@@ -99,11 +96,13 @@ def _sentences(node: ast.AST, scope: _Scope, seen: set[ast.AST]) -> Iterator[str
             yield from _sentences(child, scope, seen)
 
 
-def _members(name: str) -> Iterator[ast.AST]:
-    """Yield each architecture's method or attribute of this name."""
+def _members(node: ast.AST) -> _Scope | None:
+    """Return every architecture's definition of the method or attribute, if the node asks the analysis for one."""
+    if not (isinstance(node, ast.Attribute) and ast.unparse(node.value) in {"analysis", "analysis_of(design)"}):
+        return None
     tree = ast.parse(inspect.getsource(by_architecture))
-    yield from (node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef) and node.name == name)
-    yield from _assigned(name, tree)
+    methods = (each for each in ast.walk(tree) if isinstance(each, ast.FunctionDef) and each.name == node.attr)
+    return by_architecture, ast.Module([*methods, *_assigned(node.attr, tree)], [])
 
 
 def _assigned(name: str, function: ast.AST) -> Iterator[ast.AST]:

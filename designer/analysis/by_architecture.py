@@ -28,6 +28,7 @@ class OneSiteAnalysis:
     vm_lun_remedy = msg("Give every VM of the cluster a LUN.")
     role_lun_remedy = msg("Assign a LUN to each of these roles.")
     witness_path_remedy = msg("Give the cluster a path to the witness.")
+    disk_witness_remedy = msg("Use a cloud witness, or a file share outside the cluster.")
 
     def __init__(self, design: Design) -> None:
         self.design = design
@@ -75,11 +76,12 @@ class OneSiteAnalysis:
 
 
 class StretchedAnalysis(OneSiteAnalysis):
-    foreign_rules = ("HR",)
+    foreign_rules = ("HR", "SD16", "SD17", "SD18", "SD19")
     switches_remedy = msg("Choose a network layout to add switches, ports, VLANs and a second route.")
     vm_lun_remedy = msg("Give every VM of the cluster a LUN that is replicated to the other site.")
     role_lun_remedy = msg("Assign a replicated LUN to each of these roles.")
     witness_path_remedy = msg("Give each site its own path to the witness.")
+    disk_witness_remedy = msg("Use a cloud witness, or a file share at a third site.")
 
     def partition_remedy(self) -> Message:
         for sites in map(ids, site_pairs(self.design)):

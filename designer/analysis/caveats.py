@@ -161,7 +161,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "pool-nested-mirror",
         (*_FAILOVER, Result.SURVIVAL),
-        lambda design: copies_per_node(design) > 1,
+        lambda design: spans_racks(design) and copies_per_node(design) > 1,
         msg(
             "Four copies on 1+1 are taken as a nested two-way mirror that survives a node and one more drive, as "
             "Microsoft describes it. Its campus deployment guide covers only 2+2. Test this before production."

@@ -1,4 +1,4 @@
-"""Which rules apply to which cluster of a design with Hyper-V Replica, and how their findings are joined."""
+"""Which rules apply to which cluster of a design with two, and how their findings are joined."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
@@ -11,7 +11,7 @@ from designer.replica.clusters import clusters_of, is_single_host
 
 _OF_WHOLE_DESIGN = (
     "HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "ME14", "NE03", "NE05", "NE27", "NE28",
-    "ST51", "ST52", "ST53", "ST54", "ST55",
+    "ST51", "ST52", "ST53", "ST54", "ST55", "ST56",
 )  # fmt: skip
 """Rule ids or their beginnings: what is compared across both sites, or depends on a failover between them."""
 
@@ -47,5 +47,5 @@ def _is_about_far_disks(design: Design, finding: Finding) -> bool:
 
 
 def _in_whole(design: Design, cluster: Design, subjects: tuple[str, ...]) -> tuple[str, ...]:
-    """Replace each volume of the replicas, which the design does not store, with its array."""
+    """Replace each volume of the replicas, which the design does not store, with its store."""
     return tuple(subject if subject in design.by_id else cluster.lun(subject).r1.array for subject in subjects)

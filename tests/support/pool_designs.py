@@ -10,6 +10,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice, usual_choice
 from tests.support.blueprints import built
+from tests.support.designs import changed, changed_all
 
 AZURE = PoolPlatform.AZURE_LOCAL
 
@@ -32,6 +33,23 @@ def stretch(nodes=2, *, witness=WitnessPlace.THIRD, vms=2, spread=False, **pool)
     storage = replace(usual_choice(product_named("s2d-stretch"), nodes, nodes), volumes=2)
     design = built(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, vms=vms, storage=storage, spread=spread))
     return design.evolve(pools=tuple(one.evolve(**pool) for one in design.pools))
+
+
+def on_site_pools(primary=3, standby=0, *, witness=WitnessPlace.CLOUD, **pool):
+    """S2D at one site, or under both clusters of Hyper-V Replica, with four VMs of 100 GiB."""
+    storage = usual_choice(product_named("hyper-v-replica-s2d" if standby else "none-s2d"), primary, standby)
+    design = built(Blueprint(primary, standby, era=Era.W2025, witness=witness, vms=4, storage=storage))
+    return changed_all(changed_all(design, "pools", **pool), "vms", disk_gib=100)
+
+
+def with_adapters(design, rate_mbit):
+    nics = {node.id: tuple(nic.evolve(rate_mbit=rate_mbit) for nic in node.nics) for node in design.nodes}
+    return design.evolve(nodes=tuple(node.evolve(nics=nics[node.id]) for node in design.nodes))
+
+
+def standby_drives(gib):
+    """Two drives for 400 GiB of replicas, which need 500 GiB to be 80 % full."""
+    return changed(on_site_pools(3, 1), "nodes", "s1", drives=2, drive_gib=gib)
 
 
 def _with_disk_witness(design):
@@ -65,4 +83,13 @@ POOL_CASES = {
     "SD13": (lambda: stretch(9), lambda: stretch(8)),
     "SD14": (lambda: stretch(2, copies=3), lambda: stretch(3, copies=3)),
     "SD15": (lambda: _with_disk_witness(stretch()), stretch),
+    "SD16": (lambda: with_nodes(on_site_pools(), os=Era.W2012R2), lambda: with_nodes(on_site_pools(), os=Era.W2016)),
+    "SD17": (lambda: on_site_pools(2, witness=WitnessPlace.NONE), lambda: on_site_pools(5, witness=WitnessPlace.NONE)),
+    "SD18": (lambda: with_adapters(on_site_pools(), 9999), lambda: with_adapters(on_site_pools(), 10_000)),
+    "SD19": (lambda: on_site_pools(2, copies=2), lambda: on_site_pools(2, copies=4)),
+    "SD20": (  # 400 TB are 372,529 GiB
+        lambda: with_nodes(on_site_pools(), drives=20, drive_gib=18_627),
+        lambda: with_nodes(on_site_pools(), drives=20, drive_gib=18_626),
+    ),
+    "ST56": (lambda: standby_drives(499), lambda: standby_drives(500)),
 }

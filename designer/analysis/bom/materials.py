@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable
-from math import ceil
 from typing import Generic, TypeVar
 
 from designer.analysis.by_architecture import analysis_of
@@ -16,11 +15,10 @@ from designer.model.node import Node
 from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site
 from designer.model.switch import Switch
-from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
 from designer.replica.clusters import each_cluster
-from designer.replica.sizing import LOG_LIMIT_PERCENT, disks_gib, history_share, replicated_vms
+from designer.replica.own_disks import mirrored_gib, own_disks_gib
 from designer.topology.carriers import carriers_of
 
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
@@ -139,32 +137,17 @@ class DriveLot:
 
 def drives(design: Design) -> tuple[DriveLot, ...]:
     """Group the drives of the storage pool by size."""
-    holders = [node for node in design.nodes if node.drives and design.pools]
+    holders = [node for node in design.nodes if node.drives and node.id in design.pool_by_node]
     return tuple(
         DriveLot(lot.example.drive_gib, sum(node.drives for node in lot.parts), tuple(node.id for node in lot.parts))
         for lot in _lots(holders, lambda node: node.drive_gib)
     )
 
 
-def own_disks_gib(design: Design) -> dict[str, int]:
-    """Return, by single host, the space that VMs and replicas without a LUN need on its own disks.
-
-    At the primary, that includes the replication logs at their limit.
-    """
-    if not (hosts := tuple(analysis_of(design).single_hosts())):
-        return {}
-    disks, sizes_gib = disks_gib(design), {}
-    history = {vm.id: history_share(design, vm) for vm in design.vms}
-    logs = {vm.id: LOG_LIMIT_PERCENT / 100 for vm in replicated_vms(design)}
-    for host in hosts:
-        local = (vm for vm in host.vms if not vm.luns)
-        used = sum(
-            disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0)) for vm in local
-        )
-        if used:
-            growth = design.cluster.requirements.workload_growth_percent or 0
-            sizes_gib[host.nodes[0].id] = ceil(used * (100 + growth) / VOLUME_FILL_PERCENT / 10) * 10
-    return sizes_gib
+def local_storage(design: Design) -> dict[str, int]:
+    """Return the GiB to order for each single host: what its VMs and replicas need, or else what its drives hold."""
+    hosts = (host.nodes[0] for host in analysis_of(design).single_hosts() if not host.pools)
+    return {node.id: mirrored_gib(node) for node in hosts if node.drives} | own_disks_gib(design)
 
 
 def fabric_sites(design: Design) -> tuple[Site, ...]:

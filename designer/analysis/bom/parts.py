@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, own_disks_gib, servers, switches
+from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, local_storage, servers, switches
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -140,8 +140,8 @@ def _servers(design: Design) -> Iterator[BomItem]:
     for lot in servers(design):
         node = lot.example
         title = server_with_rdma_text(design, node)
-        if node.drives and design.pools:
-            title = _listed(title, msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib))
+        if node.drives and node.id in design.pool_by_node:
+            title = _listed(title, _drives_text(node))
         kind = server_kind(design, node)
         yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
 
@@ -151,8 +151,19 @@ def _arrays(design: Design) -> Iterator[BomItem]:
         array = lot.example
         kind = array_kind(array)
         yield BomItem(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
-    for node_id, gib in own_disks_gib(design).items():
-        yield BomItem(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
+    yield from own_disk_parts(design)
+
+
+def own_disk_parts(design: Design) -> Iterator[BomItem]:
+    """Yield the local storage of each single host, with its drives if they are known."""
+    for node_id, gib in local_storage(design).items():
+        node = design.node(node_id)
+        title = _listed(own_disks_text(gib), _drives_text(node) if node.drives else None)
+        yield BomItem(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, title, 1, (node_id,))
+
+
+def _drives_text(node: Node) -> Message:
+    return msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib)
 
 
 def array_kind(array: Array, needed_gib: int | None = None) -> str:

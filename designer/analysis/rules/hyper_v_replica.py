@@ -131,10 +131,10 @@ def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observa
 def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR05: a standby cluster needs storage that all its nodes reach, with space for the replicas and their history.
 
-    A single host without an array uses its own disks.
+    A single host without an array uses its own disks (ST56). SD09 checks the space in a pool.
     """
     standby = clusters.standby
-    if not clusters.replicated or (is_single_host(standby) and not standby.arrays):
+    if not clusters.replicated or standby.pools or (is_single_host(standby) and not standby.arrays):
         return
     attached = {link.node for link in standby.san_links if link.array == standby.arrays[0].id}
     if bare := ids(node for node in standby.nodes if node.id not in attached):
@@ -202,8 +202,8 @@ def disks_at_other_site(design: Design, clusters: Clusters) -> Iterator[Observat
         yield Observation(
             vms,
             msg_n(
-                "{vms} has disks that are not on an array at its own site.",
-                "{vms} have disks that are not on an array at their own site.",
+                "{vms} has disks that are not stored at its own site.",
+                "{vms} have disks that are not stored at their own site.",
                 len(vms),
                 vms=named(design, vms),
             ),

@@ -1,11 +1,13 @@
-"""Rules for a Storage Spaces Direct campus or stretch cluster (docs/storage/s2d-campus.md and s2d-stretch.md)."""
+"""Rules for every Storage Spaces Direct pool, and for campus and stretch clusters (docs/storage)."""
 
 from collections.abc import Callable, Iterable, Iterator
 from functools import wraps
+from math import ceil
 
+from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids
-from designer.analysis.rule import Check, Observation, Rule
+from designer.analysis.lookups import ids, oldest_era
+from designer.analysis.rule import Check, Observation, Rule, eras_before
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text, rate_text
@@ -15,6 +17,7 @@ from designer.model.link import NetworkLink
 from designer.model.node import Edition, Node
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import products_of
+from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
@@ -26,8 +29,7 @@ from designer.storage.lookup import kind_for
 from designer.storage.pool_quorum import racks_of
 
 _RACKS = 2
-_PORT_MBIT = 10_000
-"""The slowest storage adapter that Storage Spaces Direct supports (S102)."""
+_TB_PER_GIB = 2**30 / 10**12
 
 
 @record
@@ -54,7 +56,7 @@ def _for_campus(check: Callable[[Design, StoragePool], Iterable[Observation]]) -
     return checked
 
 
-def _for_each_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
+def for_each_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
     @wraps(check)
     def checked(design: Design) -> Iterable[Observation]:
         return (observation for pool in design.pools for observation in check(design, pool))
@@ -62,7 +64,7 @@ def _for_each_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]
     return checked
 
 
-def _nodes_of(design: Design, pool: StoragePool) -> list[Node]:
+def pool_nodes(design: Design, pool: StoragePool) -> list[Node]:
     return [node for node in design.nodes if design.pool_by_node.get(node.id) is pool]
 
 
@@ -102,7 +104,7 @@ def old_windows(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 def not_datacenter(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD02: Windows Server needs the Datacenter edition; Azure Local has no editions."""
-    lesser = [node for node in _nodes_of(design, pool) if node.edition is not Edition.DATACENTER]
+    lesser = [node for node in pool_nodes(design, pool) if node.edition is not Edition.DATACENTER]
     if lesser and pool.platform is PoolPlatform.WINDOWS_SERVER:
         yield Observation(
             (*ids(lesser), pool.id),
@@ -151,7 +153,7 @@ def high_latency(design: Design, pool: StoragePool) -> Iterator[Observation]:
 def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD05: the minimum for flash drives without a cache tier."""
     platform = _PLATFORMS[pool.platform]
-    short = [node for node in _nodes_of(design, pool) if node.drives < platform.least_drives]
+    short = [node for node in pool_nodes(design, pool) if node.drives < platform.least_drives]
     if short:
         yield Observation(
             (*ids(short), pool.id),
@@ -167,7 +169,7 @@ def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 def unequal_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD06: the number must be the same; a different size only strands capacity."""
-    nodes = [node for node in _nodes_of(design, pool) if node.drives]
+    nodes = [node for node in pool_nodes(design, pool) if node.drives]
     remedy = msg("Give every node the same number of drives of the same size.")
     if len({node.drives for node in nodes}) > 1:
         text = msg("The nodes have different numbers of drives, so a rack may not have pool quorum on its own.")
@@ -237,7 +239,7 @@ def volumes_exceed_capacity(design: Design, pool: StoragePool) -> Iterator[Obser
 def low_bandwidth(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD10: Azure Local's formula (nodes of a rack, ports, port rate) at the slowest supported port."""
     links = _links_between_racks(design)
-    needed = max(_rack_sizes(design), default=0) * _PLATFORMS[pool.platform].ports * _PORT_MBIT
+    needed = max(_rack_sizes(design), default=0) * _PLATFORMS[pool.platform].ports * limits.POOL_PORT_MBIT.value
     rate = sum(link.rate_mbit for link in links)
     if links and rate < needed:
         yield Observation(
@@ -301,32 +303,56 @@ def unsupported_sites(design: Design) -> Iterator[Observation]:
         yield Observation(subjects, text, msg("Give every node the same number of drives of the same size."))
 
 
-def too_few_nodes_for_mirror(design: Design) -> Iterator[Observation]:
-    """SD14: a three-way mirror keeps each copy on another node of its site."""
+def unsuitable_mirror(design: Design) -> Iterator[Observation]:
+    """SD14: a three-way mirror keeps each copy on another node of its site; a nested one needs two nodes and 2019."""
     for site, pool in _site_pools(design).items():
         if pool.copies == 3 > len(design.nodes_in(site)):
             text = msg("{pool} keeps three copies, which requires three nodes at its site.", pool=pool.name)
             yield Observation((pool.id,), text, msg("Use two copies, or add nodes."))
+        elif pool.copies == 4 and (len(design.nodes_in(site)) != 2 or oldest_era(design) in eras_before(Era.W2019)):
+            text = msg(
+                "{pool} keeps four copies, which requires exactly two nodes with Windows Server 2019 or later.",
+                pool=pool.name,
+            )
+            yield Observation((pool.id,), text, msg("Use two copies on two nodes, and three on more."))
 
 
-def stretch_with_disk_witness(design: Design) -> Iterator[Observation]:
-    """SD15: the witness of a stretch cluster is a file share or in the cloud."""
+def disk_witness(design: Design) -> Iterator[Observation]:
+    """SD15: with a pool at a site, the witness is a file share or in the cloud."""
     if _site_pools(design) and design.witness is not None and design.witness.kind is WitnessKind.DISK:
         text = msg("Storage Spaces Direct does not support a disk witness.")
-        yield Observation((design.witness.id,), text, msg("Use a cloud witness, or a file share at a third site."))
+        yield Observation((design.witness.id,), text, analysis_of(design).disk_witness_remedy)
+
+
+def too_much_capacity(design: Design, pool: StoragePool) -> Iterator[Observation]:
+    """SD20: at most 400 TB in a node and 4 PB in a pool; 100 TB and 1 PB on Windows Server 2016."""
+    limit = limits.POOL_RAW_TB_2016 if oldest_era(design) in eras_before(Era.W2019) else limits.POOL_RAW_TB
+    node_tb, pool_tb = limit.value
+    sizes_tb = [node.drives * node.drive_gib * _TB_PER_GIB for node in pool_nodes(design, pool)]
+    if max(sizes_tb, default=0) > node_tb or sum(sizes_tb) > pool_tb:
+        text = msg(
+            "{pool} has {raw}\u00a0TB of drives, with up to {largest}\u00a0TB in a node. This Windows version supports "
+            "{pool_limit}\u00a0TB in a pool and {node_limit}\u00a0TB in a node.",
+            pool=pool.name,
+            raw=ceil(sum(sizes_tb)),
+            largest=ceil(max(sizes_tb)),
+            pool_limit=pool_tb,
+            node_limit=node_tb,
+        )
+        yield Observation((pool.id,), text, msg("Use fewer or smaller drives in each node."))
 
 
 _ERROR, _CAMPUS = Severity.ERROR, ("S87", "S88")
 RULES: tuple[Rule, ...] = (
     Rule("SD01", _ERROR, msg("Windows version without campus clusters"), _for_campus(old_windows), _CAMPUS),
-    Rule("SD02", _ERROR, msg("Storage Spaces Direct without Datacenter"), _for_each_pool(not_datacenter), ("S103",)),
+    Rule("SD02", _ERROR, msg("Storage Spaces Direct without Datacenter"), for_each_pool(not_datacenter), ("S103",)),
     Rule("SD03", _ERROR, msg("Unsupported rack sizes"), _for_campus(unsupported_racks), _CAMPUS),
     Rule("SD04", _ERROR, msg("Latency between the racks too high"), _for_campus(high_latency), _CAMPUS),
-    Rule("SD05", _ERROR, msg("Too few drives in a node"), _for_each_pool(too_few_drives), ("S102",)),
-    Rule("SD06", _ERROR, msg("Nodes with different drives"), _for_each_pool(unequal_drives), ("S102",)),
+    Rule("SD05", _ERROR, msg("Too few drives in a node"), for_each_pool(too_few_drives), ("S102",)),
+    Rule("SD06", _ERROR, msg("Nodes with different drives"), for_each_pool(unequal_drives), ("S102",)),
     Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_campus(unsupported_copies), ("S88",)),
     Rule("SD08", _ERROR, msg("No suitable witness for the pool"), _for_campus(unsuitable_witness), ("S87", "S101")),
-    Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), _for_each_pool(volumes_exceed_capacity), ("S100",)),
+    Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), for_each_pool(volumes_exceed_capacity), ("S100",)),
     Rule(
         "SD10",
         Severity.WARNING,
@@ -345,6 +371,7 @@ RULES: tuple[Rule, ...] = (
         Standing.TO_VERIFY,
     ),
     Rule("SD13", _ERROR, msg("Unsupported sites for a pool at each"), unsupported_sites, ("S200",)),
-    Rule("SD14", _ERROR, msg("Too few nodes for a three-way mirror"), too_few_nodes_for_mirror, ("S100",)),
-    Rule("SD15", _ERROR, msg("Disk witness with a pool at each site"), stretch_with_disk_witness, ("S87", "S101")),
+    Rule("SD14", _ERROR, msg("Mirror does not suit the nodes"), unsuitable_mirror, ("S100", "S110")),
+    Rule("SD15", _ERROR, msg("Disk witness with a pool"), disk_witness, ("S87", "S101")),
+    Rule("SD20", _ERROR, msg("Raw capacity above the limit"), for_each_pool(too_much_capacity), ("S102",)),
 )

@@ -13,7 +13,7 @@ def server_kind(design: Design, node: Node) -> str:
     processors = node.cpu_family, f"{node.sockets}x{node.cores_per_socket}"
     hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
     nics = "+".join(map(str, ethernet_rates(node)))
-    drives = f"{node.drives}x{node.drive_gib}" if node.drives and design.pools else None
+    drives = f"{node.drives}x{node.drive_gib}" if node.drives and node.id in design.pool_by_node else None
     return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
 
 

@@ -250,6 +250,14 @@ STANDARD_REPLICA_GIB = Limit(2048, ("S56",))
 REPLICA_LOG_GIB = Limit(10, ("S56",))
 """Storage Replica: the largest volume for the Standard edition (2019 and later), and the minimum log volume."""
 
+POOL_PORT_MBIT = Limit(10_000, ("S102",))
+ADVISED_POOL_PORT_MBIT = Limit(25_000, ("S102",))
+"""Storage Spaces Direct: the slowest supported adapter, and the one advised from four nodes on."""
+
+POOL_RAW_TB_2016 = Limit((100, 1000), ("S102",))
+POOL_RAW_TB = Limit((400, 4000), ("S102",))
+"""The most raw capacity of a node and of a pool, taken as decimal."""
+
 
 @record
 class ArrayLimits:

@@ -11,7 +11,6 @@ from designer.analysis.availability.monte_carlo import estimate
 from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.uncertainty import uncertainty
 from designer.analysis.bom.licences import licence_counts, recovery_rights_text
-from designer.analysis.bom.materials import own_disks_gib
 from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.figures.memory import memory_figures
@@ -24,6 +23,7 @@ from designer.model.layout import Layout
 from designer.model.node import Edition
 from designer.model.replica import ReplicaSettings
 from designer.planning.blueprint import WitnessPlace
+from designer.replica.own_disks import own_disks_gib
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.replica_findings import standby_memory, ten_terabytes, with_own_vm
