@@ -98,7 +98,7 @@ def _sentences(node: ast.AST, scope: _Scope, seen: set[ast.AST]) -> Iterator[str
 
 def _members(node: ast.AST) -> _Scope | None:
     """Return every architecture's definition of the method or attribute, if the node asks the analysis for one."""
-    if not (isinstance(node, ast.Attribute) and ast.unparse(node.value) in {"analysis", "analysis_of(design)"}):
+    if not (isinstance(node, ast.Attribute) and ast.unparse(node.value).endswith(("analysis", "analysis_of(design)"))):
         return None
     tree = ast.parse(inspect.getsource(by_architecture))
     methods = (each for each in ast.walk(tree) if isinstance(each, ast.FunctionDef) and each.name == node.attr)

@@ -1,13 +1,17 @@
 """What the analysis does differently for each architecture: the rules that apply, their remedies, the losses."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 
+from designer.analysis.finding import Finding
 from designer.analysis.lookups import ids, is_stretched, site_pairs
 from designer.base.texts import Message, msg, msg_n
 from designer.model.architecture import Architecture
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.policy import RecoveryTargets
+from designer.model.reference.limits import Standing
+from designer.model.replica import ReplicaProduct
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.name_lists import named
@@ -35,6 +39,14 @@ class OneSiteAnalysis:
 
     def applies(self, rule_id: str) -> bool:
         return is_stretched(self.design) if rule_id in _ACROSS_SITES else not rule_id.startswith(self.foreign_rules)
+
+    def cited(self, finding: Finding) -> Finding:
+        """Return the finding with only the sources that concern this design."""
+        return finding
+
+    def bought_products(self) -> dict[str, Message | str]:
+        """Return the titles of the products that are priced as one sum, by their untranslated names."""
+        return {}
 
     def partition_remedy(self) -> Message:
         return msg("Give every node an adapter in the same cluster network.")
@@ -103,7 +115,16 @@ class StretchedAnalysis(OneSiteAnalysis):
 
 
 class TwoClustersAnalysis(OneSiteAnalysis):
+    """Two clusters with Hyper-V Replica."""
+
     foreign_rules: tuple[str, ...] = ("SD12", "SD13")
+    rpo_remedy = msg(
+        "Shorten the interval, add bandwidth, or change the target. Hyper-V Replica is always asynchronous."
+    )
+    rpo_reason = msg("One interval, and the time until its log arrives at the peak.")
+
+    def roles_text(self, roles: Sequence[str]) -> Message:
+        return msg("Hyper-V Replica copies only VMs, so it does not protect {roles}.", roles=named(self.design, roles))
 
     def single_hosts(self) -> Iterable[Design]:
         clusters = clusters_of(self.design)
@@ -131,10 +152,39 @@ class TwoClustersAnalysis(OneSiteAnalysis):
         return msg("Allow manual recovery in the targets; Hyper-V Replica never fails over automatically.")
 
 
-_ANALYSES = {
+class OtherProductAnalysis(TwoClustersAnalysis):
+    """Two clusters with a product of whose limits, ports and servers nothing is known."""
+
+    foreign_rules = (*TwoClustersAnalysis.foreign_rules, "HR06", "HR09", "HR13", "HR15", "HR16", "HR17")
+    rpo_remedy = msg("Shorten the interval, add bandwidth, or change the target.")
+    rpo_reason = msg("One interval, and the time to send the changes of the busiest one.")
+
+    def cited(self, finding: Finding) -> Finding:
+        is_replicas = finding.rule.startswith("HR") and finding.references
+        return replace(finding, references=(), standing=Standing.JUDGEMENT) if is_replicas else finding
+
+    def bought_products(self) -> dict[str, Message | str]:
+        title = clusters_of(self.design).settings.title
+        return {title if isinstance(title, str) else "DR": title}
+
+    def roles_text(self, roles: Sequence[str]) -> Message:
+        return msg(
+            "Only VMs count as replicated, so the results leave {roles} unprotected.", roles=named(self.design, roles)
+        )
+
+    def late_remedy(self) -> Message:
+        return msg("Allow manual recovery in the targets; failover between two clusters is assumed to be manual.")
+
+
+def replication_analysis_of(design: Design) -> TwoClustersAnalysis:
+    is_other = clusters_of(design).settings.product is ReplicaProduct.OTHER
+    return OtherProductAnalysis(design) if is_other else TwoClustersAnalysis(design)
+
+
+_ANALYSES: dict[Architecture, Callable[[Design], OneSiteAnalysis]] = {
     Architecture.ONE_SITE: OneSiteAnalysis,
     Architecture.STRETCHED: StretchedAnalysis,
-    Architecture.TWO_CLUSTERS: TwoClustersAnalysis,
+    Architecture.TWO_CLUSTERS: replication_analysis_of,
 }
 
 

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.products import mediator_of
+from designer.model.replica import ReplicaProduct
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.storage.arbitration import lacks_preference
@@ -67,10 +68,19 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "replica-times",
         _FAILOVER,
-        lambda design: design.replica is not None,
+        lambda design: design.replica is not None and design.replica.product is ReplicaProduct.HYPER_V,
         msg(
             "The times to fail over and re-address a replica are assumptions. VMs are failed over one after another, "
             "and have no common recovery point."
+        ),
+    ),
+    Caveat(
+        "other-replication",
+        _FAILOVER,
+        lambda design: design.replica is not None and design.replica.product is ReplicaProduct.OTHER,
+        msg(
+            "The times to fail over and re-address the replicas are entered or assumed, not the vendor's figures. The "
+            "replication product's own servers, ports and limits are not modelled; see its documentation."
         ),
     ),
     Caveat(

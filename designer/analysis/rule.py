@@ -71,8 +71,9 @@ class Rule:
         """Run the check, without applying waivers."""
         if self.eras is not EVERY_ERA and not any(node.os in self.eras for node in design.nodes):
             return
-        for observation in self.check(design) if analysis_of(design).applies(self.id) else ():
-            yield Finding(
+        analysis = analysis_of(design)
+        for observation in self.check(design) if analysis.applies(self.id) else ():
+            finding = Finding(
                 rule=self.id,
                 severity=observation.severity or self.severity,
                 subjects=observation.subjects,
@@ -81,3 +82,4 @@ class Rule:
                 references=self.references if observation.limit is None else observation.limit.references,
                 standing=self.standing if observation.limit is None else observation.limit.standing,
             )
+            yield analysis.cited(finding)

@@ -21,6 +21,7 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
@@ -64,7 +65,8 @@ def solve_markov(
     membership. Without it votes stay as configured, which reproduces the BDD result.
     """
     if study.standby is not None:
-        raise DesignerError("two-clusters", msg("The Markov cross-check does not cover Hyper-V Replica."))
+        product = clusters_of(study.design).settings.title
+        raise DesignerError("two-clusters", msg("The Markov cross-check does not cover {product}.", product=product))
     if study.nothing_runs:
         return MarkovResult(1.0, 1.0, ALL_YEAR, 0)
     course = _Transitions(study, design, changed, most_down)

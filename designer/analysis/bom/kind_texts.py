@@ -36,6 +36,8 @@ def _details(kind: str) -> list[Message | str]:
             details += [msg_n("{n} port", "{n} ports", int(ports)), pfc.upper(), "/".join(model)]
         case ["licence", *product, metric]:
             details.append(msg("{product}, {unit}", product="/".join(product), unit=unit_name(Metric(metric))))
+        case ["replication-product", *product]:
+            details.append("/".join(product))
         case ["witness", name]:
             details.append(name_of_choice(WitnessKind(name)))
         case [_, *paths, rate, km]:

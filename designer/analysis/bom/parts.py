@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
 from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, local_storage, servers, switches
+from designer.analysis.by_architecture import analysis_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -62,7 +63,8 @@ class BomItem:
 
 def parts_of(design: Design) -> tuple[BomItem, ...]:
     """Return the design's parts in the order of their groups."""
-    return tuple(part for group in (_servers, _arrays, _switches, _links, _licences, _others) for part in group(design))
+    groups = _servers, _arrays, _switches, _links, _licences, product_parts, _others
+    return tuple(part for group in groups for part in group(design))
 
 
 def server_text(node: Node) -> Message:
@@ -230,6 +232,13 @@ def _licences(design: Design) -> Iterator[BomItem]:
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
         kind = spelled_kind("licence", licence.product, licence.metric.value)
         yield BomItem(kind, PartGroup.LICENCES, title, licence.count, (licence.product,))
+
+
+def product_parts(design: Design) -> Iterator[BomItem]:
+    """Yield a third-party replication product. Its name is its specification, so two products have two prices."""
+    for name, product in analysis_of(design).bought_products().items():
+        title = msg("{product}, with all its licences and servers", product=product)
+        yield BomItem(spelled_kind("replication-product", name), PartGroup.LICENCES, title, 1, (name,))
 
 
 def _others(design: Design) -> Iterator[BomItem]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.bom.licences import licence_counts, processor_count, quantity_text
 from designer.analysis.bom.materials import drives, mediator_host
+from designer.analysis.by_architecture import replication_analysis_of
 from designer.analysis.figures.replication_link import (
     LinkLoad,
     estimated_rate_text,
@@ -22,7 +23,7 @@ from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.replica.links import replica_links
-from designer.replica.sizing import FIRST_COPY_NOTE, USABLE_PERCENT, replica_load
+from designer.replica.sizing import FIRST_COPY_NOTE, PEAK_S, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 from designer.storage.racks import rack_links
@@ -51,7 +52,7 @@ def line_sizes(design: Design) -> tuple[SizingRow, ...]:
 
 
 def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
-    """Return the link, the first copy, the log space and the RPO of Hyper-V Replica; none if nothing is replicated."""
+    """Return the link, the first copy, any log space and the RPO of two clusters; none if nothing is replicated."""
     load, links = replica_load(design), ids(replica_links(design))
     if not load.data_gb:
         return ()
@@ -68,15 +69,12 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         data=Decimal(load.data_gb, 0),
         change=percent_text(load.change_percent, 1),
         mean=two_digits(load.mean_mbit),
-        peak=Decimal(load.peak_factor, 1, keep_zeros=False),
+        peak=Decimal(
+            load.peak_factor if load.interval_s <= PEAK_S else load.peak_mbit / load.mean_mbit, 1, keep_zeros=False
+        ),
         growth=percent_text(load.growth_percent),
         usable=percent_text(USABLE_PERCENT),
     )
-    logs = msg(
-        "At most half the size of the disks. After {time} without the link, the VMs must be resynchronized.",
-        time=duration_text(microseconds(load.log_limit_s)),
-    )
-    logs = sentences(logs, filling_text(design))
     rate = rate_text(int(load.link_mbit))
     return (
         SizingRow(msg("Link needed"), rate_text(load.needed_mbit), need, links, load.link_mbit < load.needed_mbit),
@@ -90,8 +88,8 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
             load.catch_up_s(limits.OUTAGE_S.value),
             msg("The backlog is about {size}\u00a0GB.", size=two_digits(load.backlog_gb(limits.OUTAGE_S.value))),
         ),
-        SizingRow(msg("Log space at the primary"), msg("{size}\u00a0GB", size=Decimal(load.log_space_gb, 0)), logs),
-        timed(msg("Data loss (RPO)"), load.rpo_s, msg("One interval, and the time until its log arrives at the peak.")),
+        *_log_space(design),
+        timed(msg("Data loss (RPO)"), load.rpo_s, replication_analysis_of(design).rpo_reason),
     )
 
 
@@ -103,6 +101,16 @@ def equipment_sizes(design: Design) -> tuple[SizingRow, ...]:
 def purchase_sizes(design: Design, prices: PriceList = NO_PRICES) -> tuple[SizingRow, ...]:
     """Return the equipment rows and the cost; none without nodes."""
     return (*equipment_sizes(design), _cost(design, prices)) if design.nodes else ()
+
+
+def _log_space(design: Design) -> Iterator[SizingRow]:
+    if (load := replica_load(design)).log_space_gb:
+        limit = msg(
+            "At most half the size of the disks. After {time} without the link, the VMs must be resynchronized.",
+            time=duration_text(microseconds(load.log_limit_s)),
+        )
+        size = msg("{size}\u00a0GB", size=Decimal(load.log_space_gb, 0))
+        yield SizingRow(msg("Log space at the primary"), size, sentences(limit, filling_text(design)))
 
 
 def _writes(design: Design) -> Iterator[SizingRow]:

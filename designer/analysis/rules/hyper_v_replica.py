@@ -1,10 +1,11 @@
-"""Rules for two clusters with Hyper-V Replica (docs/storage/hyper-v-replica.md)."""
+"""Rules for two clusters (docs/storage/hyper-v-replica.md). ``by_architecture`` lists those of Replica alone."""
 
 from collections.abc import Callable, Iterator
 from functools import wraps
 from math import ceil
 
 from designer.analysis.bom.materials import needed_gib
+from designer.analysis.by_architecture import replication_analysis_of
 from designer.analysis.figures.survivors import after_site_loss, left_out_for
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
@@ -16,7 +17,7 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct, FailureCase
 from designer.model.reference.limits import REPLICA_HISTORY_2012, Standing
-from designer.model.replica import ReplicaAuthentication
+from designer.model.replica import USUAL_INTERVAL_S, ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
 from designer.model.write_load import DAY_S
@@ -38,7 +39,6 @@ from designer.topology.carriers import management_network
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
-_ONLY_INTERVAL_2012_S = 300
 _CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
 
 
@@ -59,7 +59,10 @@ def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
     if not all(ends):
         yield Observation(
             sites,
-            msg("Hyper-V Replica needs a node at the primary site and one at the standby site."),
+            msg(
+                "{product} needs a node at the primary site and one at the standby site.",
+                product=clusters.settings.title,
+            ),
             msg("Add the missing node, or choose a design without replication."),
         )
     elif not (is_joined and replica_links(design)):
@@ -72,7 +75,7 @@ def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
 
 @_with_clusters
 def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation]:
-    """HR02: if the VMs change more than the link can send, the backlog and the RPO grow without bound."""
+    """HR02: if the link cannot send an average interval's changes within it, backlog and RPO grow without bound."""
     load = replica_load(design)
     if clusters.replicated and load.link_mbit and not load.keeps_up:
         yield Observation(
@@ -190,7 +193,7 @@ def without_replica(design: Design, _clusters: Clusters) -> Iterator[Observation
     if roles := ids(vm for vm in production if not vm.is_vm):
         yield Observation(
             roles,
-            msg("Hyper-V Replica copies only VMs, so it does not protect {roles}.", roles=named(design, roles)),
+            replication_analysis_of(design).roles_text(roles),
             msg("Run these roles in VMs, or protect them with the application's own replication."),
         )
 
@@ -224,15 +227,23 @@ def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]
             msg("{os} on {nodes} has no Hyper-V Replica.", os=facts(old[0].os).label, nodes=named(design, ids(old))),
             msg("Use Windows Server 2012 or later."),
         )
+    settings = clusters.settings
+    own = {vm.id: schedule_of(settings, vm) for vm in clusters.replicated}
+    if vms := tuple(key for key, schedule in own.items() if not settings.offers(schedule.interval_s)):
+        text = msg("Hyper-V Replica does not offer the interval that is set for {vms}.", vms=named(design, vms))
+        yield Observation(vms, text, msg("Choose 30 seconds, 5 minutes or 15 minutes, or another replication product."))
+    if vms := tuple(key for key, schedule in own.items() if schedule.history_h > settings.most_history_h):
+        text = msg("Hyper-V Replica does not offer the recovery history that is set for {vms}.", vms=named(design, vms))
+        yield Observation(vms, text, msg("Keep at most 24 hours, or choose another replication product."))
     fixed = ids(node for node in design.nodes if node.os is Era.W2012)
-    if fixed and set(vms_by_interval(design)) != {_ONLY_INTERVAL_2012_S}:
+    if fixed and set(vms_by_interval(design)) != {USUAL_INTERVAL_S}:
         yield Observation(
             fixed,
             msg("Windows Server 2012 on {nodes} replicates only every 5 minutes.", nodes=named(design, fixed)),
             msg("Choose that interval, or use Windows Server 2012 R2 or later."),
         )
     most = REPLICA_HISTORY_2012.value
-    if fixed and (vms := ids(vm for vm in clusters.replicated if schedule_of(clusters.settings, vm).history_h > most)):
+    if fixed and (vms := tuple(key for key, schedule in own.items() if schedule.history_h > most)):
         yield Observation(
             (*fixed, *vms),
             msg(
@@ -283,7 +294,7 @@ def rights_with_running_vms(design: Design, clusters: Clusters) -> Iterator[Obse
 
 @_with_clusters
 def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
-    """HR12: an unplanned failover loses one interval, the time to send its log, and any backlog."""
+    """HR12: an unplanned failover loses one interval, the time to send its changes, and any backlog."""
     target, load = design.cluster.recovery_targets(FailureCase.SITE).rpo_s, replica_load(design)
     if clusters.replicated and load.keeps_up and target is not None and load.rpo_s > target:
         yield Observation(
@@ -293,7 +304,7 @@ def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
                 target=exact_duration_text(microseconds(target)),
                 rpo=exact_duration_text(microseconds(load.rpo_s)),
             ),
-            msg("Shorten the interval, add bandwidth, or change the target. Hyper-V Replica is always asynchronous."),
+            replication_analysis_of(design).rpo_remedy,
         )
 
 
@@ -382,7 +393,7 @@ _OURS, _UNCONFIRMED = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
     Rule("HR01", _E, msg("No path for replication"), no_path, ("S270",)),
     Rule("HR02", _E, msg("Replication never catches up"), never_catches_up, ("S270",), _OURS),
-    Rule("HR03", _W, msg("Link below the need of Hyper-V Replica"), link_below_need, ("S270",), _OURS),
+    Rule("HR03", _W, msg("Link too slow for peak and growth"), link_below_need, ("S270",), _OURS),
     Rule(
         "HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS, heeds=VOTES | CAPACITY
     ),
