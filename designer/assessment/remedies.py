@@ -23,9 +23,11 @@ from designer.model.project import Project
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import reshape, shape_of, with_quorum
 from designer.planning.storage_choice import MediatorPlace, mediator_place
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.evaluation.two_clusters import WAITING_LOSES_NOTHING
 from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kinds_of
 from designer.storage.racks import SiteText, worded_for
@@ -41,7 +43,9 @@ _REMEDIES = {
     Cause.DISCONNECTED: msg("Raise an alarm when a switch or a route fails."),
 }
 """What is left to do where no change of the design helps."""
+_REPAIR_AT_ONCE = msg("Raise an alarm on the first failure, and repair it at once.")
 _REHEARSED = frozenset({Cause.QUORUM, Cause.SUSPENDED, Cause.MANUAL_FAILOVER})
+_OF_POOL = frozenset({PartClass.SERVER, PartClass.SERVERS, PartClass.THREE_SERVERS, PartClass.DRIVE})
 _NOTICEABLE_S = 300
 """A manual recovery must be this much shorter for a change to count as help. It is an assumption."""
 
@@ -52,7 +56,7 @@ def remedy(design: Design, failure: FailureClass) -> Message:
     cause = failure.risk_cause or Cause.NO_STORAGE
     if worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
         return msg("Run the links between the sites over separate routes.")
-    if not design.is_stretched and (advice := _unstretched_remedy(failure, worst)) is not None:
+    if not design.is_stretched and (advice := _pool_remedy(design, failure) or _unstretched_remedy(failure, worst)):
         return advice
     with suppress(DesignerError):  # a drawn design may not allow the change
         for change, changed in _changes(design, failure, cause):
@@ -83,7 +87,7 @@ def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: 
         return _REMEDIES[Cause.NO_STORAGE]
     if effect.outcome is Outcome.O and (cause in _REHEARSED or cause is Cause.NO_STORAGE):
         if not failure.is_single:
-            return msg("Raise an alarm on the first failure, and repair it at once.")
+            return _REPAIR_AT_ONCE
         return remedy_for(Cause.NO_STORAGE, design)
     has_redundancy = not (failure.is_single and design.is_stretched) or cause in _REHEARSED
     return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
@@ -101,6 +105,36 @@ def _unstretched_remedy(failure: FailureClass, worst: WorstCase) -> Message | No
         return msg("Raise an alarm on the replication health, and resynchronize at once.")
     fails_over = effect.data_loss is DataLoss.INTERVAL and failure.risk_cause is not Cause.QUORUM
     return _REMEDIES[Cause.MANUAL_FAILOVER] if fails_over else None
+
+
+def _pool_remedy(design: Design, failure: FailureClass) -> Message | None:
+    """Advise on failures that stop the production cluster's pool and leave its data intact."""
+    cluster = each_cluster(design)[0]
+    if failure.is_single or not (cluster.pools and all(map(_OF_POOL.issuperset, failure.parts))):
+        return None
+
+    def stops(candidate: Design) -> bool:
+        return any(evaluated(each_cluster(candidate)[0], event).outcome is Outcome.O for event, _ in failure.risky)
+
+    if not stops(cluster):
+        return None
+    cure = None
+    with suppress(DesignerError):  # a drawn design may not allow the change
+        cure = next((change for change, changed in _pool_changes(design, cluster) if not stops(changed)), None)
+    return sentences(cure or _REPAIR_AT_ONCE, WAITING_LOSES_NOTHING if failure.worst.gravest.changes_site else None)
+
+
+def _pool_changes(design: Design, cluster: Design) -> Iterator[tuple[Message, Design]]:
+    def with_copies(copies: int) -> Design:
+        return cluster.evolve(pools=tuple(pool.evolve(copies=copies) for pool in cluster.pools))
+
+    if len(cluster.nodes) > 2:
+        yield msg("Keep three copies, which needs more drive space."), with_copies(3)
+    elif oldest_era(cluster) not in eras_before(Era.W2019):
+        yield msg("Use a nested mirror, which needs twice the drive space."), with_copies(4)
+    yield from _quorum_changes(design, is_single=False)
+    if len(cluster.nodes) == 3:
+        yield msg("Add a fourth server."), reshape(design, replace(shape_of(design), primary=4))
 
 
 def _more_room(effect: Effect) -> Message:

@@ -12,8 +12,11 @@ from designer.model.node import Node
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
-from designer.replica.clusters import clusters_of
+from designer.planning.storage_plans import pooled_sites
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.storage.racks import SiteText
+
+_S2D = msg("{name}", name="S2D")
 
 
 class Contender:
@@ -35,6 +38,15 @@ class Contender:
         if not worst.rpo_s:
             return None
         return msg("restore from backup") if worst.off_count else msg("data may be lost")
+
+    def distinctions(self, design: Design) -> tuple[Message, ...]:
+        """Name the choices that can set it apart from a variant with the same servers."""
+        sites = tuple(site.name for site in design.sites if site.role in pooled_sites(design))
+        return (
+            (msg("{label} ({note})", label=_S2D, note=sites) if len(sites) < len(each_cluster(design)) else _S2D,)
+            if sites
+            else ()
+        )
 
     def needed_mib(self, design: Design, nodes: Sequence[Node]) -> int:
         """Size one site's nodes for all VMs that they may get, and for their own VMs without one node."""
@@ -66,6 +78,10 @@ class _OneSite(Contender):
 
 
 class _Stretched(Contender):
+    def distinctions(self, design: Design) -> tuple[Message, ...]:
+        """Its label names the product."""
+        return ()
+
     def count_of_all(self, count: Message | None) -> Message | None:
         return count
 
@@ -105,6 +121,13 @@ def moot_topics(designs: Sequence[Design]) -> set[OverviewTopic]:
     architectures = {design.architecture for design in designs}
     moot = set() if len(architectures) > 1 else {OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}
     return moot | {OverviewTopic.SITE_THEN_NODE} if architectures == {Architecture.ONE_SITE} else moot
+
+
+def distinguishing_notes(design: Design, designs: Sequence[Design]) -> list[Message]:
+    """Name the design's choices that another variant of its architecture does not share."""
+    contender = contender_of(design)
+    peers = [contender.distinctions(other) for other in designs if contender_of(other) is contender]
+    return [note for note in contender.distinctions(design) if not all(note in notes for notes in peers)]
 
 
 def hardware_scope(designs: Sequence[Design]) -> Message | SiteText:

@@ -20,7 +20,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
-from designer.comparison.by_architecture import contender_of
+from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
 from designer.comparison.ranking.wording import status_sentence
 from designer.model.design import Design
@@ -134,7 +134,8 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
     servers = variant.hardware
     reason = sentences(msg("{what}.", what=servers.size_text), metrics.licences(variant.design).reason)
     third = msg("a third site") if has_third_site(variant) and not all(map(has_third_site, variants)) else None
-    return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third))
+    own = distinguishing_notes(variant.design, [other.design for other in variants])
+    return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
 
 
 def cost(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:

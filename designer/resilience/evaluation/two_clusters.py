@@ -27,6 +27,7 @@ from designer.resilience.failover.replica_failover import (
 )
 from designer.storage.failover_table import DataLoss
 
+WAITING_LOSES_NOTHING = msg("Waiting for the repair instead of failing over loses no data.")
 _Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]
 
 
@@ -74,6 +75,7 @@ def join_verdicts(
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
         _own_vms_text(design, standby),
         *_failover_texts(clusters, moved, local),
+        WAITING_LOSES_NOTHING if moved and primary.pool and _is_intact_but_down(primary) else None,
         _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
         msg("Replication continues.") if running and not (after.stale or moved) else None,
     )
@@ -117,6 +119,10 @@ def _subnet_stays(clusters: Clusters, local: Mapping[str, VmVerdict]) -> bool:
     """Whether VMs that are down cannot fail over, because others still use their subnet at the primary."""
     are_down = (_stays_down(local[vm.id]) for vm in clusters.replicated if not local[vm.id].never_ran)
     return clusters.moves_subnet and set(are_down) == {True, False}
+
+
+def _is_intact_but_down(verdict: Verdict) -> bool:
+    return verdict.outcome is Outcome.O and verdict.data_loss is DataLoss.NONE
 
 
 def _stays_down(vm: VmVerdict) -> bool:
