@@ -24,6 +24,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import reshape, shape_of, with_quorum
 from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.replica.clusters import each_cluster
+from designer.replica.sizing import replica_load
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import Outcome
@@ -56,7 +57,9 @@ def remedy(design: Design, failure: FailureClass) -> Message:
     cause = failure.risk_cause or Cause.NO_STORAGE
     if worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
         return msg("Run the links between the sites over separate routes.")
-    if not design.is_stretched and (advice := _pool_remedy(design, failure) or _unstretched_remedy(failure, worst)):
+    if not design.is_stretched and (
+        advice := _pool_remedy(design, failure) or _unstretched_remedy(design, failure, worst)
+    ):
         return advice
     with suppress(DesignerError):  # a drawn design may not allow the change
         for change, changed in _changes(design, failure, cause):
@@ -93,7 +96,7 @@ def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: 
     return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
 
 
-def _unstretched_remedy(failure: FailureClass, worst: WorstCase) -> Message | None:
+def _unstretched_remedy(design: Design, failure: FailureClass, worst: WorstCase) -> Message | None:
     effect = worst.gravest
     if failure.parts == ((PartClass.SWITCHES,),):
         return msg("Keep a spare switch, and update one switch at a time.")
@@ -102,7 +105,8 @@ def _unstretched_remedy(failure: FailureClass, worst: WorstCase) -> Message | No
     if effect.not_started:
         return _more_room(effect)
     if effect.data_loss is DataLoss.SINCE_SUSPEND:
-        return msg("Raise an alarm on the replication health, and resynchronize at once.")
+        resync = msg("Raise an alarm on the replication health, and resynchronize at once.")
+        return resync if replica_load(design).log_limit_percent else _REMEDIES[Cause.STALE_COPY]
     fails_over = effect.data_loss is DataLoss.INTERVAL and failure.risk_cause is not Cause.QUORUM
     return _REMEDIES[Cause.MANUAL_FAILOVER] if fails_over else None
 

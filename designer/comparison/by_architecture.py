@@ -9,6 +9,7 @@ from designer.comparison.ranking.measures import OverviewTopic
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.replica import ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
@@ -28,7 +29,10 @@ class Contender:
         SiteRole.PRIMARY: msg("any primary node"),
         SiteRole.SECONDARY: msg("any secondary node"),
     }
-    without_latency_limit: Message | None = None
+
+    def without_latency_limit(self, design: Design) -> Message | None:
+        """Return the note on a link for which no limit is known."""
+        return None
 
     def count_of_all(self, count: Message | None) -> Message | None:
         """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
@@ -94,7 +98,11 @@ class _Stretched(Contender):
 
 
 class _TwoClusters(Contender):
-    without_latency_limit = msg("no latency limit")
+    def without_latency_limit(self, design: Design) -> Message | None:
+        return msg("no latency limit") if clusters_of(design).settings.product is ReplicaProduct.HYPER_V else None
+
+    def distinctions(self, design: Design) -> tuple[Message, ...]:
+        return *super().distinctions(design), msg("{name}", name=clusters_of(design).settings.title)
 
     def data_note(self, worst: WorstCase) -> Message | None:
         notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
@@ -119,7 +127,10 @@ def contender_of(design: Design) -> Contender:
 def moot_topics(designs: Sequence[Design]) -> set[OverviewTopic]:
     """Return the rows of the overview that cannot tell these variants apart."""
     architectures = {design.architecture for design in designs}
-    moot = set() if len(architectures) > 1 else {OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}
+    products = {design.replica.title for design in designs if design.replica}
+    moot = (
+        set() if len(architectures) > 1 or len(products) > 1 else {OverviewTopic.SITE_SWITCH, OverviewTopic.LINK_NEED}
+    )
     return moot | {OverviewTopic.SITE_THEN_NODE} if architectures == {Architecture.ONE_SITE} else moot
 
 

@@ -182,7 +182,7 @@ def link_need(variant: Assessment) -> OverviewAnswer:
     if need is None:
         return _blank(msg("Nothing is replicated."))
     rate, limit = estimated_rate_text(need.mbit), need.max_rtt_us
-    latency = contender_of(variant.design).without_latency_limit
+    latency = contender_of(variant.design).without_latency_limit(variant.design)
     if limit is not None:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.value))
         if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:

@@ -51,7 +51,7 @@ def key_rows(comparison: Comparison | Ranking, *, with_suggestion: bool = False)
     """Summarise a comparison; ``with_suggestion`` adds a last column for its suggestion, if it has one.
 
     The cost is left out until a price is entered, and the errors unless they decide between variants. The planned site
-    switch and the link are shown where stretched, replicated or single-site variants stand side by side.
+    switch and the link are shown where the architectures, or the products between two clusters, differ.
     """
     suggested = (comparison.suggestion.assessment,) if with_suggestion and comparison.suggestion else ()
     return _rows((*comparison.assessments, *suggested))
