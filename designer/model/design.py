@@ -162,7 +162,8 @@ class Design(Frozen):
     @property
     def uses_iscsi(self) -> bool:
         """Whether nodes reach arrays over the Ethernet switches."""
-        return self.san is SanProtocol.ISCSI and bool(self.switches) and not self.pools
+        is_on_arrays = not self.pools or bool(self.replica and self.arrays)
+        return self.san is SanProtocol.ISCSI and bool(self.switches) and is_on_arrays
 
     def is_pooled(self, lun: LunPair) -> bool:
         """Whether the LUN is a volume of the pool that spans racks."""

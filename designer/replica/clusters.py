@@ -26,6 +26,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine, change_by_class
 from designer.replica.links import replica_links
 from designer.replica.sizing import disks_gib, history_share, replicated_vms
+from designer.topology.site_networks import networks_at
 
 _BROKER_SUFFIX = "-BRK"
 
@@ -214,7 +215,7 @@ class _Site:
             luns=tuple(luns.values()),
             vms=vms,
             groups=change_by_class(groups, lambda group: on_nodes(group, self._node_ids)),
-            networks=tuple(map(self._network, whole.networks)),
+            networks=tuple(map(self._network, networks_at(whole, self._home or ""))),
             switches=tuple(
                 switch if switch.peer in switches else switch.evolve(peer=None) for switch in switches.values()
             ),

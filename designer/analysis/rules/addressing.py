@@ -73,7 +73,8 @@ def small_subnet(design: Design) -> Iterator[Observation]:
         return
     plan, guests = address_plan(design), guest_networks(design)
     for networks in filter(None, (guests, *([network] for network in design.networks if network not in guests))):
-        by_subnets = multimap((_planned_at(plan, networks, node.site), node) for node in design.nodes)
+        members = (node for node in design.nodes if (networks[0].id, node.site) in plan.subnets)
+        by_subnets = multimap((_planned_at(plan, networks, node.site), node) for node in members)
         for subnets, nodes in by_subnets.items():
             needed = sum((network.id, node.id) in plan.addresses for network in networks for node in nodes)
             needed += sum((network.id, nodes[0].site) in plan.routers for network in networks)

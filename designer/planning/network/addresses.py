@@ -14,7 +14,14 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.by_architecture import networking_of
-from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
+from designer.planning.network.routing import (
+    TRANSITS,
+    Router,
+    moves_at_failover,
+    planned_ids_at,
+    planned_networks,
+    router_of,
+)
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.topology.address_plan import claims_of
 from designer.topology.carriers import management_network
@@ -183,9 +190,10 @@ def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
     used = [subnet for network in planned_networks(design) for subnet in network.subnets]
     implied = {(net.id, site): _implied_subnet(design, net, site) for net in design.networks for site in sites}
     used += filter(None, implied.values())
+    present = {site: planned_ids_at(design, site) for site in sites}
     for network in planned_networks(design):
         own: dict[str, PlannedSubnet] = {}
-        for site in sites:
+        for site in (site for site in sites if network.id in present[site]):
             if (place := "" if network.stretched or moves_at_failover(design, network) else site) not in own:
                 entered, known = _entered_subnet(design, network, site), implied.get((network.id, site))
                 own[place] = PlannedSubnet(entered or _propose_subnet(design, network, known, used), entered is None)

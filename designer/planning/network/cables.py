@@ -18,6 +18,7 @@ from designer.planning.network.routing import (
     Router,
     array_replication_networks,
     core_wan_mbit,
+    planned_ids_at,
     planned_networks,
     router_of,
     trunked,
@@ -144,8 +145,9 @@ def _switch_cables(design: Design) -> Iterator[Cable]:
 
     everything, fastest = planned_networks(design), fastest_port_mbit(design)
     for first, second in design.peer_links:
+        networks = planned_ids_at(design, design.switch(first).site)
         for _ in range(PEER_CABLES):
-            yield Cable(CableUse.PEER, take(first), take(second), fastest, tuple(network.id for network in everything))
+            yield Cable(CableUse.PEER, take(first), take(second), fastest, networks)
     for link in design.network_links:
         # A link that ends on no switch is reached from all of them, through the core.
         ends = map(take, link.switches) if link.switches else (CableEnd(core_id(site), "") for site in (link.a, link.b))

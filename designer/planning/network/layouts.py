@@ -31,7 +31,8 @@ _CABLED = ("sites", "nodes", "arrays", "network_links", "replication_links", "sa
 def layout_for(product: StorageProduct | None, era: Era) -> NetworkLayout:
     """Return the layout that suits a new cluster."""
     kind = None if product is None else kind_for(product)
-    return _suitable({era}, by_nodes=kind is not None and (kind.replicates_by_nodes or not kind.has_arrays))
+    by_nodes = kind is not None and (kind.replicates_by_nodes or not kind.has_arrays)
+    return _suitable({era}, by_nodes=by_nodes or bool(product and product.pooled_sites))
 
 
 def suitable_layout(design: Design) -> NetworkLayout:
@@ -48,7 +49,7 @@ def with_network(design: Design, layout: NetworkLayout) -> Design:
     present = design.network_layout
     old = LayoutNetworks() if present is None or present is layout else networks_for(design, present)
     changed = switching.with_switches(_with_networks(design, layout, old), design.by_id)
-    changed, networking = _with_ports(changed, old, networks_for(changed, layout)), networking_of(design)
+    changed, networking = _with_ports(design, changed, old, networks_for(changed, layout)), networking_of(design)
     changed = networking.with_routes(changed if old.teamed else switching.without_route_ends(changed, changed.by_id))
     return _fitted(design, networking.with_dns_ttl(switching.with_fitting_pfc(design, changed)))
 
@@ -123,7 +124,7 @@ def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -
     if was.is_routed != now.is_routed or (now.is_routed and now.replication and not was.replication):
         design = _with_routing(design, old, is_routed=now.is_routed)
     changed = networking_of(design).with_dns_ttl(_with_networks(design, layout, old))
-    return switching.with_fitting_pfc(before, _with_ports(changed, old, networks_for(changed, layout)))
+    return switching.with_fitting_pfc(before, _with_ports(before, changed, old, networks_for(changed, layout)))
 
 
 def _with_routing(design: Design, usual: LayoutNetworks, *, is_routed: bool) -> Design:
@@ -162,10 +163,10 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
     )
 
 
-def _with_ports(design: Design, old: LayoutNetworks, new: LayoutNetworks) -> Design:
+def _with_ports(before: Design, design: Design, old: LayoutNetworks, new: LayoutNetworks) -> Design:
     def cabled(node: Node) -> Node:
-        switches = design.switches_in(node.site)
-        made = host_ports.recabled(node, old, new, switches) if old.teamed else host_ports.cabled(node, new, switches)
+        switches, was, now = design.switches_in(node.site), old.at(before, node.site), new.at(design, node.site)
+        made = host_ports.recabled(node, was, now, switches) if old.teamed else host_ports.cabled(node, now, switches)
         return _on_known_networks(design, made)
 
     return design.evolve(nodes=tuple(map(cabled, design.nodes)))
@@ -184,16 +185,27 @@ def _with_new_nodes(before: Design, design: Design) -> Design:
             return _new_node(design, node)
         if old.os is not node.os and node.teaming is old.teaming is host_ports.usual_teaming(old.os):
             node = node.evolve(teaming=host_ports.usual_teaming(node.os))
-        return node if old.site == node.site else host_ports.at_own_site(design, node)
+        return node if old.site == node.site else _moved(design, node, old.site)
 
     return design.evolve(nodes=tuple(map(followed, design.nodes)))
 
 
 def _new_node(design: Design, node: Node) -> Node:
+    """A node that was copied from another site has no cable to a switch of its own."""
     if node.ports or design.network_layout is None:
-        return host_ports.cabled_locally(design, node)
-    networks = networks_for(design, design.network_layout)
+        sites = [design.switch(port.switch).site for port in node.ports if port.switch is not None]
+        return _moved(design, node, sites[0]) if sites and node.site not in sites else node
+    networks = networks_for(design, design.network_layout).at(design, node.site)
     return _on_known_networks(design, host_ports.cabled(node, networks, design.switches_in(node.site)))
+
+
+def _moved(design: Design, node: Node, old_site: str) -> Node:
+    """Cable the node to the switches and the storage of its new site."""
+    networks = networks_for(design, design.network_layout) if design.network_layout else LayoutNetworks()
+    was, now = networks.at(design, old_site), networks.at(design, node.site)
+    if was != now:
+        node = _on_known_networks(design, host_ports.recabled(node, was, now, design.switches_in(node.site)))
+    return host_ports.at_own_site(design, node)
 
 
 def _on_known_networks(design: Design, node: Node) -> Node:

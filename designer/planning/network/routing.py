@@ -10,6 +10,7 @@ from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
 from designer.planning.network.traffic import take_vlan
 from designer.replica.links import replica_links
 from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
+from designer.topology.site_networks import networks_at
 
 TRANSIT, ARRAY_REPLICATION = "derived-transit", "derived-array-replication"
 """Ids of networks that are no elements of the design."""
@@ -85,6 +86,12 @@ def planned_networks(design: Design) -> tuple[Network, ...]:
         if mtus := [network.mtu for network in routed if transit in transits_of(design, network)]:
             derived.append(planned(transit, name, NetworkRole.MANAGEMENT, _TRANSIT_VLAN, mtu=max(mtus)))
     return (*design.networks, *derived)
+
+
+def planned_ids_at(design: Design, site_id: str) -> tuple[str, ...]:
+    """Return the ids of the planned networks that the site has."""
+    own = networks_at(design, site_id)
+    return tuple(net.id for net in planned_networks(design) if net in own or net.id not in design.by_id)
 
 
 def planned_network(design: Design, network_id: str) -> Network:

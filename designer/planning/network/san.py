@@ -7,7 +7,7 @@ from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.storage.product import StorageProduct
 from designer.planning.network.host_ports import port_rate_mbit
-from designer.storage.lookup import kind_for
+from designer.storage.lookup import kind_for, uses_arrays
 
 
 def iscsi_misfit(product: StorageProduct | None) -> Message | None:
@@ -28,7 +28,7 @@ def with_supported_san(design: Design) -> Design:
 def fitted_to_san(before: Design, design: Design) -> Design:
     """Let host adapters, host paths and replication follow the SAN. What the user set since ``before`` stays."""
     if not (
-        design.uses_iscsi or (before.san is SanProtocol.ISCSI and design.san is SanProtocol.FC and not design.pools)
+        design.uses_iscsi or (before.san is SanProtocol.ISCSI and design.san is SanProtocol.FC and uses_arrays(design))
     ):
         return design
     is_new = (before.san, before.uses_iscsi) != (design.san, design.uses_iscsi) or products_of(before) != products_of(
@@ -37,7 +37,10 @@ def fitted_to_san(before: Design, design: Design) -> Design:
     hbas = 0 if design.uses_iscsi else limits.MIN_HOST_PATHS.value
     rates = {node.id: port_rate_mbit(node) if design.uses_iscsi else node.hba_rate_mbit for node in design.nodes}
     fitted = design.evolve(
-        nodes=tuple(node if bool(node.hbas) == bool(hbas) else node.evolve(hbas=hbas) for node in design.nodes),
+        nodes=tuple(
+            node if bool(node.hbas) == bool(hbas) or node.id in design.pool_by_node else node.evolve(hbas=hbas)
+            for node in design.nodes
+        ),
         san_links=tuple(
             link if link.rate_mbit == rates[link.node] else link.evolve(rate_mbit=rates[link.node])
             for link in design.san_links

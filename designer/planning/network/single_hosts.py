@@ -8,7 +8,7 @@ from designer.planning.network import host_ports
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.traffic import default_networks, forgetting, networks_for
 
-_OF_CLUSTER = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV, NetworkRole.LIVE_MIGRATION})
+_OF_CLUSTER = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV, NetworkRole.LIVE_MIGRATION, NetworkRole.STORAGE})
 _Lacks = dict[str, frozenset[NetworkRole]]
 """For each site with a single host, the roles of the networks that it does without."""
 
@@ -58,10 +58,10 @@ def _equipped(design: Design, sites: set[str]) -> Design:
     networks = (*design.networks, *new)
 
     def equipped(node: Node) -> Node:
-        has_fabric = not (design.pools or design.uses_iscsi)
+        has_fabric = not (node.id in design.pool_by_node or design.uses_iscsi)
         node = node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if has_fabric else 0))
         if layout:
-            return host_ports.cabled(node, layout, design.switches_in(node.site))
+            return host_ports.cabled(node, layout.at(design, node.site), design.switches_in(node.site))
         lacking = {network.id for network in networks if _OF_CLUSTER.issuperset(network.roles)} - {
             n.network for n in node.nics
         }

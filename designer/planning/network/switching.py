@@ -11,13 +11,14 @@ from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.planning.network.cables import ports_used
 from designer.planning.network.names import SITE_LETTERS
+from designer.topology.site_networks import networks_at
 
 _SIZES = (48, 64, 96, 128, 256, 512, 1024)
 """Port counts of switches; the larger ones are stacks or chassis."""
 
 
-def uses_roce(design: Design) -> bool:
-    return any(network.rdma is Rdma.ROCE for network in design.networks)
+def uses_roce(design: Design, site_id: str) -> bool:
+    return any(network.rdma is Rdma.ROCE for network in networks_at(design, site_id))
 
 
 def with_switches(design: Design, site_ids: Collection[str]) -> Design:
@@ -45,9 +46,9 @@ def with_fitting_switches(before: Design, design: Design) -> Design:
 
 def with_fitting_pfc(before: Design, design: Design) -> Design:
     """Turn PFC on or off where RoCE came or went since ``before``."""
-    if uses_roce(before) == uses_roce(design):
-        return design
-    return design.evolve(switches=tuple(switch.evolve(pfc=uses_roce(design)) for switch in design.switches))
+    changed = {site.id for site in design.sites if uses_roce(before, site.id) != uses_roce(design, site.id)}
+    switches = (it.evolve(pfc=uses_roce(design, it.site)) if it.site in changed else it for it in design.switches)
+    return design.evolve(switches=tuple(switches))
 
 
 def with_second_route(design: Design) -> Design:
@@ -99,7 +100,7 @@ def _with_pair(design: Design, site: Site) -> Design:
     for side in sides:
         (name,) = unique_names([f"Switch {letter.upper()}-{side.upper()}"], names)
         new_id = _free_id(design, f"switch-{letter}-{side}")
-        pair.append(Switch(id=new_id, name=name, site=site.id, pfc=uses_roce(design)))
+        pair.append(Switch(id=new_id, name=name, site=site.id, pfc=uses_roce(design, site.id)))
     first, second = reversed(pair) if sides == "a" else pair
     others = (switch for switch in design.switches if switch.site != site.id)
     switches = (*others, first.evolve(peer=second.id), second.evolve(peer=first.id))

@@ -10,6 +10,7 @@ from designer.model.link import Network, NetworkRole, Rdma, SanProtocol
 from designer.model.note import remaining_waivers
 from designer.model.switch import NetworkLayout
 from designer.storage.lookup import kind_for, kinds_of
+from designer.topology.site_networks import is_needed_at
 
 _JUMBO = 9000
 _FIRST_OTHER_VLAN = 200
@@ -46,7 +47,7 @@ OF_STORAGE = frozenset({NetworkRole.STORAGE, NetworkRole.ISCSI})
 class Needs:
     """The storage traffic that passes the nodes' adapters: that of a pool, of Storage Replica, and of iSCSI.
 
-    With ``far_targets``, iSCSI also leads to the other site's array.
+    With ``far_targets``, iSCSI also leads to the other site's array. ``pool_sites`` have a pool of their own.
     """
 
     storage: bool
@@ -54,6 +55,7 @@ class Needs:
     iscsi: bool = False
     far_targets: bool = False
     two_clusters: bool = False
+    pool_sites: frozenset[str] = frozenset()
 
     @property
     def is_routed(self) -> bool:
@@ -63,7 +65,7 @@ class Needs:
 
 @record
 class LayoutNetworks:
-    """The networks on the team, those on ports of their own (in pairs, one for each switch), and that of the VMs."""
+    """The networks on the team, on ports of their own (in pairs, one for each switch), and without an adapter."""
 
     teamed: tuple[Network, ...] = ()
     separate: tuple[Network, ...] = ()
@@ -72,6 +74,12 @@ class LayoutNetworks:
     @property
     def by_id(self) -> dict[str, Network]:
         return {network.id: network for network in (*self.teamed, *self.separate, *self.guests)}
+
+    def at(self, design: Design, site_id: str) -> "LayoutNetworks":
+        """Leave the site's nodes without adapters for the other site's storage."""
+        foreign = [network for network in self.by_id.values() if not is_needed_at(design, network, site_id)]
+        teamed, separate = (tuple(net for net in part if net not in foreign) for part in (self.teamed, self.separate))
+        return LayoutNetworks(teamed, separate, (*self.guests, *foreign))
 
 
 def default_networks(*, csv: bool = False) -> tuple[Network, ...]:
@@ -92,9 +100,11 @@ def needs_of(design: Design) -> Needs:
         storage, replication = any(not k.has_arrays for k in kinds), any(k.replicates_by_nodes for k in kinds)
     else:
         storage, replication = bool(design.pools) or NetworkRole.STORAGE in roles, NetworkRole.REPLICATION in roles
-    iscsi = design.san is SanProtocol.ISCSI and not storage
+    pool_sites = frozenset(pool.site for pool in design.pools if pool.site)
+    storage |= bool(pool_sites)
+    iscsi = design.san is SanProtocol.ISCSI and (not storage or bool(design.replica and design.arrays))
     far = (design.node(link.node).site != design.array(link.array).site for link in design.san_links)
-    return Needs(storage, replication, iscsi, iscsi and any(far), design.replica is not None)
+    return Needs(storage, replication, iscsi, iscsi and any(far), design.replica is not None, pool_sites)
 
 
 def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:

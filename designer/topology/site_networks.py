@@ -1,0 +1,20 @@
+"""Which networks a site has where only one of two sites has a pool (docs/networks.md)."""
+
+from designer.model.design import Design
+from designer.model.link import Network, NetworkRole
+
+
+def is_needed_at(design: Design, network: Network, site_id: str) -> bool:
+    """The pool's networks stay at its site, and iSCSI at the other."""
+    if len(design.pools) != 1 or design.pool is not None:
+        return True
+    if design.pools[0].site == site_id:
+        return network.roles != (NetworkRole.ISCSI,) or bool(design.arrays_in(site_id))
+    return network.roles != (NetworkRole.STORAGE,)
+
+
+def networks_at(design: Design, site_id: str) -> tuple[Network, ...]:
+    """Return the networks that the site needs, and any other that one of its nodes is on or a VM migrates over."""
+    used = {nic.network for node in design.nodes_in(site_id) for nic in node.nics}
+    used.update(key for vm in design.vms for key in vm.migration_networks)
+    return tuple(net for net in design.networks if net.id in used or is_needed_at(design, net, site_id))
