@@ -11,11 +11,12 @@ from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.policy import AccessPoint
 from designer.model.reference import limits
+from designer.model.replica import ReplicaProduct
 from designer.planning.network import switching
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_of
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.topology.carriers import management_network
 
 _Device = TypeVar("_Device")
@@ -104,7 +105,8 @@ class TwoClusterNetworking(Networking):
         return switching.without_route_ends(design, _reconnected(before, design))
 
     def broker_sites(self, design: Design) -> Iterable[str]:
-        return self.cluster_addresses(design, {})
+        has_brokers = clusters_of(design).settings.product is ReplicaProduct.HYPER_V
+        return self.cluster_addresses(design, {}) if has_brokers else ()
 
     def addressed(self, _design: Design, devices: Iterable[_Device]) -> tuple[_Device, ...]:
         return tuple(devices)

@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
+from designer.model.replica import ReplicaProduct
 from designer.planning.network.traffic import take_vlan
 from designer.replica.links import replica_links
 from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
@@ -100,7 +101,8 @@ def planned_network(design: Design, network_id: str) -> Network:
 
 def carried_roles(design: Design, network: Network) -> tuple[NetworkRole, ...]:
     """Return the roles that are in use. Hyper-V Replica runs over the management network, whatever the roles say."""
-    if design.replica is None or network == management_network(design):
+    is_hyper_v = design.replica is not None and design.replica.product is ReplicaProduct.HYPER_V
+    if not is_hyper_v or network == management_network(design):
         return network.roles
     return tuple(role for role in network.roles if role is not NetworkRole.REPLICATION)
 
