@@ -11,14 +11,14 @@ from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.planning.network.cables import ports_used
 from designer.planning.network.names import SITE_LETTERS
-from designer.topology.site_networks import networks_at
+from designer.topology.site_networks import is_needed_at
 
 _SIZES = (48, 64, 96, 128, 256, 512, 1024)
 """Port counts of switches; the larger ones are stacks or chassis."""
 
 
 def uses_roce(design: Design, site_id: str) -> bool:
-    return any(network.rdma is Rdma.ROCE for network in networks_at(design, site_id))
+    return any(network.rdma is Rdma.ROCE and is_needed_at(design, network, site_id) for network in design.networks)
 
 
 def with_switches(design: Design, site_ids: Collection[str]) -> Design:
