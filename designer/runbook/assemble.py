@@ -16,7 +16,9 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import PRODUCT_NAMES
+from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
+from designer.runbook.provisioning.disks import has_local_pool
 from designer.runbook.steps import (
     Runbook,
     RunbookProcedure,
@@ -47,6 +49,7 @@ _BLANKS = (
         default="@('Storage Spaces Direct', 'Inventory', 'Network', 'System Configuration')",
     ),
     REPLICATION_SUBNET,
+    MEDIA_TYPE,
 )
 
 
@@ -104,6 +107,8 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield msg("Commands for"), procedures.dialect.label
     if design.arrays:
         yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
+    if has_local_pool(design):
+        yield msg("Storage"), "Storage Spaces Direct"
     yield from procedures.products()
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name

@@ -10,6 +10,7 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import StartPriority
@@ -18,6 +19,7 @@ from designer.replica.clusters import clusters_of
 from designer.runbook.two_clusters.setup import copies_at_once
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
+from tests.support.runbook_designs import on_s2d
 from tests.support.unstretched import replicated, single_site
 
 pytestmark = [
@@ -229,8 +231,12 @@ def test_an_earlier_point_replaces_the_latest_before_the_failover_is_completed(t
             ["S1.example.com by Certificate 443", "HVCLUSTER-BRK.example.com by Certificate 443"],
         ),
         (lambda: design_of("1+1"), ["S1.example.com by Kerberos 80", "P1.example.com by Kerberos 80"]),
+        (
+            lambda: on_s2d(3, 2),
+            ["HVSTANDBY-BRK.example.com by Kerberos 80", "HVCLUSTER-BRK.example.com by Kerberos 80"],
+        ),
     ],
-    ids=["3+2", "3+1", "1+1"],
+    ids=["3+2", "3+1", "1+1", "pools"],
 )
 def test_each_site_is_built_on_its_own_nodes_and_accepts_the_other(design, accepted, tmp_path: Path) -> None:
     whole = design()
@@ -256,3 +262,29 @@ def test_a_single_site_is_built_and_operated(tmp_path: Path) -> None:
 
     assert [result.error for result in results.values()] == [None] * 4
     assert results["Storage"].vms == {"VM-01": ["Online", "P1"], "VM-02": ["Online", "P2"]}
+
+
+@pytest.mark.parametrize(("nodes", "copies", "era"), [(2, 4, Era.W2019), (3, 3, Era.W2016)])
+def test_a_pool_is_built_and_repaired_between_two_drains(nodes, copies, era, tmp_path: Path) -> None:
+    acts = {
+        "build": {"Run": "Build", "IsResumed": True},
+        "folder": {
+            "Type": "(Get-MockState).Events.Add(@(Get-ClusterSharedVolume)[0].SharedVolumeInfo[0].FriendlyVolumeName)"
+        },
+        "stalled": {"Run": "Maintain", "IsStalled": True},
+        **{word: {"Run": word} for word in ("Maintain", "Node", "Storage")},
+    }
+    results = perform(on_s2d(nodes, 0, copies=copies, era=era, vms=1), acts, tmp_path)
+    stalled = results.pop("stalled")
+
+    assert [result.error for result in results.values()] == [None] * 5
+    assert "time limit is exceeded" in stalled.error
+    assert results["folder"].events == ["C:\\ClusterStorage\\CSV-01"]
+    assert results["build"].vms == {"VM-01": ["Online", "P1"]}
+
+
+def test_replicas_are_placed_in_the_pool_of_the_standby(tmp_path: Path) -> None:
+    result = perform(on_s2d(2, 2), {"set up": {"Run": "BuildReplication", "On": "P1"}}, tmp_path)["set up"]
+
+    assert result.error is None
+    assert "CSV-01-Replica" in done(result, "VM-01")[1]

@@ -53,7 +53,8 @@ def rules_of(design: Design) -> Message:
     if design.is_stretched:
         return RULES
     healthy = msg("That VM has a replica, and replication from the primary to the standby site is healthy.")
-    return sentences(_LOCAL_RULES, healthy if design.replica else None)
+    repaired = msg("Before the next test, wait until every volume is Healthy and no repair job is running.")
+    return sentences(_LOCAL_RULES, healthy if design.replica else None, repaired if design.pool_nodes else None)
 
 
 @record

@@ -1,6 +1,7 @@
 """Procedures within one cluster that has a single site: maintenance, a failed node, lost quorum and lost storage."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from designer.assessment.effects import FailureKind, single_effects
 from designer.base.record import record
@@ -11,6 +12,7 @@ from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE, forcing_steps
+from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
@@ -41,14 +43,25 @@ def local_procedures(design: Design, dialect: Dialect, cautions: StandbyCautions
     """Yield what applies to each of the design's clusters; the first one runs the VMs."""
     clusters = each_cluster(design)
     if any(len(cluster.nodes) > 1 for cluster in clusters):
-        yield _maintenance(dialect)
-        yield _node_failure(design, clusters[0], cautions)
+        repair = _repair(clusters)
+        yield _maintenance(dialect, repair)
+        yield _node_failure(design, clusters[0], cautions, repair)
         yield _quorum(design, dialect, cautions)
     if clusters[0].vms:
         yield _storage(clusters[0], cautions)
 
 
-def _maintenance(dialect: Dialect) -> RunbookProcedure:
+def _repair(clusters: Sequence[Design]) -> tuple[RunbookStep, ...]:
+    """One procedure serves both clusters, so it allows the longer of their waits."""
+    waits = [(it, step) for it in clusters for kind in storage_steps(it) for step in kind.repair(it)]
+    if not waits:
+        return ()
+    cluster, step = max(waits, key=lambda pair: pair[1].wait.limit_us if pair[1].wait else 0)
+    only = msg("This concerns only {name}.", name=cluster.cluster.name)
+    return (replace(step, notes=(only, *step.notes)) if len(waits) < len(clusters) else step,)
+
+
+def _maintenance(dialect: Dialect, repair: Sequence[RunbookStep]) -> RunbookProcedure:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     back = " -Failback Immediate" if drain else ""
     steps = (
@@ -58,6 +71,7 @@ def _maintenance(dialect: Dialect) -> RunbookProcedure:
             seen=msg("Every node is Up."),
             is_condition=True,
         ),
+        *repair,
         RunbookStep(
             msg("Drain the node"),
             (RunbookCommand(f"Suspend-ClusterNode -Name ${NODE.name}{drain}"),),
@@ -72,13 +86,16 @@ def _maintenance(dialect: Dialect) -> RunbookProcedure:
             (cmdlets.show_nodes(),),
             msg("Every node is Up."),
         ),
+        *repair,
     )
     return RunbookProcedure(
         "Maintain", msg("Maintain a node"), (msg("For updates and repairs, one node at a time."),), steps
     )
 
 
-def _node_failure(design: Design, production: Design, cautions: StandbyCautions) -> RunbookProcedure:
+def _node_failure(
+    design: Design, production: Design, cautions: StandbyCautions, repair: Sequence[RunbookStep]
+) -> RunbookProcedure:
     events = {f"node:{node.id}" for node in production.nodes}
     effects = (it for it in single_effects(design).of(FailureKind.NODE) if it.event in events)
     worst = max(effects, key=lambda effect: effect.outage_s, default=None) if len(events) > 1 else None
@@ -93,6 +110,7 @@ def _node_failure(design: Design, production: Design, cautions: StandbyCautions)
             ),
         ),
         RunbookStep(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
+        *repair,
     )
     time_us = worst.outage_us if worst else None
     return RunbookProcedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
@@ -115,7 +133,8 @@ def _quorum(design: Design, dialect: Dialect, cautions: StandbyCautions) -> Runb
         *forcing_steps(dialect, msg("the chosen node"), msg("Every node that can reach the chosen one is Up.")),
     )
     about = msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")
-    return RunbookProcedure("Quorum", FORCE_QUORUM, (about, *cautions.about_quorum), steps)
+    notes = (note for it in each_cluster(design) for kind in storage_steps(it) for note in kind.quorum_notes)
+    return RunbookProcedure("Quorum", FORCE_QUORUM, (about, *dict.fromkeys(notes), *cautions.about_quorum), steps)
 
 
 def _storage(cluster: Design, cautions: StandbyCautions) -> RunbookProcedure:
@@ -127,6 +146,7 @@ def _storage(cluster: Design, cautions: StandbyCautions) -> RunbookProcedure:
             msg("Restore the power, the storage and its paths"),
             seen=msg("Every running node sees all its disks."),
             points=(
+                *(point for kind in storage_steps(cluster) for point in kind.restart_points),
                 msg("If data is lost, restore the VMs from a backup."),
                 *cautions.before_starting,
             ),

@@ -1,24 +1,33 @@
-"""Steps for Storage Spaces Direct: what every pool needs (S151), and a campus cluster's racks and volumes (S87)."""
+"""Steps for Storage Spaces Direct: what every pool needs (S151), one site's pool (S103) and a campus cluster (S87)."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import ClassVar
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, US_PER_H, US_PER_S
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.site import Site
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, unless_found
 from designer.runbook.products.storage_steps import StorageSteps
+from designer.runbook.provisioning.disks import name_folders
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import RunbookCommand, RunbookStep, StaffRole, Wait
+from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.runbook.timing.rehearsal import RehearsedFailure
 from designer.storage.pool_quorum import copies_per_node
 
+MEDIA_TYPE = ScriptParameter(
+    "MediaType", msg("type of the pool's capacity drives: SSD, also for NVMe, or HDD"), default="'SSD'"
+)
+
 _SOURCES = ("S87", "S60")
+_LOCAL_SOURCES = ("S103", "S60")
+_AZURE_LOCAL = msg("Azure Local is deployed from the Azure portal or a template; use these steps to check the result.")
 _HEALTH = RunbookCommand("Get-VirtualDisk\nGet-StorageJob", ("S151", "S60"))
 _VERSION = RunbookCommand(
     "(Get-CimInstance -Namespace root/microsoft/windows/storage -ClassName MSFT_StoragePool "
@@ -68,6 +77,9 @@ class PoolSteps(StorageSteps):
             )
             yield from _repair_steps(design)
 
+    def repair(self, design: Design) -> Iterator[RunbookStep]:
+        return _repair_steps(design)
+
     def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
         return _repair_steps(design)
 
@@ -77,9 +89,7 @@ class CampusSteps(PoolSteps):
 
     def prerequisites(self, design: Design) -> Iterator[Message]:
         if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
-            yield msg(
-                "Azure Local is deployed from the Azure portal or a template; use these steps to check the result."
-            )
+            yield _AZURE_LOCAL
         else:
             yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
         yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
@@ -109,28 +119,92 @@ class CampusSteps(PoolSteps):
         )
 
 
-def _pool_steps(design: Design, pool: StoragePool) -> Iterator[RunbookStep]:
-    name = quoted(pool.name)
-    enabling = cmdlets.enable_pools(f" -PoolFriendlyName {name}") + f"\nUpdate-StoragePool -FriendlyName {name}"
-    yield RunbookStep(
+class LocalPoolSteps(PoolSteps):
+    """The only pool of a cluster at one site."""
+
+    quorum_notes = (
+        msg("Forcing quorum does not start a storage pool that has lost too many nodes: restore those first."),
+    )
+    restart_points = (
+        msg("The pool's nodes are Up. If the pool stays Offline, bring it online in Failover Cluster Manager."),
+    )
+
+    def prerequisites(self, design: Design) -> Iterator[Message]:
+        if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
+            yield _AZURE_LOCAL
+        yield msg("Every node has the same pool drives. They are empty, and attached without RAID.")
+
+    def create_storage(self, design: Design) -> Iterator[RunbookStep]:
+        for pool in design.pools:
+            name, luns = quoted(pool.name), design.luns_on(pool.id)
+            yield enabling_step(
+                RunbookCommand(cmdlets.enable_pools(f" -PoolFriendlyName {name}"), _LOCAL_SOURCES),
+                (RunbookCommand(f"Get-StoragePool -FriendlyName {name}", _LOCAL_SOURCES),),
+                msg("The pool is Healthy and holds the drives of every node."),
+            )
+            if not luns:
+                continue
+            if pool.copies == 4:
+                yield _nested_step(pool, luns)
+            else:
+                yield _volume_step(pool, luns, RunbookCommand(_volumes(pool, luns, _mirror(pool)), _LOCAL_SOURCES))
+            # Later versions name a new volume's folder after it.
+            if Era.W2016 in design.eras and (naming := name_folders(design, luns)):
+                yield RunbookStep(msg("Name the folders after their volumes"), (RunbookCommand(naming),))
+
+
+def enabling_step(command: RunbookCommand, looks: tuple[RunbookCommand, ...], seen: Message) -> RunbookStep:
+    return RunbookStep(
         msg("Enable Storage Spaces Direct"),
-        (RunbookCommand(enabling, _SOURCES),),
-        (_VERSION, RunbookCommand(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
-        msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
+        (command,),
+        looks,
+        seen,
         notes=(msg("The pool claims every eligible drive of the nodes."),),
         owner=StaffRole.STORAGE,
         is_condition=True,
     )
-    volumes = design.luns_on(pool.id)
-    if volumes:
-        yield RunbookStep(
-            msg_n("Create {n} volume", "Create {n} volumes", len(volumes)),
-            (_volumes(pool, volumes),),
-            (RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
-            msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
-            notes=(_NESTED,) if copies_per_node(design) > 1 else (),
-            owner=StaffRole.STORAGE,
-        )
+
+
+def _pool_steps(design: Design, pool: StoragePool) -> Iterator[RunbookStep]:
+    name = quoted(pool.name)
+    enabling = cmdlets.enable_pools(f" -PoolFriendlyName {name}") + f"\nUpdate-StoragePool -FriendlyName {name}"
+    yield enabling_step(
+        RunbookCommand(enabling, _SOURCES),
+        (_VERSION, RunbookCommand(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
+        msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
+    )
+    if luns := design.luns_on(pool.id):
+        layout = _mirror(pool) + (f" -NumberOfDataCopies {pool.copies}" if pool.copies > 2 else "")
+        step = _volume_step(pool, luns, RunbookCommand(_volumes(pool, luns, layout), _SOURCES))
+        yield replace(step, notes=(_NESTED,) if copies_per_node(design) > 1 else ())
+
+
+def _volume_step(pool: StoragePool, luns: Sequence[LunPair], command: RunbookCommand) -> RunbookStep:
+    return RunbookStep(
+        msg_n("Create {n} volume", "Create {n} volumes", len(luns)),
+        (command,),
+        (RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
+        msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
+        owner=StaffRole.STORAGE,
+    )
+
+
+def _nested_step(pool: StoragePool, luns: Sequence[LunPair]) -> RunbookStep:
+    """A nested mirror is made from a tier template, which Windows Server 2019 lacks at first (S110)."""
+    lines = (
+        f"$Tier = 'NestedMirrorOn' + ${MEDIA_TYPE.name}",
+        *unless_found(
+            "Get-StorageTier -FriendlyName $Tier",
+            f"New-StorageTier -StoragePoolFriendlyName {quoted(pool.name)} -FriendlyName $Tier "
+            f"-ResiliencySettingName Mirror -MediaType ${MEDIA_TYPE.name} -NumberOfDataCopies {pool.copies}",
+        ),
+        _volumes(pool, luns, "-FileSystem CSVFS_ReFS -StorageTierFriendlyNames $Tier -StorageTierSizes $Size"),
+    )
+    return replace(
+        _volume_step(pool, luns, RunbookCommand("\n".join(lines), ("S110", "S60"))),
+        looks=(RunbookCommand("Get-VirtualDisk\nGet-StorageTier | Format-Table FriendlyName, NumberOfDataCopies"),),
+        notes=(msg("A nested mirror keeps two copies on each node. A volume cannot be converted later."),),
+    )
 
 
 def _repair_steps(design: Design) -> Iterator[RunbookStep]:
@@ -172,12 +246,11 @@ def _racks(design: Design) -> RunbookCommand:
     return RunbookCommand("\n".join(lines), _SOURCES)
 
 
-def _volumes(pool: StoragePool, luns: Iterable[LunPair]) -> RunbookCommand:
+def _mirror(pool: StoragePool) -> str:
+    return f"-Size $Size -FileSystem CSVFS_ReFS -ResiliencySettingName Mirror -PhysicalDiskRedundancy {pool.copies - 1}"
+
+
+def _volumes(pool: StoragePool, luns: Iterable[LunPair], layout: str) -> str:
     rows = [{"Name": quoted(lun.name), "Size": f"{lun.r1.size_gib}GB", "Pool": quoted(pool.name)} for lun in luns]
-    copies = f" -NumberOfDataCopies {pool.copies}" if pool.copies > 2 else ""
-    line = (
-        "New-Volume -StoragePoolFriendlyName $Pool -FriendlyName $Name -Size $Size "
-        "-FileSystem CSVFS_ReFS -ResiliencySettingName Mirror "
-        f"-PhysicalDiskRedundancy {pool.copies - 1}{copies}"
-    )
-    return RunbookCommand(repeated(rows, *unless_found("Get-VirtualDisk -FriendlyName $Name", line)), _SOURCES)
+    line = f"New-Volume -StoragePoolFriendlyName $Pool -FriendlyName $Name {layout}"
+    return repeated(rows, *unless_found("Get-VirtualDisk -FriendlyName $Name", line))

@@ -8,7 +8,7 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.runbook.cmdlets import enable_pools
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
-from designer.runbook.products.pool import PoolSteps
+from designer.runbook.products.pool import PoolSteps, enabling_step
 from designer.runbook.products.storage import copy_names
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE, node_beside
 from designer.runbook.quoting import quoted
@@ -26,14 +26,8 @@ class SitePoolSteps(PoolSteps):
         yield msg("All pool drives are empty, and both sites have the same number of nodes.")
 
     def create_storage(self, design: Design) -> Iterator[RunbookStep]:
-        yield RunbookStep(
-            msg("Enable Storage Spaces Direct"),
-            (RunbookCommand(enable_pools(), ("S197", "S60")),),
-            (_POOLS,),
-            msg("Each site has a pool of its own."),
-            notes=(msg("The pool claims every eligible drive of the nodes."),),
-            owner=StaffRole.STORAGE,
-            is_condition=True,
+        yield enabling_step(
+            RunbookCommand(enable_pools(), ("S197", "S60")), (_POOLS,), msg("Each site has a pool of its own.")
         )
         yield _naming_step(design)
         yield from (_volume_step(design, pool) for pool in design.pools if design.luns_on(pool.id))

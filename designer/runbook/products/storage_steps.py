@@ -17,6 +17,9 @@ class StorageSteps:
 
     pause_notes: ClassVar[tuple[Message, ...]] = ()
     """Warnings for the time in which all nodes of a site are paused."""
+    quorum_notes: ClassVar[tuple[Message, ...]] = ()
+    restart_points: ClassVar[tuple[Message, ...]] = ()
+    """Within one site: what forced quorum cannot do, and what must hold before stopped volumes are started."""
 
     def prerequisites(self, design: Design) -> Iterable[Message]:
         return ()
@@ -51,6 +54,10 @@ class StorageSteps:
 
     def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterable[RunbookStep]:
         """Planned move: the steps that replace pausing all nodes of the emptied site at once."""
+        return ()
+
+    def repair(self, design: Design) -> Iterable[RunbookStep]:
+        """Within one site, before a node is drained and after it has returned."""
         return ()
 
     def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterable[RunbookStep]:

@@ -1,7 +1,7 @@
 """Steps that turn LUNs into named cluster disks and Cluster Shared Volumes."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from operator import is_
 
 from designer.base.memoize import memoize
@@ -10,6 +10,7 @@ from designer.model.array import LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
+from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
@@ -22,7 +23,7 @@ LABEL_LENGTH = 32
 """The longest NTFS volume label."""
 
 CSV_PATH = "$Path = (Get-ClusterSharedVolume -Name $Volume).SharedVolumeInfo[0].FriendlyVolumeName"
-_NAME_FOLDER = (CSV_PATH, "if (-not $Path.EndsWith('\\' + $Volume)) { Rename-Item -Path $Path -NewName $Volume }")
+_NAME_FOLDER = "if (-not $Path.EndsWith('\\' + {0})) {{ Rename-Item -Path $Path -NewName {0} }}"
 _NO_FOLDER_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]|[. ]$')
 _RENAME_DISK = unless_found("Get-ClusterResource -Name '<LUN>'", "(Get-ClusterResource -Name '<DISK>').Name = '<LUN>'")
 
@@ -150,7 +151,7 @@ def start_disks(node: str, disks: str, dialect: Dialect) -> RunbookCommand:
 
 def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     """Yield the step that makes each CSV from its disk, on a node that can write to it, and names its folder."""
-    luns = [lun for lun in design.luns if lun.csv and not kind_of(design, lun).spans_racks]
+    luns = [lun for lun in design.luns if lun.csv and not _is_created_shared(design, lun)]
     if not luns:
         return
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node_beside(design, lun.writable_array))} for lun in luns]
@@ -163,27 +164,45 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep
             "Add-ClusterSharedVolume -Name $Disk",
         ),
     )
-    naming = repeated(
-        [{"Volume": quoted(it.name)} for it in luns if not _NO_FOLDER_NAME.search(it.name)], *_NAME_FOLDER
-    )
     enable = msg("First enable Cluster Shared Volumes in Failover Cluster Manager.")
     yield RunbookStep(
         msg("Add the Cluster Shared Volumes"),
-        tuple(RunbookCommand(text) for text in (adding, naming) if text),
+        tuple(RunbookCommand(text) for text in (adding, name_folders(design, luns)) if text),
         (cmdlets.show_shared_volumes(),),
         msg("Every Cluster Shared Volume is Online."),
         points=() if dialect.knows_hyper_v_cmdlets else (enable,),
     )
 
 
+def name_folders(design: Design, luns: Iterable[LunPair]) -> str:
+    """Return the commands that give each CSV's folder its name, where Windows allows that name."""
+    valid = (lun for lun in luns if not _NO_FOLDER_NAME.search(lun.name))
+    rows = [{"Volume": quoted(resource_name(design, lun)), "Folder": quoted(lun.name)} for lun in valid]
+    folder = "$Volume" if all(row["Folder"] == row["Volume"] for row in rows) else "$Folder"
+    return repeated(rows, CSV_PATH, _NAME_FOLDER.format(folder))
+
+
 def resource_name(design: Design, lun: LunPair) -> str:
-    """Return the name of the LUN's cluster resource; ``New-Volume`` chooses that of a campus cluster's."""
-    return f"Cluster Virtual Disk ({lun.name})" if kind_of(design, lun).spans_racks else lun.name
+    """Return the name of the LUN's cluster resource; ``New-Volume`` chooses that of a CSV that it creates."""
+    return f"Cluster Virtual Disk ({lun.name})" if _is_created_shared(design, lun) else lun.name
 
 
 def node_beside(design: Design, array_id: str) -> str:
     """Return the name of a node at the site of the array or pool."""
     return (design.nodes_in(design.site_of(array_id)) or design.nodes)[0].name
+
+
+def has_local_pool(design: Design) -> bool:
+    """Whether a cluster has one pool, with or without volumes, at the site of all its nodes."""
+    return any(
+        len(it.pools) == 1 and {it.pools[0].site} == {node.site for node in it.nodes} for it in each_cluster(design)
+    )
+
+
+def _is_created_shared(design: Design, lun: LunPair) -> bool:
+    """Whether the volume is in a pool that all nodes of its cluster use."""
+    kind = kind_of(design, lun)
+    return kind.spans_racks or (not kind.has_arrays and has_local_pool(design))
 
 
 def _disk_count(design: Design) -> int:

@@ -105,7 +105,16 @@ def _server(design: Design, node: Node) -> Message:
             reserve=memory_text(node.kept_by_parent_mib),
         ),
         msg("HBAs: {n} × {rate}.", n=node.hbas, rate=rate_text(node.hba_rate_mbit)) if node.hbas else None,
-        msg("Pool drives: {n} × {size}.", n=node.drives, size=_size(node.drive_gib)) if node.drives else None,
+        _drives(design, node) if node.drives else None,
+    )
+
+
+def _drives(design: Design, node: Node) -> Message:
+    size = _size(node.drive_gib)
+    if node.id in design.pool_by_node:
+        return msg("Pool drives: {n} × {size}.", n=node.drives, size=size)
+    return msg(
+        "Data drives: {n} × {size}, in mirrored pairs, formatted as one volume for the VMs.", n=node.drives, size=size
     )
 
 

@@ -12,6 +12,7 @@ from designer.planning.network.qos import QOS_SOURCE, traffic_classes
 from designer.planning.network.routing import has_ring
 from designer.planning.network.switch_ports import SwitchPorts, switch_ports
 from designer.runbook.provisioning.checklists import merged
+from designer.runbook.provisioning.disks import has_local_pool
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
 _USES = {
@@ -34,7 +35,7 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
         msg("Configure the switch ports"),
         points=(
             *merged((switch.name, _switch(design, switch)) for switch in cluster.switches),
-            *_loop_prevention(design),
+            *_loop_prevention(design, cluster),
             *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in own),
             *_traffic_classes(design),
         ),
@@ -88,13 +89,18 @@ def _switch(design: Design, switch: Switch) -> Message:
     )
 
 
-def _loop_prevention(design: Design) -> Iterator[Message]:
+def _loop_prevention(design: Design, cluster: Design) -> Iterator[Message]:
     if has_ring(design):
         yield msg(
             "Before you connect {routes}, make each site's switches an MLAG pair, and these links one LACP bundle "
             "between the pairs. Otherwise they form a layer 2 loop.",
             routes=tuple(link.name for link in design.routes),
         )
+    if has_local_pool(design) and not cluster.arrays:
+        yield msg(
+            "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes edge ports."
+        )
+        return
     yield msg(
         "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes and arrays edge "
         "ports."

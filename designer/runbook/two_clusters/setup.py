@@ -18,7 +18,7 @@ from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
-from designer.runbook.provisioning.disks import CSV_PATH
+from designer.runbook.provisioning.disks import CSV_PATH, resource_name
 from designer.runbook.provisioning.single_host import FOLDER, host_path
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, Wait, name_of
@@ -102,7 +102,7 @@ def _first_path(cluster: Design) -> str:
         return f"$Path = ${FOLDER.name}"
     if is_single_host(cluster):
         return f"$Path = {host_path(cluster, volumes[-1])}"
-    return repeated([{"Volume": quoted(volumes[-1].name)}], CSV_PATH)
+    return repeated([{"Volume": quoted(resource_name(cluster, volumes[-1]))}], CSV_PATH)
 
 
 def _broker_step(clusters: Clusters, cluster: Design) -> RunbookStep:
@@ -279,7 +279,7 @@ def _placement_step(clusters: Clusters) -> Iterator[RunbookStep]:
         row = {"Name": quoted(vm.name), "Node": quoted(standby.name_of(vm.node)), "Cluster": quoted(name_of(standby))}
         if vm.luns:
             lun = standby.lun(vm.luns[0])
-            row["Volume"] = host_path(standby, lun) if is_single_host(standby) else quoted(lun.name)
+            row["Volume"] = host_path(standby, lun) if is_single_host(standby) else quoted(resource_name(standby, lun))
         rows.append(row)
     body = []
     if all("Volume" in row for row in rows):

@@ -42,7 +42,6 @@ _VALUES = {
     "BrokerAddress": "192.0.2.20",
     "PrimaryThumbprint": "AA",
     "StandbyThumbprint": "BB",
-    "NodeName": "P3",
     "VMFolder": "V:",
     "ReplicationSubnet": REPLICATION_SUBNET,
 }
@@ -87,6 +86,8 @@ def perform(
     files = (*_MOCKS, *(("two_sites",) if are_both else ()), "storage")
     mocks = "\n".join((_HERE / f"{name}.ps1").read_text("utf-8") for name in files)
     values = {blank.name: _VALUES.get(blank.name, "example") for blank in runbook.blanks if not blank.default}
+    if "NodeName" in values:
+        values["NodeName"] = design.nodes[-1].name
     for number, name in enumerate(("PrimaryAddresses", "StandbyAddresses"), start=1):
         if name in values:
             values[name] = str(folder / name)
@@ -145,7 +146,7 @@ def _lab(design: Design) -> dict[str, object]:
     ]
     if has_replicas(design):
         subnets.append({"Name": "Replication", "Address": REPLICATION_SUBNET, "Mask": "255.255.255.0"})
-    luns = [_lun(design, lun) for lun in design.luns if design.store(lun.r1.array).site]
+    luns = [_lun(design, lun) for lun in design.luns if len(design.pools) != 1]
     if design.witness is not None and design.witness.kind is WitnessKind.DISK:
         luns.append({"Name": _VALUES["WitnessDisk"], "Kind": "single", "Writable": "*"})
     return {
@@ -170,7 +171,7 @@ def _two_sites(design: Design) -> dict[str, object]:
             "Cluster": cluster.cluster.name,
             "Broker": clusters_of(design).broker_name(cluster),
             "Nodes": [node.name for node in cluster.nodes],
-            "Volumes": [lun.name for lun in cluster.luns],
+            "Volumes": [f"Cluster Virtual Disk ({lun.name})" if cluster.pools else lun.name for lun in cluster.luns],
             "Thumbprint": thumbprint if has_certificates else "",
         }
         for cluster, thumbprint in zip(each_cluster(design), ("AA", "BB"), strict=True)

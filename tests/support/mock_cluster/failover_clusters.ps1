@@ -137,7 +137,7 @@ function Add-ClusterSharedVolume { [CmdletBinding()] param([string] $Name)
     $script:Volumes += $disk
     $disk.OwnerGroup = $null
     $partition = [pscustomobject] @{ Size = $disk.Lun.Size - 16MB }
-    $folder = $disk.Lun.Kind -eq 'pool' ? $disk.Lun.Name : "Volume$($Volumes.Count)"
+    $folder = $disk.Lun.Kind -eq 'pool' -and $Lab.Year -gt 2016 ? $disk.Lun.Name : "Volume$($Volumes.Count)"
     $disk.SharedVolumeInfo = [pscustomobject] @{ FriendlyVolumeName = "C:\ClusterStorage\$folder"; Partition = $partition }
 }
 function Move-ClusterSharedVolume { [CmdletBinding()] param([string] $Name, [string] $Node)

@@ -36,7 +36,7 @@ function Get-Volume { [CmdletBinding()] param([string] $CimSession, [string] $Fi
 
 function Enable-ClusterStorageSpacesDirect { [CmdletBinding()] param([string] $PoolFriendlyName)
     running
-    if ($Domains.Where({ $_.Type -eq 'Node' -and -not $_.ParentName })) { throw 'A node is in no rack.' }
+    if (@($Nodes.Site | Select-Object -Unique).Count -gt 1 -and $Domains.Where({ $_.Type -eq 'Node' -and -not $_.ParentName })) { throw 'A node is in no rack.' }
     absent $Cluster.S2DEnabled
     $Cluster.S2DEnabled = 1
     # Nodes that lie directly in sites get a pool for each site (S197).
@@ -47,12 +47,24 @@ function Get-StoragePool { [CmdletBinding()] param([string] $FriendlyName) find 
 function Set-StoragePool { [CmdletBinding()] param([string] $FriendlyName, [string] $NewFriendlyName) (Get-StoragePool $FriendlyName).Name = $NewFriendlyName }
 function Update-StoragePool { [CmdletBinding()] param([string] $FriendlyName) $null = Get-StoragePool $FriendlyName }
 function Get-StorageJob { [CmdletBinding()] param() $Luns.Where({ $_.State -eq 'SyncInProg' }).ForEach({ "$($_.Name)-Repair" }) }
+function Get-StorageTier { [CmdletBinding()] param([string] $FriendlyName)
+    # From 2022 on, a pool of two nodes comes with the template (S110).
+    if ($FriendlyName) { answer $PSCmdlet ($FriendlyName -eq ($Lab.Year -ge 2022 -and $Nodes.Count -eq 2 ? 'NestedMirrorOnSSD' : $Lab.Tier)) }
+}
+function New-StorageTier { [CmdletBinding()]
+    param([string] $StoragePoolFriendlyName, [string] $FriendlyName, [ValidateSet('Mirror')] [string] $ResiliencySettingName, [ValidateSet('SSD', 'HDD')] [string] $MediaType, [ValidateSet(4)] [int] $NumberOfDataCopies)
+    $null = Get-StoragePool $StoragePoolFriendlyName
+    absent (Get-StorageTier $FriendlyName -ErrorAction SilentlyContinue)
+    $Lab.Tier = $FriendlyName
+}
 function New-Volume {
     [CmdletBinding()]
     param(
         [string] $StoragePoolFriendlyName, [string] $FriendlyName, [uint64] $Size, [ValidateSet('CSVFS_ReFS', 'CSVFS_NTFS', 'ReFS')] [string] $FileSystem,
-        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [int] $PhysicalDiskRedundancy, [int] $NumberOfDataCopies, [string] $CimSession
+        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [int] $PhysicalDiskRedundancy, [int] $NumberOfDataCopies, [string] $CimSession,
+        [string] $StorageTierFriendlyNames, [uint64] $StorageTierSizes
     )
+    if ($StorageTierFriendlyNames) { $null = Get-StorageTier $StorageTierFriendlyNames; $Size = $StorageTierSizes; $PhysicalDiskRedundancy = 3 }
     absent ($FriendlyName -in $Lab.VirtualDisks)
     $Lab.VirtualDisks += @($FriendlyName)
     $site = (Get-StoragePool $StoragePoolFriendlyName).Site
