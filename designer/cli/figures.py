@@ -178,9 +178,9 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
                 )
             )
         console.say(full_copy_text(design, load))
-    if rows := [(row.title, row.value or "–", row.reason) for row in replica_sizes(design)]:
+    if design.replica and (rows := [(row.title, row.value or "–", row.reason) for row in replica_sizes(design)]):
         console.line("")
-        console.table(("Hyper-V Replica", msg("value"), msg("reason")), rows)
+        console.table((design.replica.title, msg("value"), msg("reason")), rows)
     _print_licences(design, console, prices)
 
 

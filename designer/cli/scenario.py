@@ -34,7 +34,7 @@ def add_scenario_options(options: Options) -> None:
     options.once("--to", metavar="NODE", about=msg("destination node"))
     options.once("--drain", metavar="NODE", about=msg("drain all VMs from a node"))
     options.flag("--failback", about=msg("fail VMs back to their preferred nodes"))
-    about_planned = msg("Hyper-V Replica: shut the VMs down, send the last changes, reverse replication and boot")
+    about_planned = msg("two clusters: shut the VMs down, send the last changes, reverse replication and boot")
     options.flag("--planned-failover", about=about_planned)
     about_fail = msg(
         "what fails or degrades (link:ID~loss=2,latency=50), and after how many seconds; repeatable; “then” separates "

@@ -120,7 +120,7 @@ def _unselected(design: Design, choices: EnablerChoices) -> set[str]:
 
 def _why_needless(design: Design) -> Message | None:
     if design.replica is not None:
-        return msg("This design needs no Cluster Enabler: Hyper-V Replica copies its VMs.")
+        return msg("This design needs no Cluster Enabler: {product} copies its VMs.", product=design.replica.title)
     if is_unstretched(design):
         return msg("This design needs no Cluster Enabler: it has a single site.")
     products = tuple(product.label for product in products_of(design))

@@ -19,7 +19,7 @@ from designer.replica.clusters import clusters_of
 from designer.runbook.two_clusters.setup import copies_at_once
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
-from tests.support.runbook_designs import on_s2d
+from tests.support.runbook_designs import on_s2d, with_product
 from tests.support.unstretched import replicated, single_site
 
 pytestmark = [
@@ -288,3 +288,12 @@ def test_replicas_are_placed_in_the_pool_of_the_standby(tmp_path: Path) -> None:
 
     assert result.error is None
     assert "CSV-01-Replica" in done(result, "VM-01")[1]
+
+
+def test_the_checklists_of_another_product_change_nothing(tmp_path: Path) -> None:
+    words = ("BuildReplication", "Health", "Test", "Move", "Loss", "Partial", "Protect", "Return", "Cut")
+    acts = {word: {"Run": word, "On": "S1"} for word in words}
+    acts["refused"] = {"Run": "Loss", "At": "accepts the loss", "Answer": "no"}
+    results = perform(with_product(name=ODD), acts, tmp_path)
+
+    assert [name for name, result in results.items() if result.error or result.changes] == ["refused"]

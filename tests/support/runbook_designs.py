@@ -4,12 +4,14 @@ from dataclasses import replace
 
 from designer.model.era import Era
 from designer.model.products import on_pools, product_named
+from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from tests.support.designs import changed_all
+from tests.support.unstretched import replicated
 
 
 def on_s2d(primary, secondary, *, roles=(SiteRole.PRIMARY, SiteRole.SECONDARY), copies=None, era=Era.W2025, vms=2):
@@ -17,3 +19,9 @@ def on_s2d(primary, secondary, *, roles=(SiteRole.PRIMARY, SiteRole.SECONDARY), 
     blueprint = Blueprint(primary, secondary, WitnessPlace.CLOUD, vms=vms, era=era, storage=StorageChoice(product))
     design = build(replace(advised(blueprint), network=NetworkLayout.CONVERGED))
     return changed_all(design, "pools", copies=copies) if copies else design
+
+
+def with_product(primary=2, secondary=2, name="Copier", **settings):
+    return replicated(
+        primary, secondary, vms=2, settings=ReplicaSettings(product=ReplicaProduct.OTHER, product_name=name, **settings)
+    )

@@ -18,6 +18,7 @@ from designer.engine.serialize import run_json, trace_lines
 from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind
+from designer.replica.clusters import clusters_of
 from designer.report.terms import PHASE, RUN_OUTCOME
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook.timing.resync_time import resync_time
@@ -112,7 +113,10 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
     if any(vm.restarted and not design.vm(vm.id).is_vm for vm in timeline.end.vms):
         notes.append(msg("The start and stop times of services are assumptions."))
     if any(step.subject == REPLICA for step in timeline.steps):
-        notes.append(msg("The times of Hyper-V Replica and its data loss are estimates from the design's settings."))
+        title = clusters_of(design).settings.title
+        notes.append(
+            msg("The times of {product} and its data loss are estimates from the design's settings.", product=title)
+        )
     if timeline.rounds:
         notes += [saving_note(design), caveats_note(design, Result.MIGRATION)]
     if timeline.outcome is RunOutcome.RECOVERED:

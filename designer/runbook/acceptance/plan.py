@@ -12,6 +12,7 @@ from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.replica import ReplicaProduct
 from designer.model.scenario import Scenario
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
@@ -194,10 +195,17 @@ def _follow_up(design: Design, effect: Effect, row: Row) -> Message | None:
     Protecting the VMs again takes a full copy, so only the test of the whole site completes its failover.
     """
     if effect.outcome is Outcome.M_T and not row.event.startswith("site:"):
+        procedures = tuple(msg("“{name}”", name=title) for title in recovery_procedures(design, row.verdict))
+        if clusters_of(design).settings.product is ReplicaProduct.OTHER:
+            return msg(
+                "Then follow {procedures}, but undo the failover in the product instead of completing it. After the "
+                "repair, direct the clients back and resume replication.",
+                procedures=procedures,
+            )
         return msg(
             "Then follow {procedures}, but do not complete the failover. Cancel it with Stop-VMFailover, which "
             "discards the replicas' new writes. After the repair, direct the clients back and resynchronize.",
-            procedures=tuple(msg("“{name}”", name=title) for title in recovery_procedures(design, row.verdict)),
+            procedures=procedures,
         )
     if effect.outcome is Outcome.M_T:
         return msg("Then run an unplanned failover; after the repair, protect the VMs again and fail back.")

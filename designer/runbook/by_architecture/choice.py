@@ -2,9 +2,14 @@
 
 from designer.model.architecture import Architecture
 from designer.model.design import Design
+from designer.model.replica import ReplicaProduct
 from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.by_architecture.stretched import StretchedProcedures
-from designer.runbook.by_architecture.unstretched import OneSiteProcedures, TwoClusterProcedures
+from designer.runbook.by_architecture.unstretched import (
+    HyperVReplicaProcedures,
+    OneSiteProcedures,
+    TwoClusterProcedures,
+)
 from designer.runbook.dialect import Dialect
 
 _PROCEDURES: dict[Architecture, type[DesignProcedures]] = {
@@ -15,4 +20,6 @@ _PROCEDURES: dict[Architecture, type[DesignProcedures]] = {
 
 
 def procedures_of(design: Design, dialect: Dialect) -> DesignProcedures:
+    if design.replica and design.replica.product is not ReplicaProduct.OTHER:
+        return HyperVReplicaProcedures(design, dialect)
     return _PROCEDURES[design.architecture](design, dialect)

@@ -23,7 +23,9 @@ from designer.runbook.timing.rehearsal import (
 )
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.operations import console_of, replica_procedures, run_from
-from designer.runbook.two_clusters.setup import build_procedures, replication_procedure
+from designer.runbook.two_clusters.other_product import manual_procedures, manual_set_up
+from designer.runbook.two_clusters.setup import receiver_steps, replication_procedure
+from designer.runbook.two_clusters.sites import build_procedures
 
 
 class OneSiteProcedures(DesignProcedures):
@@ -43,29 +45,32 @@ class OneSiteProcedures(DesignProcedures):
 
 
 class TwoClusterProcedures(OneSiteProcedures):
+    """The replication product is operated by hand, unless a subclass knows its commands."""
+
     worst_case = FailureCase.SITE
+    _after_restart = msg("Check that the restarted VMs are still replicated.")
 
     def names(self) -> Iterator[KeyFact]:
         for cluster in own_clusters(self.design):
             yield msg("{names}", names=self.design.name_of(cluster.nodes[0].site)), name_of(cluster)
 
     def products(self) -> Iterator[KeyFact]:
-        yield msg("Replication"), "Hyper-V Replica"
-
-    def parameters(self) -> tuple[ScriptParameter, ...]:
-        return *super().parameters(), *commands.parameters(self._clusters)
+        yield msg("Replication"), self._clusters.settings.title
 
     def building(self) -> Iterator[RunbookProcedure]:
-        yield from build_procedures(self._clusters, self.dialect)
-        yield from self._setting_up()
+        yield from self._sites()
+        if self._has_replicas:
+            yield self._set_up()
 
     def operating(self) -> Iterator[RunbookProcedure]:
         if self._has_replicas:
-            yield from replica_procedures(self._clusters)
+            yield from self._failovers()
         yield from local_procedures(self.design, self.dialect, self._cautions())
 
     def outline(self) -> Iterator[ProcedureOutline]:
-        return map(_outlined, (*self._setting_up(), *self.operating()))
+        if self._has_replicas:
+            yield _outlined(self._set_up())
+        yield from super().outline()
 
     @property
     def _clusters(self) -> Clusters:
@@ -75,16 +80,21 @@ class TwoClusterProcedures(OneSiteProcedures):
     def _has_replicas(self) -> bool:
         return bool(self._clusters.replicated and self._clusters.standby.nodes)
 
-    def _setting_up(self) -> Iterator[RunbookProcedure]:
-        if self._has_replicas:
-            yield run_from(console_of(self._clusters), replication_procedure(self._clusters, self.dialect))
+    def _sites(self) -> Iterator[RunbookProcedure]:
+        return build_procedures(self._clusters, self.dialect)
+
+    def _set_up(self) -> RunbookProcedure:
+        return manual_set_up(self._clusters)
+
+    def _failovers(self) -> Iterator[RunbookProcedure]:
+        return manual_procedures(self._clusters)
 
     def _cautions(self) -> StandbyCautions:
         partial = msg("For VMs that find no room, continue with “{procedure}”.", procedure=PARTIAL)
         no_room = (partial,) if self._has_replicas and not self._clusters.moves_subnet else ()
         own_quorum = msg("Each cluster has its own quorum, so the loss of one site does not stop the other.")
         return StandbyCautions(
-            after_restart=(msg("The restarted VMs are unprotected until they have been resynchronized."), *no_room),
+            after_restart=(self._after_restart, *no_room),
             about_quorum=(own_quorum, *no_room),
             before_forcing=(
                 msg("No VM has been failed over. Otherwise keep the stopped cluster's VMs cut off from the clients."),
@@ -92,6 +102,22 @@ class TwoClusterProcedures(OneSiteProcedures):
             before_starting=(msg("No VM has been failed over; its old copy must stay off."),),
             computers=tuple(node.name for node in self._clusters.primary.nodes),
         )
+
+
+class HyperVReplicaProcedures(TwoClusterProcedures):
+    _after_restart = msg("The restarted VMs are unprotected until they have been resynchronized.")
+
+    def parameters(self) -> tuple[ScriptParameter, ...]:
+        return *super().parameters(), *commands.parameters(self._clusters)
+
+    def _sites(self) -> Iterator[RunbookProcedure]:
+        return build_procedures(self._clusters, self.dialect, receiver_steps)
+
+    def _set_up(self) -> RunbookProcedure:
+        return run_from(console_of(self._clusters), replication_procedure(self._clusters, self.dialect))
+
+    def _failovers(self) -> Iterator[RunbookProcedure]:
+        return replica_procedures(self._clusters)
 
 
 def _outlined(procedure: RunbookProcedure) -> ProcedureOutline:

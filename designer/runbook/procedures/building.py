@@ -48,7 +48,7 @@ _AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW
 
 
 def build(design: Design, dialect: Dialect, whole: Design | None = None) -> RunbookProcedure:
-    """``whole`` is the design with Hyper-V Replica of which this is one cluster."""
+    """``whole`` is the design with two clusters of which this is one."""
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
     # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
     networking = tuple(host_network_steps(design, dialect))

@@ -45,7 +45,7 @@ _NEW_VHD = (
 def vm_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[RunbookStep]:
     """Yield the steps after which every VM is a clustered role that is still turned off.
 
-    With Hyper-V Replica, ``whole`` is the design that has both clusters.
+    Of two clusters, ``whole`` is the design that has both.
     """
     members = [(vm, group) for group in design.groups if (vm := design.vm(group.vm)).is_vm]
     if not members:

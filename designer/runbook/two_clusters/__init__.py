@@ -1,1 +1,1 @@
-"""The runbook of two clusters with Hyper-V Replica."""
+"""The runbook of two clusters. ``setup``, ``operations`` and ``commands`` are those of Hyper-V Replica."""

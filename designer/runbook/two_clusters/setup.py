@@ -1,51 +1,35 @@
-"""Build each of the two clusters, make it a Replica server, and start replication."""
+"""Make each of the two clusters a Replica server, and start replication."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 from math import inf
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds, rate_text
+from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
-from designer.planning.network.addresses import address_plan, addressed_clusters
+from designer.planning.network.addresses import address_plan
 from designer.planning.network.hosts import vm_vlans
-from designer.replica.clusters import Clusters, each_cluster, is_single_host
-from designer.replica.links import replica_links
+from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import FIRST_COPY_NOTE, ReplicationSchedule, disks_gib, replica_load, schedules
 from designer.resilience.failover.replica_logs import seconds_until_full
 from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
-from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.disks import CSV_PATH, resource_name
 from designer.runbook.provisioning.single_host import FOLDER, host_path
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, Wait, name_of
+from designer.runbook.steps import EVERY_NODE, RunbookProcedure, RunbookStep, Wait, name_of
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
+from designer.runbook.two_clusters.sites import SET_UP, link_step
 from designer.topology.carriers import management_network
 
-SET_UP = msg("Set up replication")
 EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and its health is Normal.")
 
 
-def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[RunbookProcedure]:
-    """Yield the build of each cluster that has nodes. Both receive, because failback reverses the direction."""
-    primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
-    for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
-        if cluster.nodes:
-            own, nodes = build(cluster, dialect, clusters.design), tuple(node.name for node in cluster.nodes)
-            where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
-            steps = (*own.steps, *(_receiver_steps(clusters, cluster, other) if other.nodes else ()))
-            yield RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
-
-
-def build_title(cluster: Design) -> Message:
-    return msg("Build and validate {name}", name=name_of(cluster))
-
-
-def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[RunbookStep]:
+def receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[RunbookStep]:
+    """Both clusters receive, because failback reverses the direction."""
     settings, nodes = clusters.settings, tuple(node.name for node in cluster.nodes)
     has_certificates = settings.authentication is ReplicaAuthentication.CERTIFICATE
     if not is_single_host(cluster):
@@ -160,8 +144,12 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         for source, target in ((primary, standby), (standby, primary))
         for options in (commands.connection(clusters, source, target),)
     )
+    port = msg(
+        "TCP port {port} is open between all nodes and brokers, in both directions.",
+        port=str(clusters.settings.authentication.tcp_port),
+    )
     steps = (
-        _link_step(clusters),
+        link_step(clusters, port, MANAGEMENT_PORTS),
         RunbookStep(
             msg("Test the connection in both directions"),
             looks=tuple(tests),
@@ -185,7 +173,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         ),
         *_network_steps(clusters),
     )
-    return RunbookProcedure("BuildReplication", SET_UP, (msg("Once, after both sites are built."),), steps, copy_us)
+    return replace(SET_UP, steps=steps, time_us=copy_us)
 
 
 def copies_at_once(clusters: Clusters) -> int | None:
@@ -215,25 +203,6 @@ def copy_wait(source: Design, expected_us: int | None) -> Wait:
     otherwise = msg("Keep waiting while the copy advances. Otherwise check the link and the Hyper-V event logs.")
     return Wait(
         min(max(US_PER_H, 2 * (expected_us or 0)), 14 * 24 * US_PER_H), otherwise, commands.all_replicate(source)
-    )
-
-
-def _link_step(clusters: Clusters) -> RunbookStep:
-    design = clusters.design
-    links = (msg("{name}: {value}", name=it.name, value=rate_text(it.rate_mbit)) for it in replica_links(design))
-    return RunbookStep(
-        msg("Connect the sites"),
-        points=(
-            *links,
-            msg("The management networks of both sites are routed to each other, and all names resolve at both."),
-            msg(
-                "TCP port {port} is open between all nodes and brokers, in both directions.",
-                port=str(clusters.settings.authentication.tcp_port),
-            ),
-            MANAGEMENT_PORTS,
-        ),
-        owner=StaffRole.NETWORK,
-        runs_on=NETWORK_DEVICES,
     )
 
 

@@ -137,7 +137,7 @@ def other_site(value: str | None) -> str:
 
 COMMANDS: dict[str, Change] = {
     **_on(two_clusters, "ReplicaSettings", interval_s=30, history_h=more, authentication="certificate"),
-    **_on(two_clusters, "ReplicaSettings", standby_name=renamed, changes_addresses=other),
+    **_on(two_clusters, "ReplicaSettings", standby_name=renamed, changes_addresses=other, product="other-replication"),
     **_on(two_clusters, "VirtualMachine", replicated=other, replica_interval_s=30, replica_history_h=4),
     **_on(plain, "Site", name=renamed, place="Brno", role=lambda role: "third" if role == "secondary" else role),
     **_on(plain, "Node", name=renamed, site=other_site, os="2012", votes=0, virtual_switch=renamed),
@@ -236,7 +236,7 @@ NO_SETTING: dict[str, str] = {
     "identifies or links elements in the project file": "*.id ResourceGroup.vm",
     "describes the design for its readers": "Design.label Design.description Design.notes Design.waivers "
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset "
-    "Requirements.confirmed",
+    "Requirements.confirmed ReplicaSettings.product_name",
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
@@ -245,7 +245,7 @@ NO_SETTING: dict[str, str] = {
     "QuorumSettings.automatic_failover_wanted Requirements.workload_growth_percent Requirements.vcpus_per_core",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "
     "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms "
-    "ReplicaSettings.move_subnet_ms",
+    "ReplicaSettings.move_subnet_ms ReplicaSettings.product_failover_ms",
     "is an expected load": "*.write_mib_s *.peak_write_mib_s VirtualMachine.dirty_mib_s "
     "VirtualMachine.hot_set_mib VmMemory.demand_mib *.change_percent ClusterSettings.host_peak_mib_s "
     "VirtualMachine.measured_write_mib_s VirtualMachine.measured_peak_mib_s",

@@ -1,0 +1,52 @@
+"""Build each of the two clusters and connect their sites, whichever product replicates."""
+
+from collections.abc import Callable, Iterable, Iterator
+
+from designer.base.texts import Message, msg
+from designer.base.units import (
+    rate_text,
+)
+from designer.model.design import Design
+from designer.planning.network.addresses import addressed_clusters
+from designer.replica.clusters import Clusters, each_cluster
+from designer.replica.links import replica_links
+from designer.runbook.dialect import Dialect
+from designer.runbook.procedures.building import build
+from designer.runbook.steps import (
+    NETWORK_DEVICES,
+    RunbookProcedure,
+    RunbookStep,
+    StaffRole,
+    name_of,
+)
+
+SET_UP = RunbookProcedure("BuildReplication", msg("Set up replication"), (msg("Once, after both sites are built."),))
+
+
+def build_procedures(
+    clusters: Clusters,
+    dialect: Dialect,
+    receiving: Callable[[Clusters, Design, Design], Iterable[RunbookStep]] | None = None,
+) -> Iterator[RunbookProcedure]:
+    """Yield the build of each cluster that has nodes. ``receiving`` prepares a cluster for the other's replicas."""
+    primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
+    for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
+        if cluster.nodes:
+            own, nodes = build(cluster, dialect, clusters.design), tuple(node.name for node in cluster.nodes)
+            where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
+            steps = (*own.steps, *(receiving(clusters, cluster, other) if receiving and other.nodes else ()))
+            yield RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
+
+
+def build_title(cluster: Design) -> Message:
+    return msg("Build and validate {name}", name=name_of(cluster))
+
+
+def link_step(clusters: Clusters, *ports: Message) -> RunbookStep:
+    links = (
+        msg("{name}: {value}", name=it.name, value=rate_text(it.rate_mbit)) for it in replica_links(clusters.design)
+    )
+    routed = msg("The management networks of both sites are routed to each other, and all names resolve at both.")
+    return RunbookStep(
+        msg("Connect the sites"), points=(*links, routed, *ports), owner=StaffRole.NETWORK, runs_on=NETWORK_DEVICES
+    )
