@@ -77,7 +77,7 @@ def test_each_witness_votes_in_its_own_cluster_and_fails_alone():
 def test_single_hosts_have_own_disks_and_no_cluster():
     shown = words(drawn(replicated(1, 1, vms=4)))
 
-    assert shown.count("own disks") == 2
+    assert sum(text.startswith("own disks · ") for text in shown) == 2
     assert not re.search("HVCLUSTER|HVSTANDBY|vote|witness", " ".join(shown))
 
 
