@@ -1,4 +1,4 @@
-"""The clusters that a document describes: one, or two with Hyper-V Replica."""
+"""The clusters that a document describes: one, or a primary and a standby."""
 
 from collections.abc import Callable
 
@@ -32,7 +32,7 @@ def cluster_title(cluster: Design) -> Message:
 def by_cluster(
     design: Design, clusters: tuple[Design, ...], blocks_of: Callable[[Design], tuple[Block, ...]]
 ) -> tuple[Block, ...]:
-    """Return the clusters' blocks; with Hyper-V Replica, those of each under its name."""
+    """Return the clusters' blocks; if there are two, those of each under its name."""
     parts = [(cluster, blocks) for cluster in clusters if (blocks := blocks_of(cluster))]
     if design.replica is None:
         return tuple(block for _, blocks in parts for block in blocks)

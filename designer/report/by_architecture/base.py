@@ -74,13 +74,14 @@ class ArchitectureWriter(ABC):
     backup_advice: tuple[Message, ...] = ()
     alerts: tuple[Message, ...] = ()
     collector_limits: tuple[Message, ...] = ()
+    failback: Message | None = None
+    """Ends the chapter on the planned failover."""
 
     @abstractmethod
     def phrases(self, design: Design) -> DesignPhrases: ...
 
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
         """Summary: what the loss of the primary site means, if the cluster does not handle it."""
-        del assessment, with_figures
         return None
 
     def introduction(self, assessment: Assessment) -> Message:
@@ -100,18 +101,19 @@ class ArchitectureWriter(ABC):
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         return *storage_section(variant).blocks, *view, volume_layout(variant.design)
 
+    def workbook_note(self, design: Design) -> Text:
+        """Stands under the list of VMs, for a reader who has no storage chapter."""
+        return ""
+
     def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
         """Short networks chapter: add what crosses the sites to the ``core`` network's topics."""
-        del design
         return core
 
     def network_sentences(self, design: Design) -> Iterable[Message]:
-        del design
         return ()
 
     def wan(self, design: Design) -> Message | None:
         """Return the requirement for a routed link, which takes the place of one for latency."""
-        del design
         return None
 
     @abstractmethod
@@ -124,7 +126,6 @@ class ArchitectureWriter(ABC):
 
     def exposures(self, design: Design) -> Iterable[Message]:
         """Security: what is exposed besides the cluster."""
-        del design
         return ()
 
     def outages_note(self, assessment: Assessment) -> Message:
@@ -137,7 +138,6 @@ class ArchitectureWriter(ABC):
         return {name: title for name, title in own.items() if name in used}
 
     def assumptions(self, design: Design) -> Iterable[tuple[Message, Message]]:
-        del design
         return ()
 
 

@@ -42,7 +42,6 @@ class OneSiteWriter(ArchitectureWriter):
         )
 
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
-        del with_figures
         return _site_loss(assessment.design) if assessment.design.vms else None
 
     def operation(self, assessment: Assessment) -> Iterable[Topic]:

@@ -12,10 +12,8 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, rate_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
-from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import production_vms, replica_load
 from designer.report.by_architecture.base import BOOT_NOTE, ArchitectureWriter, DesignPhrases
@@ -38,32 +36,18 @@ from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.replica.replication import (
     addresses_text,
     change_rate_text,
-    replication_blocks,
-    setup_section,
+    unreplicated_table,
 )
 from designer.report.sections.topics import Topic
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.runbook.steps import is_plain_host
-
-_WAN = msg(
-    "The hosts of each site have their own subnets. Replication uses the management network, which is routed over the "
-    "WAN. No cluster traffic crosses the WAN. If it is cut, the VMs keep running and their replicas fall behind."
-)
-_TITLES: dict[tuple[bool, ...], Message] = {
-    (True, True): msg("Two hosts with Hyper-V Replica"),
-    (False, False): msg("Two clusters with Hyper-V Replica"),
-    (False, True): msg("Hyper-V cluster with a standby host"),
-    (True, False): msg("Hyper-V host with a standby cluster"),
-}
-"""By whether each site is a single host."""
 
 
 class TwoClustersWriter(ArchitectureWriter):
-    alerts = (msg("A VM's replication health is Warning or Critical, or its resynchronization is due."),)
-    collector_limits = (
-        msg("The collector does not read Hyper-V Replica; verify its settings with Get-VMReplication."),
-    )
+    """What holds whichever product replicates. Each product has a subclass."""
+
+    routing: Message
+    """What crosses the WAN."""
 
     def phrases(self, design: Design) -> DesignPhrases:
         vms = role_counts(design.vms, spelled_out=True)
@@ -73,7 +57,7 @@ class TwoClustersWriter(ArchitectureWriter):
             extent=_extent(design),
             option=msg("Manual failover to a standby site."),
             scope=servers_scope(design),
-            title=_TITLES[tuple(map(is_single_host, each_cluster(design)))],
+            title=_title(design),
             times_note=_times_note(design),
         )
 
@@ -100,10 +84,11 @@ class TwoClustersWriter(ArchitectureWriter):
         yield msg("Maintenance"), alone if is_plain_host(clusters_of(design).primary) else LOCAL_MAINTENANCE
 
     def product_names(self, design: Design) -> tuple[Text, ...]:
-        return (platform_of(design).product.label,)
+        return (clusters_of(design).settings.title,)
 
-    def storage_principle(self, design: Design) -> tuple[Block, ...]:
-        return replication_blocks(design)
+    def setup(self, design: Design) -> Block:
+        """Low-level design: what an engineer sets at both ends, and the VMs that take no part."""
+        return unreplicated_table(design)
 
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         design = variant.design
@@ -111,27 +96,17 @@ class TwoClustersWriter(ArchitectureWriter):
             *self.storage_principle(design),
             arrays_table(design, variant.assessment.demand),
             *view,
-            setup_section(design),
+            self.setup(design),
             *by_cluster(design, with_replicas(design), _volumes),
         )
 
     def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
-        return ((msg("Between the sites"), _WAN), *core) if design.network_links else core
+        return ((msg("Between the sites"), self.routing), *core) if design.network_links else core
 
     def network_sentences(self, design: Design) -> Iterator[Message]:
         yield addresses_text(design)
         if design.network_links:
-            yield _WAN
-
-    def wan(self, design: Design) -> Message:
-        port = clusters_of(design).settings.authentication.tcp_port
-        link = msg(
-            "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
-            rate=rate_text(int(replica_load(design).link_mbit)),
-            need=rate_text(replica_load(design).needed_mbit),
-            port=str(port),
-        )
-        return sentences(link, MANAGEMENT_PORTS)
+            yield self.routing
 
     def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
         need = msg("A domain controller and a DNS server that each site reaches when the other is lost.")
@@ -140,15 +115,16 @@ class TwoClustersWriter(ArchitectureWriter):
         yield name_services_need(design, need)
         for cluster in each_cluster(design):
             yield from witness_needs(cluster, msg("Witness of {name}", name=cluster.cluster.name))
-        if clusters_of(design).settings.authentication is ReplicaAuthentication.CERTIFICATE:
-            yield msg("Certificates"), msg("One for each host and each broker, from a root that both sites trust.")
+
+    def accounts(self, design: Design, cluster: Design) -> tuple[str, ...]:
+        return (cluster.cluster.name,)
 
     def directory(self, design: Design) -> Iterator[Message]:
         clusters = clusters_of(design)
-        names = tuple(
-            name for part in real_clusters(design) for name in (part.cluster.name, clusters.broker_name(part))
-        )
+        names = tuple(name for part in real_clusters(design) for name in self.accounts(design, part))
         accounts = msg("The nodes and the computer accounts {names} belong to one domain.", names=names)
+        if len(names) == 1:
+            accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=names[0])
         yield from domain_sentences(design, accounts)
         yield standby_name_services(design) or msg(
             "The standby site needs a domain controller and DNS that run before the first failover."
@@ -158,10 +134,6 @@ class TwoClustersWriter(ArchitectureWriter):
             yield msg("The VMs register new addresses after a failover, so their DNS records need a short TTL.")
 
     def exposures(self, design: Design) -> Iterator[Message]:
-        if clusters_of(design).settings.authentication is ReplicaAuthentication.KERBEROS:
-            yield msg("With Kerberos, replication is not encrypted: encrypt the WAN, or use certificates.")
-        else:
-            yield msg("Certificates encrypt the replication. It stops when one expires.")
         yield msg("The standby site holds a full copy of the replicated VMs, and needs the same protection.")
         yield msg(
             "A failover should be reserved to named administrators: if only the link is down, both copies of a VM "
@@ -176,7 +148,6 @@ class TwoClustersWriter(ArchitectureWriter):
 
     def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
         settings = clusters_of(design).settings
-        yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
         if settings.changes_addresses:
             yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
         elif clusters_of(design).moves_subnet:
@@ -196,10 +167,21 @@ def standby_name_services(design: Design) -> Message | None:
     )
 
 
+def _title(design: Design) -> Message:
+    clusters = clusters_of(design)
+    return {
+        (True, True): msg("Two hosts with {product}", product=clusters.settings.title),
+        (False, False): msg("Two clusters with {product}", product=clusters.settings.title),
+        (False, True): msg("Hyper-V cluster with a standby host"),
+        (True, False): msg("Hyper-V host with a standby cluster"),
+    }[is_single_host(clusters.primary), is_single_host(clusters.standby)]
+
+
 def _layout(design: Design) -> Message:
     clusters = clusters_of(design)
     return msg(
-        "{primary} at the primary site and {standby} on standby, with Hyper-V Replica",
+        "{primary} at the primary site and {standby} on standby, with {product}",
+        product=clusters.settings.title,
         primary=servers_text(clusters.primary),
         standby=servers_text(clusters.standby),
     )
@@ -212,12 +194,13 @@ def _extent(design: Design) -> Message:
     bare = len(production_vms(design)) - len(clusters.replicated)
     return sentences(
         msg(
-            "Production is {first} ({primary}), and the standby is {second} ({standby}). Hyper-V Replica copies the "
+            "Production is {first} ({primary}), and the standby is {second} ({standby}). {product} copies the "
             "VMs to the standby, where they stay off until an administrator fails them over.",
             first=servers_text(clusters.primary),
             primary=primary,
             second=servers_text(clusters.standby),
             standby=standby,
+            product=clusters.settings.title,
         ),
         None
         if any(map(is_single_host, pair))

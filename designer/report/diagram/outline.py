@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from itertools import product
 from math import ceil, sqrt
 
+from designer.base.texts import ENGLISH
 from designer.drawing.diagram.cluster_frames import cluster_frame
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
@@ -27,7 +28,6 @@ from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import witness_site
-from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.diagram.look import COPY_OF
 
@@ -180,7 +180,13 @@ class _Sketch:
             a, b = (
                 _name(ShapeKind.FRAME, host.site) if host.site in self._frames else names[host.id] for host in hosts
             )
-            yield Connection(REPLICA_ARROW, platform_of(design).product.label, a, b, facts=((KIND, REPLICA_ARROW),))
+            yield Connection(
+                REPLICA_ARROW,
+                xml_safe(ENGLISH.render(clusters_of(design).settings.title)),
+                a,
+                b,
+                facts=((KIND, REPLICA_ARROW),),
+            )
         for note in design.notes:
             if note.about in names:
                 facts = ((KIND, CALLOUT),)

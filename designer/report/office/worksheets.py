@@ -10,6 +10,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.workload import VirtualMachine
 from designer.replica.sizing import replicated_vms
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Cell, Column, Row, Table, Text
@@ -71,7 +72,7 @@ def _vms(design: Design) -> Table:
         return Table("", columns, tuple(_vm(design, vm) for vm in design.vms))
     replicated = {vm.id for vm in replicated_vms(design)}
     rows = tuple((*_vm(design, vm), msg("yes") if vm.id in replicated else msg("no")) for vm in design.vms)
-    return Table("", (*columns, Column(msg("Replicated"))), rows)
+    return Table("", (*columns, Column(msg("Replicated"))), rows, writer_of(design).workbook_note(design))
 
 
 def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:

@@ -1,1 +1,1 @@
-"""What only a document about Hyper-V Replica says."""
+"""What only a document about two clusters says."""

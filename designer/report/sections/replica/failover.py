@@ -4,8 +4,8 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import msg, sentences
 from designer.base.units import duration_text
 from designer.replica.clusters import clusters_of
+from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter, heading_in
-from designer.report.citations import citations
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
 from designer.resilience.failover.replica_failover import planned_failovers
@@ -37,8 +37,7 @@ def planned_failover_section(assessment: Assessment) -> Section | None:
     text = sentences(
         msg("A running VM can move only within its cluster.") if real_clusters(design) else None,
         switch.reason,
-        msg("Failback is the same in the other direction. A test failover starts an isolated copy, without downtime."),
-        *citations(("S271",)),
+        writer_of(design).failback,
     )
     columns = (
         Column(msg("Planned failover of {vm}", vm=design.name_of(vm_id)), share=5),

@@ -1,0 +1,66 @@
+"""What a document says of backup software or asynchronous arrays between two clusters. No figure is the vendor's."""
+
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text, rate_text
+from designer.model.design import Design
+from designer.model.replica import ReplicaSettings
+from designer.replica.clusters import clusters_of
+from designer.replica.sizing import replica_load, vms_by_interval
+from designer.report.by_architecture.two_clusters import TwoClustersWriter
+from designer.report.content import Block, Paragraph
+from designer.report.sections.replica.replication import history_text, replication_tables
+from designer.resilience.network.ports import MANAGEMENT_PORTS
+
+
+class OtherProductWriter(TwoClustersWriter):
+    alerts = (msg("Replication has failed, or a replica is older than the RPO allows."),)
+    collector_limits = (msg("The collector does not read the replication settings; verify them in the product."),)
+    routing = msg(
+        "The hosts of each site have their own subnets. Replication crosses the WAN, but cluster traffic does not. If "
+        "it is cut, the VMs keep running and their replicas fall behind."
+    )
+    failback = msg("For failback and test failover, see the product's documentation.")
+
+    def storage_principle(self, design: Design) -> tuple[Block, ...]:
+        settings = clusters_of(design).settings
+        principle = msg(
+            "{product} copies the VMs' changes to the standby site at intervals. The VMs do not wait for the link, and "
+            "a site loss costs the changes that have not yet arrived. The figures follow from the values below; none "
+            "is the vendor's.",
+            product=settings.title,
+        )
+        unknown = msg("The product's own servers, ports, working space and limits; see its documentation.")
+        history = history_text(design, lambda hours: exact_duration_text(hours * 3600 * US_PER_S))
+        own = _failover_time(settings), (msg("Not modelled"), unknown)
+        return Paragraph(principle), *replication_tables(design, history, own)
+
+    def workbook_note(self, design: Design) -> Message:
+        settings = clusters_of(design).settings
+        longest = exact_duration_text(max(vms_by_interval(design)) * US_PER_S)
+        facts = (msg("Product"), settings.title), (msg("Longest interval"), longest), _failover_time(settings)
+        return sentences(*(msg("{title}: {value}.", title=title, value=value) for title, value in facts))
+
+    def wan(self, design: Design) -> Message:
+        load = replica_load(design)
+        link = msg(
+            "A link of {rate}, of which replication needs {need}. For the ports, see the product's documentation.",
+            rate=rate_text(int(load.link_mbit)),
+            need=rate_text(load.needed_mbit),
+        )
+        return sentences(link, MANAGEMENT_PORTS)
+
+    def exposures(self, design: Design) -> Iterator[Message]:
+        yield msg("Unless the product encrypts the replication, encrypt the WAN.")
+        yield from super().exposures(design)
+
+    def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
+        yield _failover_time(clusters_of(design).settings)
+        yield from super().assumptions(design)
+
+
+def _failover_time(settings: ReplicaSettings) -> tuple[Message, Message]:
+    time = exact_duration_text(settings.failover_time_ms(1) * US_PER_MS)
+    origin = msg("assumed") if settings.product_failover_ms is None else msg("entered by the architect")
+    return msg("Failover of all VMs"), msg("{value} ({origin})", value=time, origin=origin)
