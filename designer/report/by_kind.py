@@ -34,6 +34,7 @@ from designer.storage.lookup import kind_for
 from designer.storage.pool_quorum import has_four_copies
 
 Assumption = tuple[Message, Text, Standing]
+POOL_ALERT = msg("A drive or volume is not healthy, or a repair job does not finish.")
 _WITHOUT_MEDIATOR = msg("Loss of contact without a mediator")
 
 _SWITCHING_TIMINGS = frozenset(
@@ -179,7 +180,7 @@ class _PoolTexts(StorageTexts):
         return sentences(text, _FOUR_COPIES) if has_four_copies(design) else text
 
     def alert(self, product: StorageProduct) -> Message:
-        return msg("A drive or volume is not healthy, or a repair job does not finish.")
+        return POOL_ALERT
 
 
 class _StretchedPoolTexts(_ReplicaTexts):
@@ -209,7 +210,7 @@ class _StretchedPoolTexts(_ReplicaTexts):
         yield from citations((QOS_SOURCE,))
 
     def alert(self, product: StorageProduct) -> Message:
-        return sentences(super().alert(product), _PoolTexts().alert(product))
+        return sentences(super().alert(product), POOL_ALERT)
 
 
 _TEXTS: dict[type[StorageKind], StorageTexts] = {

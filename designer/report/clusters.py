@@ -46,4 +46,5 @@ def servers_text(cluster: Design) -> Message:
 
 
 def hosts_with_own_disks(design: Design) -> tuple[Node, ...]:
-    return tuple(part.nodes[0] for part in each_cluster(design) if is_plain_host(part) and not part.arrays)
+    hosts = (part.nodes[0] for part in each_cluster(design) if is_plain_host(part) and not part.arrays)
+    return tuple(host for host in hosts if host.id not in design.pool_by_node)

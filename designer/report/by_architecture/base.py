@@ -17,6 +17,7 @@ from designer.report.citations import citations
 from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.sections.inventory.storage import storage_intro, storage_section
 from designer.report.sections.lld.volumes import volume_layout
@@ -95,8 +96,8 @@ class ArchitectureWriter(ABC):
         return product_names(design)
 
     def storage_principle(self, design: Design) -> tuple[Block, ...]:
-        """Open the high-level storage chapter, which is left out if this is empty."""
-        return (Paragraph(sentences(*_principle(design))),) if design.luns else ()
+        """Open the high-level storage chapter. Storage inside the servers follows, with a principle of its own."""
+        return (Paragraph(sentences(*_principle(design))),) if design.luns and not local_pools(design) else ()
 
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         return *storage_section(variant).blocks, *view, volume_layout(variant.design)

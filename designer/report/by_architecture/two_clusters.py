@@ -31,6 +31,7 @@ from designer.report.by_architecture.cluster_texts import (
 from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
 from designer.report.content import Block, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.storage import arrays_table, lun_map
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.replica.replication import (
@@ -94,6 +95,7 @@ class TwoClustersWriter(ArchitectureWriter):
         design = variant.design
         return (
             *self.storage_principle(design),
+            *local_storage_blocks(design),
             arrays_table(design, variant.assessment.demand),
             *view,
             self.setup(design),

@@ -18,7 +18,7 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.sections.failures import failure_list
 from designer.report.sections.inventory.address_list import address_list
 from designer.report.sections.inventory.materials import bill_list
-from designer.report.sections.inventory.storage import lun_map
+from designer.report.sections.inventory.storage import lun_map, store_heading
 from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
@@ -95,7 +95,9 @@ def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
 
 def _volumes(design: Design) -> Table:
     first, *others = (_cluster_volumes(cluster) for cluster in with_replicas(design))
-    return replace(first, rows=(*first.rows, *(row for table in others for row in table.rows)))
+    store = Column(store_heading(with_replicas(design)[0]))
+    columns = tuple(Column(store_heading(design)) if column == store else column for column in first.columns)
+    return replace(first, columns=columns, rows=(*first.rows, *(row for table in others for row in table.rows)))
 
 
 def _cluster_volumes(design: Design) -> Table:

@@ -13,6 +13,7 @@ from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
+from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.sections.topics import Topic, clauses, lines, topics_table
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description
@@ -48,10 +49,11 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
         else msg_n("{n} array", "{n} arrays", len(lot.parts))
         for lot in arrays(design)
     ]
-    if drives := sum(node.drives for node in design.nodes if design.pools):
-        stores.append(msg_n("{n} drive in the servers", "{n} drives in the servers", drives))
+    if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
+        pooled = msg_n("{n} drive in the servers", "{n} drives in the servers", drives)
+        stores += ("Storage Spaces Direct", pooled) if local_pools(design) else (pooled,)
     enabler = (ENABLER[design.cluster.enabler.product],) if enabler_pairs(design) else ()
-    if hosts_with_own_disks(design) and not drives:
+    if hosts_with_own_disks(design):
         stores.append(msg("the host's own disks"))
     if stores:
         yield msg("Storage"), clauses(*stores, *writer_of(design).product_names(design), *enabler)

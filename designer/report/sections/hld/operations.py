@@ -14,9 +14,10 @@ from designer.model.products import mediator_of, products_of
 from designer.model.witness import WitnessKind
 from designer.replica.sizing import replicated_vms
 from designer.report.by_architecture.lookup import writer_of
-from designer.report.by_kind import texts_for
+from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
+from designer.report.sections.inventory.local_storage import local_pools
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
 
@@ -114,6 +115,8 @@ def _alerts(design: Design) -> Iterator[Message]:
 
 def _copy_alerts(design: Design) -> Iterator[Message]:
     yield from writer_of(design).alerts
+    if local_pools(design) or any(host.drives for host in hosts_with_own_disks(design)):
+        yield POOL_ALERT
     for product in products_of(design):
         yield texts_for(product).alert(product)
     if any(lun.r2 is not None and lun.mode is ReplicationMode.ASYNC for lun in design.luns):

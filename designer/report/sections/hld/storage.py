@@ -14,7 +14,8 @@ from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.hld.bandwidth import bandwidth_table
-from designer.report.sections.inventory.storage import has_one_copy
+from designer.report.sections.inventory.local_storage import local_pools, local_storage_blocks
+from designer.report.sections.inventory.storage import has_one_copy, store_heading
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
@@ -24,14 +25,15 @@ from designer.storage.lookup import kind_of
 def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
     """Return None if the design has no volumes."""
     design = assessment.design
-    if not (principle := writer_of(design).storage_principle(design)):
+    principle = (*writer_of(design).storage_principle(design), *local_storage_blocks(design))
+    if not principle:
         return None
     return Section(
         heading_in(design, Chapter.STORAGE),
         (
             *principle,
             _volumes_table(assessment),
-            _pools_table(design),
+            *(() if local_pools(design) else (_pools_table(design),)),
             *(bandwidth_table(design, load) for load in assessment.demand.links),
             *view,
         ),
@@ -65,7 +67,7 @@ def _volumes_table(assessment: Assessment) -> Table:
     titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
     columns = (
         Column(msg("Volumes"), share=3),
-        Column(msg("Array"), least=60) if has_one_copy(design) else Column(msg("Protection")),
+        Column(store_heading(design), least=60) if has_one_copy(design) else Column(msg("Protection")),
         *(Column(t, Align.RIGHT) for t in titles),
     )
     shown = None if any(row[-1] != "–" for row in rows) else -1
@@ -75,7 +77,7 @@ def _volumes_table(assessment: Assessment) -> Table:
             *(
                 msg("{array} is too small for its LUNs.", array=design.name_of(need.store))
                 for need in assessment.demand.storage
-                if need.is_short
+                if need.is_short and any(array.id == need.store for array in design.arrays)
             ),
         )
         if design.arrays
@@ -85,7 +87,7 @@ def _volumes_table(assessment: Assessment) -> Table:
 
 
 def _protection(design: Design, lun: LunPair) -> Text:
-    """Without mirroring, the volumes differ only in their array."""
+    """Without mirroring, the volumes differ only in their array or pool."""
     if lun.id not in design.by_id or has_one_copy(design):
         return design.name_of(lun.r1.array)
     if not kind_of(design, lun).is_protected:

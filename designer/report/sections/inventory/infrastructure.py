@@ -25,11 +25,12 @@ from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.routing import carried_roles
-from designer.report.clusters import by_cluster, real_clusters
+from designer.report.clusters import by_cluster, hosts_with_own_disks, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names, merge_identical_rows, rows_of_equals
 from designer.report.sections.inventory.addresses import has_vlans
+from designer.report.sections.inventory.local_storage import drives_text
 from designer.report.sections.inventory.roles import roles_table
 from designer.report.sections.inventory.vms import memory_cells, vm_tables
 from designer.report.sections.lld.hosts import vlan_text
@@ -432,7 +433,11 @@ def _record(design: Design, node: Node) -> _Record:
         (msg("Network adapters"), msg("{nics}", nics=nics) if nics else "–"),
         (msg("Virtual switch"), node.virtual_switch or "–"),
     )
-    drives = msg("{n} × {rate}", n=node.drives, rate=msg("{value}\u00a0GiB", value=node.drive_gib))
+    drives: _Record = ()
+    if node.id in design.pool_by_node:
+        drives = ((msg("Pool drives"), drives_text(node)),)
+    elif node.drives and node in hosts_with_own_disks(design):
+        drives = ((msg("Drives"), drives_text(node)),)
     return (
         (
             msg("Operating system"),
@@ -443,7 +448,7 @@ def _record(design: Design, node: Node) -> _Record:
         (msg("Memory"), memory_text(node.memory_mib)),
         (msg("Host reserve"), memory_text(node.kept_by_parent_mib)),
         *(adapters if (design.arrays or not design.pools) and not design.uses_iscsi else ()),
-        *(((msg("Pool drives"), drives),) if design.pools else ()),
+        *drives,
         *(() if node.ports else network),
         (msg("Processor compatibility"), msg("on") if node.processor_compatibility else msg("off")),
         *_enabler(design, node),

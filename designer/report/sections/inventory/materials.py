@@ -23,7 +23,6 @@ from designer.analysis.bom.materials import (
     local_cables,
     mediator_host,
     needed_gib,
-    own_disks_gib,
     servers,
     switches,
 )
@@ -34,7 +33,7 @@ from designer.analysis.bom.parts import (
     host_circuit_kind,
     licence_sum_kind,
     model_text,
-    own_disks_text,
+    own_disk_parts,
     server_with_rdma_text,
     switch_text,
     witness_text,
@@ -48,7 +47,6 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.model.node import Edition, Node
-from designer.model.project_data.part_kinds import spelled_kind
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.site import Site
 from designer.model.switch import Switch
@@ -236,8 +234,8 @@ def _cables(design: Design) -> Iterator[_Item]:
 
 
 def _drives(design: Design) -> Iterator[_Item]:
-    for node_id, gib in own_disks_gib(design).items():
-        yield _Item(1, own_disks_text(gib), design.name_of(node_id), spelled_kind("own-disks", gib))
+    for part in own_disk_parts(design):
+        yield _Item(part.count, part.title, design.name_of(part.subjects[0]), part.kind)
     for lot in drives(design):
         yield _Item(
             lot.count, msg("Flash drive for the pool, {size}\u00a0GiB", size=lot.drive_gib), msg("in the servers")

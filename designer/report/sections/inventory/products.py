@@ -14,6 +14,7 @@ from designer.model.storage.product import StorageProduct
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph
+from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.storage_facts import Fact, graded
 from designer.storage.selection import protected_volumes
 
@@ -54,6 +55,8 @@ def arbitration_paragraphs(design: Design) -> Iterator[Paragraph]:
     for product in products_of(design):
         if text := texts_for(product).quorum(design, product):
             yield Paragraph(text)
+    if local_pools(design):
+        yield Paragraph(msg("The pool has a quorum of its own, in which the drives vote. The VMs need both."))
     if design.witness is not None and design.witness.mirrored:
         yield Paragraph(msg("The witness disk is mirrored, so its vote goes to the site whose array continues."))
 

@@ -18,6 +18,7 @@ from designer.report.chapter import Chapter, heading_in
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
+from designer.report.sections.inventory.local_storage import local_pools, local_storage_blocks
 from designer.report.sections.inventory.products import explained_products, product_blocks
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, POLICY, pair_state_text
@@ -36,7 +37,7 @@ _TYPED = FigureOrigin.TYPED
 def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section:
     """``briefly`` groups similar LUNs if there are many."""
     design, demand = studied.design, studied.assessment.demand
-    blocks: list[Block] = [*product_blocks(design)]
+    blocks: list[Block] = [*product_blocks(design), *local_storage_blocks(design)]
     intro = Paragraph(storage_intro(design))
     is_explained = bool(blocks)
     if not is_explained:
@@ -49,7 +50,7 @@ def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Sectio
         blocks += _writes(demand)
         blocks.append(sizing_table(msg("Replication latency and bandwidth"), sizes))
         blocks += [Paragraph(full_copy_text(design, load)) for load in demand.links if not load.is_between_racks]
-    if is_explained:
+    if is_explained and design.luns:
         blocks.append(intro)
     if design.luns:
         blocks.append(lun_sizes(design) if briefly and len(design.luns) > MOST_ROWS else lun_map(design))
@@ -61,7 +62,7 @@ def lun_map(design: Design) -> Table:
     grouped = any(lun.consistency_group for lun in design.luns)
     with_devices = any(copy.device for lun in design.luns for copy in lun.copies)
     columns = [
-        Column(msg("LUN")),
+        Column(volume_heading(design)),
         Column(msg("Size"), Align.RIGHT),
         *_copy_columns(design),
         *((Column(msg("Group")),) if grouped else ()),
@@ -118,6 +119,8 @@ def storage_intro(design: Design) -> Message:
         if not csv
         else msg_n("{n} LUN is a Cluster Shared Volume.", "{n} LUNs are Cluster Shared Volumes.", csv)
     )
+    if local_pools(design) and csv == len(design.luns):
+        return msg("Every volume is a Cluster Shared Volume.")
     if is_plain_host(design):
         return (
             msg("The VMs are stored on the array.") if design.luns else msg("The VMs are stored on the host's disks.")
@@ -255,6 +258,17 @@ def has_one_copy(design: Design) -> bool:
     return not design.is_stretched and all(lun.r2 is None for lun in design.luns)
 
 
+def store_heading(design: Design) -> Message:
+    """Head the column that says where a volume's only copy is."""
+    if not local_pools(design):
+        return msg("Array")
+    return msg("Storage") if design.arrays else msg("Pool")
+
+
+def volume_heading(design: Design) -> Message:
+    return msg("Volume") if local_pools(design) else msg("LUN")
+
+
 def _pair_columns(design: Design) -> tuple[Column, ...]:
     return () if has_one_copy(design) else (Column(msg("Mode")), Column(msg("State")))
 
@@ -269,7 +283,7 @@ def _copy_columns(design: Design) -> tuple[Column, ...]:
     if has_racks(design):
         return (Column(msg("Pool")),)
     if has_one_copy(design):
-        return (Column(msg("Array")),)
+        return (Column(store_heading(design)),)
     if len(roles) > 1 or spans_racks(design) or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
     if roles <= {("R1", "R2")}:
@@ -313,7 +327,7 @@ def _usage(design: Design) -> tuple[Table, ...]:
         for lun, use in shared
     )
     titles = (msg("VMs"), msg("Size"), msg("VM disks"), msg("Free space"), msg("Space used"))
-    columns = (Column(msg("LUN"), share=2), *(Column(title, Align.RIGHT) for title in titles))
+    columns = (Column(volume_heading(design), share=2), *(Column(title, Align.RIGHT) for title in titles))
     note = msg("VMs without a disk size are not counted.") if any(use.unsized for _, use in shared) else ""
     return (Table(msg("Space on the Cluster Shared Volumes"), columns, rows, note=note),) if rows else ()
 

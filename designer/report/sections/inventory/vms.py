@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.report.content import Align, Column, Row, Table, Text
 from designer.report.row_grouping import MOST_ROWS, rows_of_equals
+from designer.report.sections.inventory.storage import volume_heading
 from designer.report.terms import PRIORITY
 
 _Cells = tuple[Text, ...]
@@ -19,7 +20,6 @@ _SIZE = (
     Column(msg("Dirty rate"), Align.RIGHT),
     Column(msg("Priority")),
 )
-_PLACE = (Column(msg("Runs on")), Column(msg("LUN")))
 
 
 def vm_tables(design: Design) -> tuple[Table, ...]:
@@ -35,12 +35,13 @@ def vm_tables(design: Design) -> tuple[Table, ...]:
         return design.name_of(vm.node), ", ".join(map(design.name_of, vm.luns)) or "–"
 
     whole, sizes, places = _rows(vms, lambda vm: (*_size(vm), *place(vm))), _rows(vms, _size), _rows(vms, place)
+    where = (Column(msg("Runs on")), Column(volume_heading(design)))
     names = Column(msg("VM"), share=3)
     if len(whole) < 2 * (len(sizes) + len(places)):
-        return (Table(msg("Virtual machines"), (names, *_SIZE, *_PLACE), whole),)
+        return (Table(msg("Virtual machines"), (names, *_SIZE, *where), whole),)
     return (
         Table(msg("Virtual machines"), (names, *_SIZE), sizes),
-        Table(msg("Placement of the VMs"), (names, *_PLACE), places),
+        Table(msg("Placement of the VMs"), (names, *where), places),
     )
 
 

@@ -1,0 +1,102 @@
+"""Storage inside the servers: each cluster's own Storage Spaces Direct pool, and a single host's drives."""
+
+from collections.abc import Iterator
+from itertools import permutations
+
+from designer.base.texts import Message, msg, sentences
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.pool import StoragePool
+from designer.replica.clusters import each_cluster
+from designer.replica.own_disks import mirrored_gib, own_disks_gib
+from designer.report.citations import citations
+from designer.report.clusters import hosts_with_own_disks
+from designer.report.content import Block, Cell, Column, Paragraph, Table, Text, Tone
+from designer.report.row_grouping import name_ranges
+from designer.report.sections.topics import clauses
+from designer.resilience.cluster.votes import count_votes, initial_votes
+from designer.storage.capacity.pool_capacity import capacity_of
+from designer.storage.pool_quorum import copies_per_node, serves_pool
+from designer.topology.down import Down
+
+_FAILURES = {
+    msg("One drive fails"): (0, 1),
+    msg("One node fails"): (1, 0),
+    msg("A node and a drive in another fail"): (1, 1),
+    msg("Two nodes fail at once"): (2, 0),
+}
+"""The numbers of failed nodes, and of other nodes with a failed drive."""
+
+
+def local_storage_blocks(design: Design) -> Iterator[Block]:
+    """Yield the principle and a table with a column for each pool, then a paragraph for each single host."""
+    if pools := local_pools(design):
+        principle = msg(
+            "Storage Spaces Direct joins the drives of a cluster's nodes into a pool, and mirrors each volume across "
+            "these nodes. Each of them can use every volume."
+        )
+        yield Paragraph(sentences(principle, *citations(("S100", "S101"))))
+        facts = [dict(_pool_facts(cluster, pool)) for cluster, pool in pools]
+        columns = Column(msg("Pool")), *(Column(pool.name) for _, pool in pools)
+        rows = tuple((Cell(title, strong=True), *(own[title] for own in facts)) for title in facts[0])
+        note = msg(
+            "Usable capacity is the raw capacity less the reserve, divided by the copies. Each failure is the worst "
+            "of its kind."
+        )
+        yield Table("", columns, rows, note, whole=True)
+    for host in filter(mirrored_gib, hosts_with_own_disks(design)):
+        text = msg(
+            "{host} stores VMs on its own drives: {drives}. They are assumed to be mirrored in pairs, which gives "
+            "{usable} and survives one failed drive.",
+            host=host.name,
+            drives=drives_text(host),
+            usable=_gib(mirrored_gib(host)),
+        )
+        needed = own_disks_gib(design).get(host.id)
+        yield Paragraph(sentences(text, msg("The VMs need {size}.", size=_gib(needed)) if needed else None))
+
+
+def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:
+    """Return each pool that holds all storage of a cluster within one site, with that cluster."""
+    return [
+        (cluster, pool)
+        for cluster in each_cluster(design)
+        for pool in cluster.pools
+        if {node.site for node in cluster.nodes} == {pool.site} and len(cluster.pools) == 1
+    ]
+
+
+def drives_text(node: Node) -> Message:
+    return msg("{n} × {rate}", n=node.drives, rate=_gib(node.drive_gib))
+
+
+def _pool_facts(cluster: Design, pool: StoragePool) -> Iterator[tuple[Message, Cell | Text]]:
+    size = capacity_of(cluster, pool)
+    yield msg("Nodes"), name_ranges(cluster, [node.id for node in cluster.nodes])
+    yield msg("Drives per node"), clauses(*dict.fromkeys(map(drives_text, cluster.nodes)))
+    is_nested = copies_per_node(cluster) > 1
+    yield msg("Copies"), msg("4 (nested mirror, two in each node)") if is_nested else str(pool.copies)
+    yield msg("Raw capacity"), _gib(size.raw_gib)
+    yield msg("Reserve for repairs"), _gib(size.reserve_gib)
+    yield msg("Usable capacity"), _gib(size.usable_gib)
+    yield msg("Allocated to volumes"), Cell(_gib(size.volumes_gib), Tone.BAD if size.free_gib < 0 else Tone.PLAIN)
+    for title, (nodes, drives) in _FAILURES.items():
+        yield title, _worst_result(cluster, pool, nodes, drives)
+
+
+def _worst_result(cluster: Design, pool: StoragePool, nodes: int, drives: int) -> Text:
+    """Count the cluster's votes and the pool's as the failure matrix does, for every choice of nodes."""
+    votes = initial_votes(cluster)
+    downs = {
+        Down(nodes=frozenset(ids[:nodes]), drives=frozenset(ids[nodes:]), unrebuilt=frozenset(ids[nodes:]))
+        for ids in permutations(cluster.node_ids, nodes + drives)
+    }
+    if not all(serves_pool(cluster, pool, down, cluster.node_ids - down.nodes) for down in downs):
+        return msg("volumes go offline")
+    if not all(count_votes(cluster, votes, Down(nodes=lost)).winners for lost in {down.nodes for down in downs}):
+        return msg("the cluster loses quorum")
+    return msg("volumes stay online") if downs else "–"
+
+
+def _gib(size: int) -> Message:
+    return msg("{value}\u00a0GiB", value=size)
