@@ -34,6 +34,7 @@ from designer.analysis.bom.parts import (
     licence_sum_kind,
     model_text,
     own_disk_parts,
+    product_parts,
     server_with_rdma_text,
     switch_text,
     witness_text,
@@ -340,6 +341,8 @@ def _licences(design: Design) -> Iterator[_Item]:
         yield _Item(licence.count, what, "", licence.product)
     if design.cluster.costs.licences is not None:
         yield _Item(0, msg("All licences"), "", licence_sum_kind(design))
+    for part in product_parts(design):
+        yield _Item(part.count, part.title, "", part.kind)
 
 
 def _places(design: Design, parts: Iterable[Node | Array | Switch | FabricSwitch | WitnessPath]) -> Message:
