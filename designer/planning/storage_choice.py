@@ -120,7 +120,7 @@ def is_unstretched(design: Design) -> bool:
 
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
-    copies = next((pool.copies for pool in design.pools), 2)
+    copies: Copies = design.pools[0].copies if design.pools else 2
     if is_unstretched(design):
         replica = design.replica
         plain = product_named(replica.product) if replica else unstretched_product(has_standby=False)

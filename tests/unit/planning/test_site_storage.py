@@ -61,11 +61,11 @@ def test_each_cluster_has_its_own_storage_with_room_for_its_volumes(product, sha
 
 
 def test_nodes_with_a_pool_get_memory_for_it():
-    """108 GiB with 10 % headroom fit into the 123.9 GiB that 128 leave, but not into 16 fewer."""
-    nodes = [made(product, 2, 0, vms=6, memory_mib=18 * 1024).nodes[0] for product in ("none", "none-s2d")]
+    """216 GiB with 10 % headroom fit into the 248.1 GiB that 256 leave, but not into 16 fewer."""
+    nodes = [made(product, 2, 0, vms=12, memory_mib=18 * 1024).nodes[0] for product in ("none", "none-s2d")]
 
-    assert [node.memory_mib // 1024 for node in nodes] == [128, 192]
-    assert nodes[1].kept_by_parent_mib == 384 + 30 * 192 + 16 * 1024
+    assert [node.memory_mib // 1024 for node in nodes] == [256, 384]
+    assert nodes[1].kept_by_parent_mib == 384 + 30 * 384 + 16 * 1024
 
 
 @pytest.mark.parametrize(
