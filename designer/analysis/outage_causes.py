@@ -4,6 +4,7 @@ from enum import Enum, auto
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
@@ -78,8 +79,11 @@ _AT_ONE_SITE = {
 
 def remedy_for(cause: Cause, design: Design | None = None) -> Message:
     """Return the remedy that fits ``design``, by default a stretched cluster."""
-    is_local = design is not None and not design.is_stretched and cause in _AT_ONE_SITE
-    return _AT_ONE_SITE[cause] if is_local else _remedy(cause)
+    if design is None or design.is_stretched or cause not in _AT_ONE_SITE:
+        return _remedy(cause)
+    if cause is Cause.NO_STORAGE and each_cluster(design)[0].pools:
+        return msg("Give every node the same drives and redundant networks, and keep backups outside the pool.")
+    return _AT_ONE_SITE[cause]
 
 
 def incompatibility_remedy(misfit: Misfit) -> Message:

@@ -25,6 +25,8 @@ def unreachable_witness(design: Design) -> Iterator[Observation]:
                 witness=witness.name,
             ),
             msg("Put the witness disk on an array that the nodes have paths to.")
+            if witness.kind is WitnessKind.DISK and design.arrays
+            else analysis_of(design).disk_witness_remedy
             if witness.kind is WitnessKind.DISK
             else analysis_of(design).witness_path_remedy,
         )

@@ -61,7 +61,12 @@ def unequal_copies(design: Design) -> Iterator[Observation]:
 def data_at_one_site(design: Design) -> Iterator[Observation]:
     """ST05: a VM needs a LUN, and a copy of each of its LUNs at every site where its group can run."""
     bare_vms = tuple(vm for group, vm in groups_with_vm(design) if not vm.luns and len(owners(design, group)) > 1)
-    if bare_vms:
+    if bare_vms and design.pools:
+        text = msg(
+            "No volume holds the data of {roles}, so no other node can take over.", roles=named(design, ids(bare_vms))
+        )
+        yield Observation(ids(bare_vms), text, msg("Assign a volume of the pool to each."))
+    elif bare_vms:
         yield Observation(
             ids(bare_vms),
             msg_n(

@@ -17,7 +17,7 @@ from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
-from tests.support.pool_designs import campus, stretch
+from tests.support.pool_designs import campus, on_site_pools, stretch
 from tests.support.storage_findings import on
 from tests.support.switched import SWITCHED
 from tests.unit.analysis.availability.logic.test_structure import (
@@ -68,6 +68,8 @@ DESIGNS = {
     "four copies on 1+1": lambda: campus(1, 4),
     "pool, short of memory": lambda: tight(on("s2d-campus", copies=4)),
     "pool, unequal drives": lambda: changed(on("s2d-campus", copies=4), "nodes", "node-p1", drives=9),
+    "a nested pool at one site": lambda: on_site_pools(2, copies=4),
+    "a pool of four nodes at one site": lambda: on_site_pools(4),
     **SWITCHED,
 }
 
