@@ -26,7 +26,7 @@ from designer.model.policy import (
 )
 from designer.model.pool import PoolPlatform
 from designer.model.reference.limits import PORTS
-from designer.model.replica import ReplicaAuthentication
+from designer.model.replica import ReplicaAuthentication, ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
@@ -149,6 +149,7 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (MigrationTransport.TCP, "TCP/IP"),
     (MigrationTransport.COMPRESSION, msg_in("migration transport", "Compression")),
     (MigrationTransport.SMB, "SMB"),
+    *((product, ReplicaSettings(product=product).title) for product in ReplicaProduct),
     (ReplicaAuthentication.KERBEROS, "Kerberos (HTTP)"),
     (ReplicaAuthentication.CERTIFICATE, msg("Certificates (HTTPS)")),
     (PrecopyLaw.SATURATING, msg("Saturating")),

@@ -10,10 +10,12 @@ from designer.engine.kernel.state import ClusterState, PairCondition, ProcedureK
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import outcome_of, run
+from designer.engine.scripted_failover import with_failover
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.scenario import Action
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, worst_outcome
@@ -101,6 +103,20 @@ def differences(design: Design, event: str, *, bound_us: int = 0) -> list[str]:
     ):
         broken.append(f"RTO: {played_us}, {judged_us}")
     return broken
+
+
+def two_cluster_differences(design: Design, event: str) -> list[str]:
+    """The same for two clusters, with an administrator who fails over but forces no quorum."""
+    verdict, standby = row(design, event).verdict, clusters_of(design).standby
+    timeline = run(design, with_failover(design, script(None, fails(event))))
+    equal: dict[str, tuple[object, object]] = {"violations": (timeline.violations, ())}
+    if not any(vm.outcome.startswith("Q") for vm in verdict.vms):
+        equal["places"] = _places(timeline.end), dict(verdict.after.vms)
+        if ">" not in event:
+            moved = {vm.vm: vm.rto_us for vm in verdict.vms if vm.node in standby.node_ids}
+            equal["RTO"] = {vm_id: timeline.end.vm(vm_id).outage_us for vm_id in moved}, moved
+            equal["resync"] = timeline.end.replica.resync_due, verdict.resync_due
+    return [f"{name}: {played}, {judged}" for name, (played, judged) in equal.items() if played != judged]
 
 
 def _until_settled(timeline: Timeline) -> tuple[Step, ...]:

@@ -1,0 +1,80 @@
+"""The failure table of two clusters with another product. It is derived, and no vendor's."""
+
+from math import inf
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import evaluated
+from designer.comparison.diff.change_texts import altered_texts
+from designer.comparison.diff.difference import difference
+from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
+from designer.model.replica import ReplicaProduct, ReplicaSettings
+from designer.replica.clusters import clusters_of
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.evaluation.matrix import row
+from designer.resilience.failover.replica_failover import planned_failovers
+from designer.resilience.failover.replica_logs import seconds_until_full
+from designer.resilience.network.ports import needed_ports
+from tests.support.agreement import two_cluster_differences
+from tests.support.designs import changed_all
+from tests.support.unstretched import replicated
+
+RPO_H = 24 + 500 * 8000 / 240 / 3600
+"""A day, and its 500 GB at 80 % of 300 Mbit/s."""
+
+
+def daily(vms=4, **settings):
+    """9,312 GiB are 10,000 GB, of which 5 % change in a day."""
+    product = ReplicaSettings(product=ReplicaProduct.OTHER, product_name="Acme", interval_s=86_400, **settings)
+    design = changed_all(replicated(vms=vms, settings=product), "vms", disk_gib=9312 // vms)
+    return changed_all(design, "network_links", rate_mbit=300)
+
+
+@pytest.mark.parametrize(
+    ("event", "outcome", "is_unprotected", "lost_h"),
+    [
+        ("node:p1", Outcome.L, False, 0),
+        ("link:link-lan", Outcome.N, True, 0),
+        ("site:site-s", Outcome.N, True, 0),
+        ("site:site-p", Outcome.M_T, True, RPO_H),
+        ("array:array-p", Outcome.M_T, True, RPO_H),
+        ("node:p1>site:site-p", Outcome.M_T, True, RPO_H),
+        ("link:link-lan>site:site-p", Outcome.M_T, True, inf),
+    ],
+)
+def test_the_failure_table(event, outcome, is_unprotected, lost_h):
+    design = daily()
+    verdict = row(design, event).verdict
+
+    assert (verdict.outcome, verdict.unprotected, verdict.resync_due) == (outcome, is_unprotected, ())
+    assert evaluated(design, parse_target(event, design)).rpo_s / 3600 == pytest.approx(lost_h, abs=0.01)
+    assert two_cluster_differences(design, event) == []
+
+
+@pytest.mark.parametrize("vms", [1, 12])
+@pytest.mark.parametrize(("typed_ms", "minutes"), [(None, 10), (120_000, 2)])
+def test_the_failover_time_is_that_of_all_vms(vms, typed_ms, minutes):
+    """The decision takes 30 min, the boot 1 and the new addresses 5."""
+    design = daily(vms, product_failover_ms=typed_ms)
+
+    assert row(design, "site:site-p").verdict.rto_us == (30 + minutes + 1 + 5) * 60_000_000
+    assert sum(move.reversal_us for move in planned_failovers(clusters_of(design)).values()) == minutes * 60_000_000
+
+
+def test_it_has_none_of_replicas_logs_ports_and_terms():
+    variant = Assessment(design := changed_all(daily(), "vms", disk_gib=200))
+    texts = *(line.verdict.reason for line in variant.matrix()), *(risk.sentence for risk in variant.risks)
+
+    assert (seconds_until_full(design), needed_ports(design, design.network_links[0])) == ({}, ())
+    assert not [text for text in map(str, texts) if any(word in text for word in ("Hyper-V", " log", "resync"))]
+
+
+def test_compare_tells_the_products_apart():
+    designs = replicated(vms=4), daily()
+    rows = {line.topic: line.answers for line in rows_before_downtime(list(map(Assessment, designs)))}
+
+    assert [str(cell.note).split("; ")[-1] for cell in rows[OverviewTopic.HARDWARE]] == ["Hyper-V Replica", "Acme"]
+    assert [cell.note and str(cell.note) for cell in rows[OverviewTopic.LINK_NEED]] == ["no latency limit", None]
+    assert "Hyper-V Replica → Third-party replication" in str(altered_texts(difference(*designs), *designs)[-1])
