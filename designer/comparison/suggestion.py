@@ -127,7 +127,8 @@ def _with_mediator(draft: _Draft) -> Iterator[_Draft]:
 def _with_quorum(draft: _Draft) -> Iterator[_Draft]:
     yield draft
     design = draft.design
-    if len(voting_sites(design)) < 2:
+    pool_lacks_witness = design.pool_nodes and design.witness is None
+    if len(voting_sites(design)) < 2 and not pool_lacks_witness:
         return
     try:
         present = shape_of(design)

@@ -3,7 +3,7 @@
 from itertools import cycle
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from designer.base.errors import SimulationRefused
@@ -12,16 +12,19 @@ from designer.model.array import PairState, ReplicationMode, ReplicationTechnolo
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, QuorumMode
+from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_choice import StorageChoice, usual_choice
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.topology.down import Down
-from tests.support.agreement import differences, rto_bound_us
+from tests.support.agreement import differences, rto_bound_us, two_cluster_differences
 from tests.support.clusters import varied
+from tests.support.pool_designs import on_site_pools
 from tests.support.product_designs import offered_designs, with_two_kinds
 from tests.support.scripts import fails, script
 from tests.support.switched import SWITCHED
@@ -141,6 +144,37 @@ def test_they_agree_on_any_two_failures_of_a_design_with_switches(name: str, dat
     both = data.draw(st.lists(st.sampled_from(singles), min_size=2, max_size=2, unique=True))
 
     assert differences(design, data.draw(st.sampled_from("+>")).join(both), bound_us=rto_bound_us(design)) == []
+
+
+def one_or_two_failures(design: Design) -> st.SearchStrategy[str]:
+    singles = [event for event in events_of(design) if not {"+", ">"} & set(event)]
+    both = st.lists(st.sampled_from(singles), min_size=2, max_size=2, unique=True)
+    return st.sampled_from(events_of(design)) | st.builds(str.join, st.sampled_from("+>"), both)
+
+
+@given(
+    st.sampled_from(((2, 2), (2, 4), (3, 2), (3, 3), (4, 3), (5, 3))),
+    st.sampled_from((WitnessPlace.CLOUD, WitnessPlace.NONE)),
+    st.data(),
+)
+def test_they_agree_on_s2d_at_one_site(size: tuple[int, int], witness: WitnessPlace, data: st.DataObject) -> None:
+    design = on_site_pools(size[0], witness=witness, copies=size[1])
+
+    assert differences(design, data.draw(one_or_two_failures(design)), bound_us=rto_bound_us(design)) == []
+
+
+@given(
+    st.sampled_from(("hyper-v-replica", "other-replication")),
+    st.sampled_from(("", "-s2d", "-s2d-primary", "-s2d-secondary")),
+    st.sampled_from(((2, 2), (3, 1), (3, 2), (4, 3))),
+    st.data(),
+)
+def test_they_agree_on_two_clusters(product: str, pools: str, nodes: tuple[int, int], data: st.DataObject) -> None:
+    assume(nodes[1] > 1 or pools != "-s2d-secondary")
+    storage = usual_choice(product_named(product + pools), *nodes)
+    design = build(advised(Blueprint(*nodes, WitnessPlace.CLOUD, era=Era.W2025, vms=4, storage=storage)))
+
+    assert two_cluster_differences(design, data.draw(one_or_two_failures(design))) == []
 
 
 @pytest.mark.parametrize("event", ["node:p1", "site:site-p"])
