@@ -19,16 +19,8 @@ from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.provisioning.disks import has_local_pool
-from designer.runbook.steps import (
-    Runbook,
-    RunbookProcedure,
-    ScriptParameter,
-    is_plain_host,
-    own_clusters,
-)
-from designer.runbook.timing.rehearsal import (
-    ends_of,
-)
+from designer.runbook.steps import Runbook, RunbookProcedure, ScriptParameter, is_plain_host, own_clusters
+from designer.runbook.timing.rehearsal import ends_of
 from designer.storage.selection import mirrored_volumes
 
 _BLANKS = (

@@ -12,13 +12,7 @@ from designer.model.policy import FailureCase
 from designer.model.products import products_of
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
-from designer.runbook.steps import (
-    AcceptanceTest,
-    RunbookProcedure,
-    ScriptParameter,
-    is_plain_host,
-    name_of,
-)
+from designer.runbook.steps import AcceptanceTest, RunbookProcedure, ScriptParameter, is_plain_host, name_of
 
 KeyFact = tuple[Message, Message | str]
 

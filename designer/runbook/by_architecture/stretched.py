@@ -15,12 +15,7 @@ from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.forcing import WHEN_QUORUM, WHEN_STORAGE, quorum_procedure, storage_procedure
 from designer.runbook.procedures.incident import link_failure_procedure, secondary_loss_procedure, take_over
 from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
-from designer.runbook.steps import (
-    FORCE_QUORUM,
-    FORCE_STORAGE,
-    AcceptanceTest,
-    RunbookProcedure,
-)
+from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, AcceptanceTest, RunbookProcedure
 from designer.runbook.timing.rehearsal import (
     RehearsedMoves,
     Return,

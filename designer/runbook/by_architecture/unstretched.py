@@ -10,17 +10,8 @@ from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFac
 from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.within_site import NODE, StandbyCautions, local_procedures
 from designer.runbook.provisioning.single_host import FOLDER
-from designer.runbook.steps import (
-    PARTIAL,
-    AcceptanceTest,
-    RunbookProcedure,
-    ScriptParameter,
-    name_of,
-    own_clusters,
-)
-from designer.runbook.timing.rehearsal import (
-    RehearsedMoves,
-)
+from designer.runbook.steps import PARTIAL, AcceptanceTest, RunbookProcedure, ScriptParameter, name_of, own_clusters
+from designer.runbook.timing.rehearsal import RehearsedMoves
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.operations import console_of, replica_procedures, run_from
 from designer.runbook.two_clusters.other_product import manual_procedures, manual_set_up

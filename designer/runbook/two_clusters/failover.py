@@ -8,17 +8,10 @@ from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.site_link import site_switch
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import (
-    US_PER_H,
-    US_PER_MS,
-    duration_text,
-    microseconds,
-)
+from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import (
-    replica_load,
-)
+from designer.replica.sizing import replica_load
 from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import network_change_us
@@ -56,10 +49,9 @@ _OUTAGE_H = 4
 """The outage of the link for which the time to catch up is given."""
 
 
-def planned(
-    clusters: Clusters, source: Design, target: Design, checking: RunbookStep, moving: RunbookStep
-) -> RunbookProcedure:
+def planned(clusters: Clusters, target: Design, checking: RunbookStep, moving: RunbookStep) -> RunbookProcedure:
     """Make the planned failover or the failback from the product's two steps."""
+    source = clusters.primary if target is clusters.standby else clusters.standby
     switch = site_switch(clusters.design)
     time_us = (microseconds(switch.total_s) if switch else 0) or None
     agreed = msg("The users have agreed to the downtime, and no test failover is running.")

@@ -10,14 +10,7 @@ from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.steps import (
-    ANY_NODE,
-    UNPLANNED,
-    RunbookCommand,
-    RunbookProcedure,
-    RunbookStep,
-    name_of,
-)
+from designer.runbook.steps import ANY_NODE, UNPLANNED, RunbookCommand, RunbookProcedure, RunbookStep, name_of
 from designer.runbook.two_clusters import commands, failover
 from designer.runbook.two_clusters.commands import command, show
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED
@@ -155,7 +148,7 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
         (show(target),),
         sentences(STARTED, EVERY_VM_REPLICATES),
     )
-    return failover.planned(clusters, source, target, checking, moving)
+    return failover.planned(clusters, target, checking, moving)
 
 
 def _unplanned(clusters: Clusters) -> RunbookProcedure:

@@ -4,25 +4,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import (
-    US_PER_H,
-    US_PER_S,
-    exact_duration_text,
-)
+from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, exact_duration_text
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import (
-    FIRST_COPY_NOTE,
-    schedules,
-    vms_by_history,
-)
+from designer.replica.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.resilience.cluster.admission import in_start_order
-from designer.runbook.steps import (
-    RunbookProcedure,
-    RunbookStep,
-    StaffRole,
-    name_of,
-)
+from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole, name_of
 from designer.runbook.two_clusters import failover
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED
 from designer.runbook.two_clusters.sites import SET_UP, link_step
@@ -34,9 +21,7 @@ def manual_set_up(clusters: Clusters) -> RunbookProcedure:
     copy_us, count = failover.first_copy_us(clusters), len(clusters.replicated)
     order = tuple(vm.name for vm in in_start_order(clusters.design, clusters.replicated))
     installing = (
-        msg(
-            "Install and license it for both sites, following its documentation. Its own servers are not in this design."
-        ),
+        msg("Install and license it for both sites, following its documentation. The design omits its servers."),
         msg("It can run a failover while {site} is down.", site=clusters.primary.sites[0].name),
     )
     plan = (
@@ -117,12 +102,17 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
     leave = msg("No node of {name} can run {vms}. Fail over only the other VMs.", name=name_of(target), vms=names)
     checking = RunbookStep(msg("Check the health of replication"), seen=_CURRENT, points=(leave,) if names else ())
     points = (
-        msg("Shut down the VMs on {name}, then replicate their last changes.", name=name_of(source)),
+        msg(
+            "Shut down each VM on {name} only when its turn comes, then replicate its last changes.",
+            name=name_of(source),
+        ),
         *_starting(target),
         msg("Replicate from {source} to {target}.", source=name_of(target), target=name_of(source)),
     )
-    moving = RunbookStep(msg("Fail over the VMs to {name}", name=name_of(target)), seen=STARTED, points=points)
-    return failover.planned(clusters, source, target, checking, moving)
+    moving = RunbookStep(
+        msg("Fail over the VMs to {name}, one at a time", name=name_of(target)), seen=STARTED, points=points
+    )
+    return failover.planned(clusters, target, checking, moving)
 
 
 def _starting(target: Design) -> Iterator[Message]:
@@ -133,9 +123,10 @@ def _starting(target: Design) -> Iterator[Message]:
 
 def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[RunbookStep, ...]:
     earlier = msg("If a VM's data is unusable, first fail it over to an earlier recovery point.")
+    time_us = clusters.settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS
     return (
         failover.data_loss_step(clusters),
-        RunbookStep(title, seen=STARTED, points=tuple(_starting(clusters.standby)), notes=notes),
+        RunbookStep(title, seen=STARTED, time_us=time_us, points=tuple(_starting(clusters.standby)), notes=notes),
         *failover.address_step(clusters, clusters.primary, clusters.standby),
         RunbookStep(
             msg("Complete the failover"),

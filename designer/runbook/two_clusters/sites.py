@@ -3,22 +3,14 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from designer.base.texts import Message, msg
-from designer.base.units import (
-    rate_text,
-)
+from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.planning.network.addresses import addressed_clusters
 from designer.replica.clusters import Clusters, each_cluster
 from designer.replica.links import replica_links
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
-from designer.runbook.steps import (
-    NETWORK_DEVICES,
-    RunbookProcedure,
-    RunbookStep,
-    StaffRole,
-    name_of,
-)
+from designer.runbook.steps import NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, name_of
 
 SET_UP = RunbookProcedure("BuildReplication", msg("Set up replication"), (msg("Once, after both sites are built."),))
 

@@ -191,7 +191,7 @@ MANUAL: dict[str, Change] = {
     **_on(plain, "Node", edition="standard", cpu_vendor="amd", cpu_family=renamed, sockets=more),
     **_on(plain, "Node", cores_per_socket=more, threads_per_core=more, memory_mib=65536, reserve_mib=20480),
     **_on(plain, "Node", hbas=more, hba_rate_mbit=4000, cluster_enabler_installed=other, nics=()),
-    **_on(pool, "Node", drives=more, drive_gib=900),
+    **_on(pool, "Node", drives=more, drive_gib=900, pool_reserve_mib=20480),
     **_on(cabled, "Port", switch="switch-p-a", card=more),
     **_on(cabled, "Switch", name=renamed, model="S5248F-ON", site=other_site, ports=24, mtu=9100, pfc=other, peer=None),
     **_on(cabled, "NetworkLink", switches=reverse),
