@@ -4,6 +4,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.era import Era
 from designer.model.link import SanProtocol
+from designer.model.pool import Copies
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.arithmetic.hardware import NodeSize
@@ -41,6 +42,7 @@ class Target:
     san: SanProtocol = SanProtocol.FC
     confirmed: tuple[str, ...] = ()
     """The ids of the facts that the user gave: ``growth``, ``vcpu-ratio``, ``headroom``."""
+    copies: Copies | None = None
 
     def runs_at_one_site(self, product: StorageProduct) -> bool:
         """Whether the cluster is not stretched, or all VMs share one volume that only the primary site can write."""
@@ -86,7 +88,3 @@ class Sized:
         if self.standby is None or self.standby == self.size:
             return self.size.label
         return msg("{size}; standby {standby}", size=self.size.label, standby=self.standby.label)
-
-    @property
-    def is_stretched(self) -> bool:
-        return self.secondary > 0 and not (self.product and self.product.replicates_vms)

@@ -3,7 +3,13 @@
 from argparse import Namespace
 
 from designer.base.texts import Decimal, msg
-from designer.cli.commands.new import add_storage_option, parse_variants, variants_of
+from designer.cli.commands.new import (
+    add_storage_option,
+    add_unstretched_options,
+    on_site_storage,
+    parse_variants,
+    variants_of,
+)
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError
 from designer.inventory.draft import Draft
@@ -18,6 +24,7 @@ from designer.inventory.target_options import (
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.node import MOST_NODE_MIB
+from designer.model.products import without_replication
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import usual_era
 from designer.planning.blueprint import WitnessPlace
@@ -35,6 +42,7 @@ _SIZING = (
     "volumes",
     "network",
     "san",
+    "site_storage",
 )
 
 
@@ -53,6 +61,7 @@ def add_target_options(options: Options) -> None:
     options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
     options.choice("--era", Era, about=msg("Windows Server version"))
     add_storage_option(options)
+    add_unstretched_options(options)
     witness = msg("witness type and location")
     options.choice("--witness", WitnessPlace, about=witness)
     layout = msg("add switches, teams, VLANs and a second route in this layout")
@@ -85,7 +94,9 @@ def target_of(arguments: Namespace) -> Target | None:
     if arguments.primary or arguments.secondary:
         message = msg("--primary and --secondary place the existing hosts; with --nodes, choose VMs with --cluster.")
         raise UsageError("usage-sizing", message)
-    products, usual = arguments.storage or (), Target()
+    is_implied = arguments.site_storage and not any(secondary for _, secondary in arguments.nodes)
+    named = arguments.storage or ((without_replication(None),) if is_implied else ())
+    products, usual = on_site_storage(named, arguments.site_storage) or (), Target()
     nodes, product = variants_of(arguments.nodes, products), next(iter(products), None)
     if arguments.volumes and product and not any(chosen.uses_csv for chosen in products):
         message = msg(

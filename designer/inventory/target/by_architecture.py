@@ -5,6 +5,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.units import memory_text
 from designer.inventory.target.plan import TargetPlan
 from designer.inventory.target_options import Sized, Target
 from designer.model.architecture import Architecture
@@ -13,16 +14,20 @@ from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
+from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.storage_choice import Variant
+from designer.planning.storage_plans import POOL_RESERVE_MIB
+from designer.storage.lookup import kind_for
 
 _SiteVms = Sequence[Sequence[VirtualMachine]]
 
 
 class ClusterNodes(NamedTuple):
-    """A cluster's nodes, and how many of them must run all VMs."""
+    """A cluster's nodes, how many of them must run all VMs, and the memory that a pool takes on each."""
 
     total: int
     survivors: int
+    pool_mib: int
 
 
 class OneSiteSizing:
@@ -35,11 +40,18 @@ class OneSiteSizing:
         return Variant(survivors + 1, 0)
 
     def clusters(self, variant: Variant) -> tuple[ClusterNodes, ...]:
-        return (ClusterNodes(variant.primary, max(variant.primary - 1, 1)),)
+        return (ClusterNodes(variant.primary, max(variant.primary - 1, 1), _pool_mib(variant, SiteRole.PRIMARY)),)
 
     def staying(self, vms: Sequence[VirtualMachine], target: Target, variant: Variant) -> _SiteVms:
         """Return the VMs that must not leave the primary site when a node fails, and those of the secondary."""
         return (), ()
+
+    def none_fits(self, survivors: int, size: NodeSize) -> Message:
+        return msg(
+            "The largest cluster, with nodes of {size}, cannot run these VMs with a node down. Choose larger nodes, "
+            "fewer VMs, less growth or a higher vCPU ratio.",
+            size=size.label,
+        )
 
     def too_few(self, label: str, fewest: int, era: Era) -> Message:
         return msg("{label} has too few nodes: these VMs need {fewest} running.", label=label, fewest=fewest)
@@ -74,7 +86,8 @@ class TwoClusterSizing(OneSiteSizing):
         return Variant(survivors + 1, survivors)
 
     def clusters(self, variant: Variant) -> tuple[ClusterNodes, ...]:
-        return *super().clusters(variant), ClusterNodes(variant.secondary, variant.secondary)
+        standby = ClusterNodes(variant.secondary, variant.secondary, _pool_mib(variant, SiteRole.SECONDARY))
+        return *super().clusters(variant), standby
 
     def assumptions(self, plan: TargetPlan, product: StorageProduct) -> Iterator[Message]:
         *sizing, hardware = super().assumptions(plan, product)
@@ -91,12 +104,22 @@ class StretchedSizing:
         return Variant(survivors, survivors)
 
     def clusters(self, variant: Variant) -> tuple[ClusterNodes, ...]:
-        return (ClusterNodes(variant.primary + variant.secondary, min(variant.primary, variant.secondary)),)
+        primary, secondary, product = variant
+        pool_mib = POOL_RESERVE_MIB if product and not kind_for(product).has_arrays else 0
+        return (ClusterNodes(primary + secondary, min(primary, secondary), pool_mib),)
 
     def staying(self, vms: Sequence[VirtualMachine], target: Target, variant: Variant) -> _SiteVms:
         if variant.product and target.runs_at_one_site(variant.product):
             return vms, ()
         return [[vm for vm in vms if vm.home_site is role] for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)]
+
+    def none_fits(self, survivors: int, size: NodeSize) -> Message:
+        return msg(
+            "Even {most}+{most} nodes of {size} cannot run these VMs after the loss of a site. Choose larger nodes, "
+            "fewer VMs, less growth or a higher vCPU ratio.",
+            most=survivors,
+            size=size.label,
+        )
 
     def too_few(self, label: str, fewest: int, era: Era) -> Message:
         return msg(
@@ -180,6 +203,14 @@ def assumptions_of(plan: TargetPlan) -> Iterator[Message]:
     """Yield the assumptions of all variants, each once."""
     each = (sizing_of(sized).assumptions(plan, sized.product or plan.product) for sized in plan.sizes)
     yield from dict.fromkeys(chain.from_iterable(each))
+    if reserve := max(nodes.pool_mib for sized in plan.sizes for nodes in sizing_of(sized).clusters(sized.variant)):
+        yield msg("Storage Spaces Direct is assumed to take {memory} on each node.", memory=memory_text(reserve))
+
+
+def _pool_mib(variant: Variant, role: SiteRole) -> int:
+    """A single host has no pool."""
+    nodes = variant.primary if role is SiteRole.PRIMARY else variant.secondary
+    return POOL_RESERVE_MIB if nodes > 1 and variant.product and role in variant.product.pooled_sites else 0
 
 
 def _shortfalls(plan: TargetPlan) -> Iterator[Message]:

@@ -18,6 +18,7 @@ from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, no
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.sizing.nodes import Margins
 from designer.planning.storage_choice import Variant
+from designer.planning.storage_plans import plan_for
 
 _PROPOSALS = 3
 
@@ -27,7 +28,11 @@ class NodeSizing:
 
     def __init__(self, vms: Sequence[VirtualMachine], target: Target, era: Era, counts: range) -> None:
         self._vms, self._target, self._era = vms, target, era
-        self._counts, self._most_nodes = counts, counts[-1]
+        self._sizing = sizing_for(target.storage)
+        self._counts = [count for count in counts if self._can_build(self._sizing.smallest(count), counts)]
+        self._most_nodes = self._counts[-1]
+        largest = self._sizing.smallest(self._most_nodes)._replace(product=target.storage)
+        self._pool_mib = max(cluster.pool_mib for cluster in self._sizing.clusters(largest))
         self._limits = facts(era)
         self._needs = [memory_need_mib(vm) for vm in vms]
         self._vcpus, self._widest = sum(vm.vcpus for vm in vms), max(vm.vcpus for vm in vms)
@@ -40,8 +45,7 @@ class NodeSizing:
         """Return the requested or the proposed variants. Raises ``DesignerError`` beyond the version's limits."""
         if (reason := self._unsupported()) is not None:
             raise DesignerError("sizing-unsupported", reason)
-        smallest = sizing_for(self._target.storage).smallest
-        wanted = [Variant(*entry) for entry in self._target.nodes] or map(smallest, self._proposed())
+        wanted = [Variant(*entry) for entry in self._target.nodes] or map(self._sizing.smallest, self._proposed())
         variants = dict.fromkeys(choice._replace(product=choice.product or self._target.storage) for choice in wanted)
         sized = tuple(map(self._variant, variants))
         for variant in sized:
@@ -49,20 +53,27 @@ class NodeSizing:
                 raise DesignerError("sizing-nodes", reason)
         return sized
 
+    def _can_build(self, variant: Variant, counts: range) -> bool:
+        plan, copies, shape = plan_for(self._target.storage), self._target.copies, variant[:2]
+        keeps_copies = copies is None or plan.copies_misfit(copies, plan.mirror_nodes(*shape)) is None
+        return variant.primary in counts and plan.allows(*shape) and keeps_copies
+
     def _variant(self, variant: Variant) -> Sized:
         primary, secondary, product = variant
         sizing = sizing_of(variant)
         local = max(
             map(self._margins.local_mib, sizing.staying(self._vms, self._target, variant), (primary, secondary))
         )
-        sites = [self._sized(count, self._size(count, local)) for _, count in sizing.clusters(variant)]
+        sites = [
+            self._sized(count, pool, self._size(count, pool, local)) for _, count, pool in sizing.clusters(variant)
+        ]
         memory, ratio = max(site.memory_percent for site in sites), max(site.vcpus_per_core for site in sites)
         fits = all(site.fits for site in sites)
         return Sized(primary, secondary, sites[0].size, memory, ratio, fits, product=product, standby=sites[-1].size)
 
-    def _sized(self, survivors: int, size: NodeSize | None) -> Sized:
-        size = size or self._size(survivors)
-        available = max(size.memory_mib - root_reserve_mib(size.memory_mib), 1)
+    def _sized(self, survivors: int, pool_mib: int, size: NodeSize | None) -> Sized:
+        size = size or self._size(survivors, pool_mib)
+        available = max(size.memory_mib - root_reserve_mib(size.memory_mib) - pool_mib, 1)
         fits = (
             available >= self._need(survivors).memory_mib
             and size.cores >= self._need(survivors).cores()
@@ -72,9 +83,10 @@ class NodeSizing:
         ratio = round(self._vcpus * self._growth / (100 * survivors * size.cores), 2)
         return Sized(survivors, 0, size, memory_percent, ratio, fits)
 
-    def _size(self, survivors: int, local_mib: int = 0) -> NodeSize:
+    def _size(self, survivors: int, pool_mib: int, local_mib: int = 0) -> NodeSize:
         need = self._need(survivors)
-        size = self._target.node_size or replace(need, memory_mib=max(need.memory_mib, local_mib)).size(self._era)
+        need = replace(need, memory_mib=max(need.memory_mib, local_mib) + pool_mib)
+        size = self._target.node_size or need.size(self._era)
         return replace(size, memory_mib=self._target.node_memory_mib or size.memory_mib)
 
     def _within_host_limits(self, survivors: int, percent: int) -> bool:
@@ -88,7 +100,7 @@ class NodeSizing:
         return next(filter(suffices, self._counts), None)
 
     def _fewest_of(self, size: NodeSize | None) -> int | None:
-        return self._fewest(lambda count: self._sized(count, size).fits)
+        return self._fewest(lambda count: self._sized(count, self._pool_mib, size).fits)
 
     def _proposed(self) -> list[int]:
         """Return the fewest nodes per site that do, of a usual size if possible; then counts with smaller nodes."""
@@ -97,13 +109,13 @@ class NodeSizing:
         if fewest is None:
             raise DesignerError("sizing-no-fit", self._no_fit())
         counts = range(fewest, min(self._most_nodes, 2 * fewest + _PROPOSALS) + 1)
-        first_of_size = {self._size(count): count for count in reversed(counts)}.values()
+        first_of_size = {self._size(count, self._pool_mib): count for count in reversed(counts)}.values()
         return sorted(sorted(counts, key=lambda count: count not in first_of_size)[:_PROPOSALS])
 
     def _no_fit(self) -> Message:
-        size = self._size(self._most_nodes)
+        size = self._size(self._most_nodes, self._pool_mib)
         need, name = max(zip(self._needs, (vm.name for vm in self._vms), strict=True))
-        if need > size.memory_mib - root_reserve_mib(size.memory_mib):
+        if need > size.memory_mib - root_reserve_mib(size.memory_mib) - self._pool_mib:
             return msg(
                 "{vm} needs {memory} and does not fit a node of {size}. Choose larger nodes, or exclude the VM.",
                 vm=name,
@@ -117,12 +129,7 @@ class NodeSizing:
                 vm=max(self._vms, key=lambda vm: vm.vcpus).name,
                 size=size.label,
             )
-        return msg(
-            "Even {most}+{most} nodes of {size} cannot run these VMs after the loss of a site. Choose larger nodes, "
-            "fewer VMs, less growth or a higher vCPU ratio.",
-            most=self._most_nodes,
-            size=size.label,
-        )
+        return self._sizing.none_fits(self._most_nodes, size)
 
     def _unsupported(self) -> Message | None:
         most = self._limits
@@ -149,7 +156,7 @@ class NodeSizing:
                 most=most.max_vms_per_cluster,
                 count=len(self._vms),
             )
-        if self._size(1).memory_mib > most.max_host_memory_mib:
+        if self._size(1, self._pool_mib).memory_mib > most.max_host_memory_mib:
             return msg(
                 "A node on {os} has at most {memory}.", os=most.label, memory=memory_text(most.max_host_memory_mib)
             )
@@ -158,7 +165,7 @@ class NodeSizing:
     def _impossible(self, sized: Sized) -> Message | None:
         """Say why no node that the version supports would do; a size that the user gave is only reported."""
         sizing = sizing_of(sized)
-        totals, survivors = zip(*sizing.clusters(sized.variant), strict=True)
+        totals, survivors, _ = zip(*sizing.clusters(sized.variant), strict=True)
         if max(totals) > self._limits.max_nodes:
             return msg(
                 "A cluster on {os} has at most {most} nodes; {label} has more.",

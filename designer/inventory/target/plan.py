@@ -30,7 +30,9 @@ class TargetPlan:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""
         product = sized.product or self.product
         storage = usual_choice(product, sized.primary, sized.secondary)
-        storage = replace(storage, volumes=self.target.volumes or storage.volumes)
+        storage = replace(
+            storage, volumes=self.target.volumes or storage.volumes, copies=self.target.copies or storage.copies
+        )
         blueprint = Blueprint(sized.primary, sized.secondary, vms=0, era=self.era, storage=storage)
         blueprint = replace(blueprint, witness=self.target.witness or usual_witness_of(blueprint))
         check_fit(blueprint)
