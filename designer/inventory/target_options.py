@@ -5,6 +5,7 @@ from designer.base.texts import Message, msg
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.pool import Copies
+from designer.model.replica import USUAL_INTERVAL_S
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.arithmetic.hardware import NodeSize
@@ -43,6 +44,13 @@ class Target:
     confirmed: tuple[str, ...] = ()
     """The ids of the facts that the user gave: ``growth``, ``vcpu-ratio``, ``headroom``."""
     copies: Copies | None = None
+    interval_s: int = USUAL_INTERVAL_S
+    product_name: str = ""
+    others: tuple["Target", ...] = ()
+    """The SAN and the product's options for variants on another ``storage``."""
+
+    def on(self, product: StorageProduct) -> "Target":
+        return next((target for target in (self, *self.others) if target.storage == product), self)
 
     def runs_at_one_site(self, product: StorageProduct) -> bool:
         """Whether the cluster is not stretched, or all VMs share one volume that only the primary site can write."""

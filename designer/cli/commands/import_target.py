@@ -8,12 +8,13 @@ from designer.cli.commands.new import (
     add_unstretched_options,
     on_site_storage,
     parse_variants,
+    refuse_misplaced,
     variants_of,
 )
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError
 from designer.inventory.draft import Draft
-from designer.inventory.target.by_architecture import load_title
+from designer.inventory.target.by_architecture import load_title, sizing_for
 from designer.inventory.target_options import (
     FEWEST_VCPUS_PER_CORE,
     MOST_GROWTH_PERCENT,
@@ -31,6 +32,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MAX_VOLUMES
 
 _MIN_NODE_MIB = 512
+_ONLY_OF_NEW = ("paths", "mediator", "copies", "link_mbit", "policy", "unconfigured", "spread")
 _SIZING = (
     "era",
     "storage",
@@ -43,6 +45,8 @@ _SIZING = (
     "network",
     "san",
     "site_storage",
+    "replica_interval",
+    "product_name",
 )
 
 
@@ -98,14 +102,10 @@ def target_of(arguments: Namespace) -> Target | None:
     named = arguments.storage or ((without_replication(None),) if is_implied else ())
     products, usual = on_site_storage(named, arguments.site_storage) or (), Target()
     nodes, product = variants_of(arguments.nodes, products), next(iter(products), None)
-    if arguments.volumes and product and not any(chosen.uses_csv for chosen in products):
-        message = msg(
-            "{option} does not apply to {product}, because {reason}; leave it out.",
-            option="--volumes",
-            product=product.label,
-            reason=msg("each VM has its own LUN"),
-        )
-        raise UsageError("usage-storage", message)
+    proposed = sizing_for(product).smallest(1)._replace(product=product)
+    if product or arguments.replica_interval or arguments.product_name:
+        shared = Namespace(**vars(arguments) | dict.fromkeys(_ONLY_OF_NEW) | {"storage": products or None})
+        refuse_misplaced(shared, nodes or (proposed,))
     given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
     return Target(
         nodes=nodes,
@@ -119,6 +119,8 @@ def target_of(arguments: Namespace) -> Target | None:
         volumes=arguments.volumes,
         network=arguments.network and NetworkLayout(arguments.network),
         san=SanProtocol(arguments.san or usual.san),
+        interval_s=arguments.replica_interval or usual.interval_s,
+        product_name=arguments.product_name or "",
         confirmed=tuple(fact for fact, value in given.items() if value is not None),
     )
 

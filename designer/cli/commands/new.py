@@ -132,7 +132,7 @@ def run(arguments: Namespace, console: Console) -> int:
         arguments.storage = arguments.storage or (without_replication(None),)
     words = default_names_in(console.translator)
     wanted = variants_of(arguments.nodes, on_site_storage(_products(arguments), arguments.site_storage))
-    _refuse_misplaced(arguments, wanted)
+    refuse_misplaced(arguments, wanted)
     designs = distinguished([build(_blueprint(arguments, variant, words)) for variant in wanted], words)
     if arguments.unconfigured:
         designs = tuple(map(unconfigured, designs))
@@ -246,7 +246,7 @@ def _storage(arguments: Namespace, variant: Variant) -> StorageChoice | None:
     return replace(usual, **{name: value for name, value in given.items() if value})
 
 
-def _refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None:
+def refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None:
     """Refuse an option that applies to no variant."""
     if arguments.storage is None:
         for name in ("volumes", "paths", "mediator", "copies", "replica_interval", "product_name"):

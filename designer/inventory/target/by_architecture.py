@@ -10,6 +10,8 @@ from designer.inventory.target.plan import TargetPlan
 from designer.inventory.target_options import Sized, Target
 from designer.model.architecture import Architecture
 from designer.model.era import Era, facts
+from designer.model.products import on_pools
+from designer.model.replica import ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
@@ -91,7 +93,9 @@ class TwoClusterSizing(OneSiteSizing):
 
     def assumptions(self, plan: TargetPlan, product: StorageProduct) -> Iterator[Message]:
         *sizing, hardware = super().assumptions(plan, product)
-        standby = msg("With {product}, the standby is sized for all VMs.", product=product.title)
+        typed = plan.target.on(product).product_name if product.plain_id == ReplicaProduct.OTHER else ""
+        name = typed or on_pools(product, ()).title
+        standby = msg("With {product}, the standby is sized for all VMs.", product=name)
         yield from (*sizing, standby, *_unmeasured(plan), hardware)
 
 

@@ -29,17 +29,17 @@ class TargetPlan:
     def blueprint(self, sized: Sized) -> Blueprint:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""
         product = sized.product or self.product
+        target = self.target.on(product)
         storage = usual_choice(product, sized.primary, sized.secondary)
-        storage = replace(
-            storage, volumes=self.target.volumes or storage.volumes, copies=self.target.copies or storage.copies
-        )
+        storage = replace(storage, volumes=target.volumes or storage.volumes, copies=target.copies or storage.copies)
+        storage = replace(storage, interval_s=target.interval_s, product_name=target.product_name)
         blueprint = Blueprint(sized.primary, sized.secondary, vms=0, era=self.era, storage=storage)
-        blueprint = replace(blueprint, witness=self.target.witness or usual_witness_of(blueprint))
+        blueprint = replace(blueprint, witness=target.witness or usual_witness_of(blueprint))
         check_fit(blueprint)
-        reason = iscsi_misfit(product) if self.target.san is SanProtocol.ISCSI else None
+        reason = iscsi_misfit(product) if target.san is SanProtocol.ISCSI else None
         if reason := reason or site_misfit(product, sized.secondary, blueprint.witness):
             raise DesignerError("storage-misfit", reason)
         if blueprint.witness not in witnesses_for(self.era, product):
             message = msg("{os} has no cloud witness; use a file share.", os=facts(self.era).label)
             raise DesignerError("sizing-witness", message)
-        return advised(replace(blueprint, node_size=sized.size, network=self.target.network, san=self.target.san))
+        return advised(replace(blueprint, node_size=sized.size, network=target.network, san=target.san))
