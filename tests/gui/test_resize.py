@@ -7,7 +7,6 @@ from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.modes.requirements import fit_cards
 from designer.app.modes.requirements.fit_cards import FitCards
 from designer.app.modes.requirements.resize_dialog import ResizeDialog
-from designer.app.widgets.choice_box import choose
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.network import SetSan
@@ -23,6 +22,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POW
 from designer.planning.sizing.sized import SizedPart
 from designer.requirements.commands import SetFact
 from tests.support.product_designs import design_on
+from tests.support.setups import set_up
 from tests.support.unstretched import replicated, single_site
 
 GIB = 1024
@@ -168,8 +168,8 @@ def test_new_arrays_and_their_protocol_are_offered_to_the_other_variants(qtbot, 
     controller.run(SetProperty(single_site().id, "array-p", "family", ArrayFamily.FLASHARRAY))
     dialog = StorageDialog(controller, context, controller.design)
     qtbot.addWidget(dialog)
-    choose(dialog.storage.product, POWERSTORE_METRO.id)
-    choose(dialog.san.box, SanProtocol.ISCSI.value)
+    set_up(dialog.storage.button, POWERSTORE_METRO.id)
+    set_up(dialog.storage.button, "", "iSCSI")
     dialog.show()
     qtbot.keyClick(dialog, Qt.Key.Key_Return)
 

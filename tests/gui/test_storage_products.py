@@ -38,6 +38,7 @@ from designer.model.storage.catalogue import (
 )
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
+from tests.support.setups import set_up
 from tests.support.unstretched import replicated, single_site
 
 TODAY = pytest.mark.parametrize(
@@ -81,9 +82,9 @@ def test_the_classic_cluster_is_one_click_away(wizard):
 def test_every_product_and_version_in_the_wizard_makes_a_design(wizard):
     wizard.vms.setValue(4)
     for product in OFFERED:
-        choose(wizard.storage.product, product.id)
+        set_up(wizard.storage.button, product.id)
         assert products_of(build(wizard.blueprints()[0])) == (product,)
-    choose(wizard.storage.product, ACTIVECLUSTER.id)
+    set_up(wizard.storage.button, ACTIVECLUSTER.id)
     for era in reversed(Era):
         choose(wizard.era, era.value)
         assert wizard.confirm.isEnabled(), wizard.refusal.text()
@@ -170,7 +171,7 @@ def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace)
     window.findChild(QPushButton, "changeStorage").click()
     dialog = window.findChild(StorageDialog)
 
-    choose(dialog.storage.product, S2D_CAMPUS.id)
+    set_up(dialog.storage.button, S2D_CAMPUS.id)
     assert "Pure ActiveCluster → Storage Spaces Direct campus" in dialog.changes.text()
     assert "Third site → Rack 1 and Rack 2" in dialog.changes.text()
     QTest.mouseClick(dialog.confirm, Qt.MouseButton.LeftButton)
@@ -282,13 +283,14 @@ def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspect
 
 
 def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizard):
-    choose(wizard.storage.product, S2D_CAMPUS.id)
+    set_up(wizard.storage.button, S2D_CAMPUS.id)
     choose(wizard.era, Era.W2022.value)
-    box = wizard.storage.product
-    row = box.findData(S2D_CAMPUS.id)
+    popup = wizard.storage.button.new_popup()
+    box, row = popup.product, OFFERED.index(S2D_CAMPUS)
     assert box.itemText(row) == "Storage Spaces Direct campus (needs Windows Server 2025 or later)"
     assert not box.model().item(row).isEnabled()
     assert wizard.storage.chosen is not S2D_CAMPUS
+    popup.reject()
 
 
 def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller, inspector):
@@ -311,7 +313,7 @@ def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wiz
 
     assert [design.label for design in wizard.project().designs] == ["3+3 stretched", "3+2 Replica", "3, one site"]
 
-    choose(wizard.storage.product, "none")
+    set_up(wizard.storage.button, "none")
     assert [design.label for design in wizard.project().designs] == ["3, one site", "3+2 Replica"]
 
 
@@ -321,7 +323,7 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
     qtbot.addWidget(dialog)
 
     dialog.counts.setText("3+2 Replica, 3+3")
-    choose(dialog.product, "storage-replica")
+    set_up(dialog.button, "storage-replica")
     dialog.accept()
 
     assert [design.label for design in controller.project.designs] == ["3, one site", "3+2 Replica", "3+3 stretched"]
@@ -334,7 +336,7 @@ def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, contr
     qtbot.addWidget(dialog)
     assert dialog.changes.text() == "The product and its options stay the same."
 
-    choose(dialog.storage.interval, "900")
+    choose(dialog.storage.options.interval, "900")
     dialog.accept()
 
     assert controller.design.replica.interval_s == 900

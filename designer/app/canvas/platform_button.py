@@ -1,37 +1,35 @@
-"""The button that shows and changes the Windows version and the storage product of the shown variant."""
-
-from functools import partial
+"""The button that shows and changes the Windows version, architecture and storage of the shown variant."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QMenu, QPushButton
 
+from designer.app.dialogs.variants.by_architecture import ClusterSetup
+from designer.app.dialogs.variants.setup_popup import SetupButton
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
+from designer.editing.undo.command import Command
+from designer.editing.undo.macro import MacroCommand
 from designer.model.design_platform import Platform
-from designer.model.era import Era, facts
-from designer.model.storage.catalogue import CHOICES
-from designer.planning.advice import products_for
-from designer.planning.platforms import configured_platform, platform_of, product_label
-from designer.planning.storage_choice import runs_on
+from designer.model.era import facts
+from designer.model.link import SanProtocol
+from designer.planning.platforms import configured_platform, platform_of
 
 
-class PlatformButton(QPushButton):
-    """A product that needs a later version says so; a version that needs another product names it."""
+class PlatformButton(SetupButton):
+    """Applies the choice of its popup as one undo step."""
+
+    _asks_version = True
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
-        super().__init__()
+        super().__init__(context)
         self._controller = controller
-        self._context = context
-        self.setToolTip(context.text(msg("Windows version and storage product")))
+        self.setProperty("kind", "")
+        self.setToolTip(context.text(msg("Windows version, architecture and storage")))
         self.setAccessibleDescription(self.toolTip())
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
         self.setStyleSheet("QPushButton { padding-right: 24px; }")
-        self.choices = QMenu(self)
-        self.choices.aboutToShow.connect(self._fill)
-        self.setMenu(self.choices)
         controller.document_changed.connect(self._refresh)
         controller.design_shown.connect(self._refresh)
         self._refresh()
@@ -39,30 +37,21 @@ class PlatformButton(QPushButton):
     def _refresh(self) -> None:
         design = self._controller.design
         self.setEnabled(design is not None)
-        self.setText(self._context.text((Platform() if design is None else configured_platform(design)).label))
+        platform = Platform() if design is None else configured_platform(design)
+        self.show_setup(ClusterSetup(platform.era, platform.product, design.san if design else SanProtocol.FC))
 
-    def _fill(self) -> None:
-        self.choices.clear()
-        design = self._controller.project.design(self._controller.design_id)
-        now = platform_of(design)
-        for era in reversed(Era):
-            fits = runs_on(now.product, era)
-            platform = Platform(era=era, storage=now.storage if fits else products_for(era)[0].id)
-            self._offer(facts(era).label if fits else platform.label, platform, now)
-        self.choices.addSeparator()
-        for product in CHOICES:
-            self._offer(product_label(product, now.era), now.evolve(storage=product.id), configured_platform(design))
+    def _parts(self) -> list[Message | str]:
+        return [facts(self.setup.era).label, *super()._parts()[-2:]]
 
-    def _offer(self, text: Message | str, platform: Platform, now: Platform) -> None:
-        action = self.choices.addAction(self._context.text(text))
-        action.setCheckable(True)
-        action.setChecked(platform == now)
-        action.setEnabled(runs_on(platform.product, platform.era))
-        action.triggered.connect(partial(self._choose, platform))
-
-    def _choose(self, platform: Platform) -> None:
+    def _choose(self, setup: ClusterSetup) -> None:
+        assert setup.product is not None
         before = self._controller.project.design(self._controller.design_id)
+        platform = Platform(era=setup.era, storage=setup.product.id)
+        steps: list[Command] = []
         if platform == platform_of(before) != configured_platform(before):
-            self._controller.run(SetClusterSetting(before.id, "enabler.product", platform.product.enabler))
-            return
-        self._controller.run(SetPlatform(before.id, platform, self._context.wording))
+            steps.append(SetClusterSetting(before.id, "enabler.product", platform.product.enabler))
+        elif platform != configured_platform(before):
+            steps.append(SetPlatform(before.id, platform, self._context.wording))
+        steps += setup.san_steps(before)
+        if steps:
+            self._controller.run(MacroCommand(tuple(steps), steps[0].label(self._controller.project)))

@@ -396,7 +396,10 @@ _TABLE: tuple[ActionSpec, ...] = (
         (),
         "database",
         needs_design,
-        also=msg("active-active, Storage Replica, S2D, arrays, CSV, iSCSI, Fibre Channel"),
+        also=msg(
+            "architecture, one site, two clusters, active-active, Storage Replica, S2D, arrays, CSV, iSCSI, "
+            "Fibre Channel"
+        ),
     ),
     ActionSpec(
         "variant.resize",

@@ -5,10 +5,11 @@ from dataclasses import replace
 from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.variants.form import Form, PreviewDialog
-from designer.app.dialogs.variants.layout_field import LayoutField, SanField
+from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.new_variant import as_one_step
-from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
+from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
+from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend, row
@@ -78,7 +79,7 @@ class NewClusterDialog(PreviewDialog):
 
     def blueprints(self) -> tuple[Blueprint, ...]:
         """Return a blueprint for each entered variant; raises ``DesignerError`` for unreadable node counts."""
-        return tuple(dict.fromkeys(self._overridden(self._advised(variant)) for variant in self._variants()))
+        return tuple(dict.fromkeys(self._overridden(self._advised(variant)) for variant in self._counts.variants()))
 
     def project(self) -> Project:
         """Return a new project with the entered variants and names; raises ``DesignerError`` like ``blueprints``."""
@@ -114,10 +115,15 @@ class NewClusterDialog(PreviewDialog):
 
     def _build_form(self) -> None:
         form = self._form = Form(self._context)
-        form.heading(msg("Sites and nodes"))
-        self.counts = add_counts_field(self._context, form)
+        form.heading(SETUP_TITLE)
         eras = ((era.value, ERA_FACTS[era].label.removeprefix("Windows Server ")) for era in reversed(Era))
         self.era = form.choice(msg("Windows Server"), eras)
+        self.storage = StorageFields(self._context, form, extra=(None,))
+        self.policy = form.choice(msg("Failover between sites"), _POLICIES)
+        self.unconfigured = form.flag(msg("Configure the Cluster Enabler later"))
+        form.heading(msg("Sites and nodes"))
+        self._counts = CountsField(self._context, form, self.storage.button)
+        self.counts = self._counts.line
         self.node_size = form.choice(msg("Node size"))
         self.distance = form.number(msg("Distance"), 0, _MAX_KM, "km")
         self.distance.setSpecialValueText(self._context.text(msg("not set")))
@@ -134,11 +140,6 @@ class NewClusterDialog(PreviewDialog):
         for field in (self.vms, self.mix):
             form.offer(field, applies=not self._known_vms)
         self.spread = form.flag(msg("Run VMs at both sites"))
-        form.heading(msg("Storage"))
-        self.storage = StorageFields(form, unset=msg("EMC arrays of this version"))
-        self.san = SanField(form)
-        self.policy = form.choice(msg("Failover between sites"), _POLICIES)
-        self.unconfigured = form.flag(msg("Configure the Cluster Enabler later"))
         form.changed.connect(self._update)
         extend(self.left, form, STRETCH)
 
@@ -159,11 +160,10 @@ class NewClusterDialog(PreviewDialog):
 
     def _show_blueprint(self, blueprint: Blueprint) -> None:
         self._is_filling = True
-        self.counts.setText(blueprint.label)
         choose(self.era, blueprint.era.value)
-        self.storage.show_choice(blueprint.era, blueprint.storage)
-        choose(self.san.box, blueprint.san.value)
+        self.storage.show_choice(blueprint.era, blueprint.storage, blueprint.san)
         self._offer_what_applies()
+        self.counts.setText(blueprint.label)
         self.network.show_layout(blueprint.network)
         choose(self.witness, blueprint.witness.value)
         choose(self.node_size, "")
@@ -183,8 +183,8 @@ class NewClusterDialog(PreviewDialog):
         form, era = self._form, Era(self.era.currentData())
         self.storage.follow(era)
         product = self.storage.chosen
-        self.san.follow(product)
-        self.network.follow(layout_for(product, era), self.san.chosen)
+        self._counts.follow()
+        self.network.follow(layout_for(product, era), self.storage.button.setup.san)
         places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(era, product))
         form.fill(self.witness, places, fallback=WitnessPlace.THIRD.value)
         sizes = ((repr(size), size.label) for size in node_sizes(era))
@@ -195,13 +195,6 @@ class NewClusterDialog(PreviewDialog):
             form.offer(field, applies=product is None or kind_for(product).needs_enabler)
 
     # Result
-
-    def _variants(self) -> tuple[Variant, ...]:
-        """Without replication, only the primary site's nodes count."""
-        variants = parse_counts(self.counts.text())
-        if self.storage.chosen is None or not self.storage.chosen.is_for_one_site:
-            return variants
-        return tuple(variant if variant.product else Variant(variant.primary, 0) for variant in variants)
 
     def _built(self, blueprints: tuple[Blueprint, ...]) -> tuple[Design, ...]:
         for blueprint in blueprints:
@@ -214,7 +207,7 @@ class NewClusterDialog(PreviewDialog):
     def _advised(self, variant: Variant) -> Blueprint:
         primary, secondary, product = variant
         storage = self.storage.choice(primary, secondary)
-        if product is not None and product != self.storage.chosen:
+        if product is not None:
             storage = StorageChoice(product, self.storage.volumes.value())
         era, size_at = Era(self.era.currentData()), self.node_size.currentIndex()
         return advised(
@@ -231,7 +224,7 @@ class NewClusterDialog(PreviewDialog):
                 wording=self._context.wording,
                 storage=storage,
                 network=self.network.chosen,
-                san=self.san.chosen,
+                san=self.storage.button.setup.san,
                 spread=self.spread.isChecked(),
                 distance_km=self.distance.value(),
                 node_size=node_sizes(era)[size_at - 1] if size_at else None,
@@ -268,7 +261,7 @@ class NewClusterDialog(PreviewDialog):
         if self.link.value() and not circuits:  # a hidden value would still limit the traffic
             self.link.setValue(0)
             return
-        advice = self._advised(self._variants()[0])
+        advice = self._advised(self._counts.variants()[0])
         for field, value in (
             (self.link, rate_text(sum(link.rate_mbit for link in circuits))),
             (self.migration, rate_text(advice.migration_mbit)),

@@ -24,6 +24,7 @@ from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
+from tests.support.setups import set_up
 
 Show = Callable[[Project], MainWindow]
 _LEFT, _PLAIN, _COPY = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier, Qt.DropAction.CopyAction
@@ -242,8 +243,7 @@ def test_the_guide_and_the_chip_tell_what_is_configured(open_window: Show, works
     assert links["workload"].text().endswith("at startup")
     assert links["targets"].text().splitlines() == ["Recovery may be manual", "Restart on site"]
     assert "SRDF/CE" in chip.text()
-    chip.choices.aboutToShow.emit()
-    next(action for action in chip.choices.actions() if "MirrorView" in action.text()).trigger()
+    set_up(chip, "mirrorview-ce")
     assert workspace.controller.design.cluster.enabler.product is EnablerProduct.MIRRORVIEW_CE
 
 

@@ -10,6 +10,7 @@ from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.preferences import PreferencesDialog
 from designer.app.services.preferences import Theme
 from designer.app.widgets.choice_box import choose
+from tests.support.setups import set_up
 
 
 def test_choices_are_kept_at_once(qtbot, context, preferences):
@@ -78,11 +79,11 @@ def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(co
     qtbot.addWidget(dialog)
 
     for product, layout in (("storage-replica", "separate-storage"), ("srdf-metro", "converged")):
-        choose(dialog.storage.product, product)
+        set_up(dialog.storage.button, product)
         assert dialog.project().designs[0].network_layout == layout
 
     choose(dialog.network.box, "")
-    choose(dialog.storage.product, "storage-replica")
+    set_up(dialog.storage.button, "storage-replica")
     assert dialog.project().designs[0].switches == ()
     assert "not part of the design" in dialog.network.meaning.text()
 

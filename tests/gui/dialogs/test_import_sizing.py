@@ -13,6 +13,7 @@ from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.widgets.check_list import CheckList
 from designer.model.project import Project
+from tests.support.setups import set_up
 from tests.support.workbooks import workbook
 
 pytestmark = pytest.mark.mostly_slow
@@ -112,7 +113,7 @@ def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
     for _ in range(2):
         click(wizard.next)
 
-    pick(wizard.target.product, "storage-replica")
+    set_up(wizard.target.button, "storage-replica")
     assert wizard.command().design.network_layout == "separate-storage"
     pick(wizard.target.network.box, "converged")
 
@@ -254,3 +255,15 @@ def test_variants_with_hyper_v_replica_and_at_one_site_are_typed(open_wizard, tm
 
     assert labels(wizard.target.variants)[-2:] == ["3+1 Replica", "3, one site"]
     assert [design.label for design in wizard.command().others[-2:]] == ["3+1 Replica", "3, one site"]
+
+
+def test_other_variants_have_their_own_product_protocol_and_interval(open_wizard, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    for _ in range(2):
+        click(wizard.next)
+
+    set_up(wizard.target.other, "other-replication", "iSCSI")
+    wizard.target.other_options.any_interval.setText("1 h")
+
+    first, last = wizard.command().design, wizard.command().others[-1]
+    assert (first.san, last.san, last.label, last.replica.interval_s) == ("fc", "iscsi", "2+1 DR", 3600)

@@ -6,6 +6,7 @@ from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
 from designer.planning.blueprint import build
+from tests.support.setups import set_up
 
 
 def test_the_enabler_is_left_out_only_where_the_storage_has_one(context: AppContext, qtbot: QtBot) -> None:
@@ -22,5 +23,5 @@ def test_the_enabler_is_left_out_only_where_the_storage_has_one(context: AppCont
     assert [group.cluster_enabler_resource for group in design.groups] == [False] * 6
 
     choose(dialog.era, "2025")
-    choose(dialog.storage.product, "activecluster")
+    set_up(dialog.storage.button, "activecluster")
     assert not dialog.blueprints()[0].unconfigured

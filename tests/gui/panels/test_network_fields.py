@@ -29,6 +29,7 @@ from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import StorageChoice
+from tests.support.setups import set_up
 
 
 def _project(product="storage-replica", network=NetworkLayout.CONVERGED, era=Era.W2022) -> Project:
@@ -297,10 +298,9 @@ def test_a_product_without_iscsi_says_so_and_removes_the_choice(inspector, contr
     controller.run(SetSan(controller.design_id, SanProtocol.ISCSI))
     button = PlatformButton(controller, context)
     qtbot.addWidget(button)
-    button.choices.aboutToShow.emit()
 
     with qtbot.waitSignal(controller.noticed) as noticed:
-        next(action for action in button.choices.actions() if "VPLEX" in action.text()).trigger()
+        set_up(button, "vplex-metro")
 
     assert context.text(noticed.args[0].message).endswith("Fibre Channel only. The design now uses Fibre Channel.")
     assert inspector.form.layout_choice.san.isHidden()
@@ -311,13 +311,13 @@ def test_the_wizard_offers_iscsi_where_the_product_has_it(qtbot, context):
     qtbot.addWidget(dialog)
     choose(dialog.network.box, "")
 
-    choose(dialog.san.box, "iscsi")
+    set_up(dialog.storage.button, "", "iSCSI")
     assert dialog.project().designs[0].uses_iscsi
     assert dialog.network.chosen is NetworkLayout.CONVERGED
 
     dialog.link.setValue(1000)
-    choose(dialog.storage.product, "s2d-stretch")
-    assert dialog.san.box.isHidden()
+    set_up(dialog.storage.button, "s2d-stretch")
+    assert dialog.storage.button.text().endswith("S2D")
     assert dialog.project().designs[0].san is SanProtocol.FC
     assert (dialog.link.isHidden(), dialog.link.value()) == (True, 0)
 

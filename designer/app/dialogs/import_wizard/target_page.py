@@ -4,13 +4,16 @@ from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QLineEdit, QListWidget, QWidget
+from PySide6.QtWidgets import QListWidget, QWidget
 
 from designer.app.dialogs.import_wizard.selection_page import size_text
+from designer.app.dialogs.variants.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.form import Form
-from designer.app.dialogs.variants.layout_field import LayoutField, SanField
-from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
-from designer.app.layouts import TOP, aligned, column, grows, row
+from designer.app.dialogs.variants.layout_field import LayoutField
+from designer.app.dialogs.variants.node_counts import CountsField
+from designer.app.dialogs.variants.product_options import ProductOptions
+from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
+from designer.app.layouts import LEFT, TOP, aligned, column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import choose
@@ -33,10 +36,9 @@ from designer.inventory.target_options import (
 )
 from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
-from designer.model.products import product_named, unstretched_product
+from designer.model.replica import USUAL_INTERVAL_S
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import StorageProduct
-from designer.planning.advice import two_site_products, witnesses_for
+from designer.planning.advice import witnesses_for
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.labels import label_of
@@ -46,7 +48,7 @@ from designer.report.terms import WITNESS_PLACE
 from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
 _COLUMNS = (
-    (msg("Variant"), 104),
+    (msg("Variant"), 150),
     (msg("Node size"), 160),
     (msg("Memory"), 70),
     (msg("vCPUs per core"), 70),
@@ -66,6 +68,15 @@ class TargetPage(QWidget):
         self._sizes: tuple[Sized, ...] = ()
         self._unticked: set[str] = set()
         self._build_form()
+        others = Form(context, label_width=130, field_width=250)
+        others.heading(msg("Other variants"))
+        self.other, self.other_options = others.setup_button(), ProductOptions(context, others)
+        self._counts = CountsField(context, others, self.other)
+        self.counts = self._counts.line
+        self._followed = self.button.setup
+        self._offer_what_applies()
+        for form in (self._form, others):
+            form.changed.connect(self._on_form_changed)
         self.variants = CheckList(context, msg("Variants"), _COLUMNS, {2, 3})
         self.variants.setFixedHeight(160)
         self.variants.ticked.connect(self._tick)
@@ -79,28 +90,24 @@ class TargetPage(QWidget):
         self.assumed.setSelectionMode(QListWidget.SelectionMode.NoSelection)
         load = section_head(context, msg("Load after a failure, with growth"))
         assumptions = section_head(context, msg("Assumptions"))
-        right = column(load, self.variants, self.disks, assumptions, grows(self.assumed), spacing=8)
+        right = column(
+            load, self.variants, self.disks, aligned(others, LEFT), assumptions, grows(self.assumed), spacing=8
+        )
         self.setLayout(row(aligned(self._form, TOP), grows(right), spacing=2 * PADDING))
 
     def _build_form(self) -> None:
         form, usual, text = Form(self._context, label_width=130, field_width=230), Target(), self._context.text
         self._form = form
-        form.heading(msg("Platform"))
+        form.heading(SETUP_TITLE)
         eras = ((era.value, ERA_FACTS[era].label.removeprefix("Windows Server ")) for era in reversed(Era))
         self.era = form.choice(msg("Windows Server"), eras)
-        self.product = form.choice(msg("Storage product"))
-        self.san = SanField(form)
+        self.button, self.options = form.setup_button(), ProductOptions(self._context, form)
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         form.heading(msg("Nodes"))
         self.node_size = form.choice(msg("Node size"))
         self.node_memory = form.number(msg("Memory per node"), 0, _MAX_GIB, "GiB")
-        self.counts = QLineEdit()
-        self.counts.setPlaceholderText("3+3, 3+2 Replica, 3+0")
-        self.counts.setToolTip(text(COUNTS_HINT))
-        self.counts.textChanged.connect(form.changed)
-        form.add(msg("Other variants"), self.counts)
         form.heading(msg("Capacity"))
         self.growth = form.number(msg("Growth"), 0, MOST_GROWTH_PERCENT, "%")
         self.headroom = form.number(msg("Memory headroom"), 0, MOST_HEADROOM_PERCENT, "%")
@@ -111,8 +118,6 @@ class TargetPage(QWidget):
         self.headroom.setValue(usual.headroom_percent)
         self.ratio.setValue(usual.vcpus_per_core)
         choose(self.era, OFFERED[0].usual_era.value)
-        self._offer_what_applies()
-        form.changed.connect(self._on_form_changed)
 
     def start_from(self, design: Design, earlier: dict[str, Any]) -> None:
         for field, fact in ((self.growth, GROWTH), (self.ratio, VCPU_RATIO), (self.headroom, HEADROOM)):
@@ -122,8 +127,15 @@ class TargetPage(QWidget):
     def propose(self, estate: Inventory, options: ImportOptions) -> Target:
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""
         target = self._target()
-        typed = parse_counts(self.counts.text()) if self.counts.text().strip() else ()
+        other = _on_setup(target, self.other.setup, self.other_options)
+        typed = self._counts.variants() if self.counts.text().strip() else ()
+        plain = replace(target, copies=None, interval_s=USUAL_INTERVAL_S, product_name="")
+        named = (replace(plain, storage=variant.product) for variant in typed if variant.product)
+        target = replace(target, others=(other, *named))
+        typed = tuple(variant._replace(product=variant.product or other.storage) for variant in typed)
         try:
+            if not typed and other.storage != target.storage:
+                typed = _counts(preview(estate, replace(options, target=other)))[:1]
             try:
                 smallest = _counts(preview(estate, replace(options, target=target)))
             except DesignerError:
@@ -137,7 +149,7 @@ class TargetPage(QWidget):
             raise
         finally:
             self.variants.show_rows([self._row(sized, target) for sized in self._sizes], self._unticked)
-        ticked = tuple(sized for sized in self._sizes if sized.label not in self._unticked)
+        ticked = tuple(sized for sized in self._sizes if _key(sized) not in self._unticked)
         if not ticked:
             raise DesignerError("node-counts", msg("Tick at least one variant."))
         return replace(target, nodes=_counts(ticked))
@@ -152,14 +164,10 @@ class TargetPage(QWidget):
             )
             self.disks.setText(self._context.text(_storage_text(draft)))
 
-    def _product(self) -> StorageProduct:
-        return product_named(self.product.currentData())
-
     def _target(self) -> Target:
-        era, size_at, product = Era(self.era.currentData()), self.node_size.currentIndex(), self._product()
-        return Target(
+        era, size_at = Era(self.era.currentData()), self.node_size.currentIndex()
+        target = Target(
             era=era,
-            storage=product,
             witness=WitnessPlace(key) if (key := self.witness.currentData()) else None,
             node_size=node_sizes(era)[size_at - 1] if size_at else None,
             node_memory_mib=self.node_memory.value() * MIB_PER_GIB or None,
@@ -167,31 +175,38 @@ class TargetPage(QWidget):
             vcpus_per_core=self.ratio.value(),
             headroom_percent=self.headroom.value(),
             network=self.network.chosen,
-            san=self.san.chosen,
-            volumes=self.volumes.value() or None if product.uses_csv else None,
+            volumes=None if self.volumes.isHidden() else self.volumes.value() or None,
         )
+        return _on_setup(target, self.button.setup, self.options)
 
     def _offer_what_applies(self) -> None:
         form, era = self._form, Era(self.era.currentData())
-        products = (
-            (product.id, product.title) for product in (*two_site_products(era), unstretched_product(has_standby=False))
-        )
-        form.fill(self.product, products)
-        product = self._product()
-        self.san.follow(product)
-        self.network.follow(layout_for(product, era), self.san.chosen)
+        if self.other.setup.product == self._followed.product:  # one product has one setup, whichever button chose it
+            if self.other.setup != self._followed:
+                self.button.show_setup(self.other.setup)
+            self.other.show_setup(self.button.setup)
+        for button in (self.button, self.other):
+            button.follow(era)
+        setup = self._followed = self.button.setup
+        product, other = setup.product, self.other.setup.product
+        if other == product:
+            self.other.show_setup(setup)
+        self.options.follow(product)
+        self.other_options.follow(None if other == product else other)
+        self._counts.follow()
+        self.network.follow(layout_for(product, era), setup.san)
         places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(era, product))
         form.fill(self.witness, (("", msg("automatic")), *places))
         sizes = ((repr(size), size.label) for size in node_sizes(era))
         form.fill(self.node_size, (("", msg("Sized for the VMs")), *sizes))
-        form.offer(self.volumes, applies=product.uses_csv)
+        form.offer(self.volumes, applies=product is not None and product.uses_csv)
 
     def _on_form_changed(self) -> None:
         self._offer_what_applies()
         self.changed.emit()
 
-    def _tick(self, label: str, is_taken: bool) -> None:
-        (self._unticked.discard if is_taken else self._unticked.add)(label)
+    def _tick(self, key: str, is_taken: bool) -> None:
+        (self._unticked.discard if is_taken else self._unticked.add)(key)
         self.changed.emit()
 
     def _row(self, sized: Sized, target: Target) -> FactRow:
@@ -204,12 +219,25 @@ class TargetPage(QWidget):
         elif sized.meets_targets is None:
             limit = msg("Assumed VM sizes")
         ratio = msg("{ratio}\u00a0:\u00a01", ratio=Decimal(sized.vcpus_per_core, 1))
+        label = label_of(sized.primary, sized.secondary, sized.product, self._context.wording)
+        if sized.product and sized.product != target.storage and sized.product in OFFERED and sized.secondary:
+            label = f"{label} {sized.product.label}"
         texts = (
-            label_of(sized.primary, sized.secondary, sized.product, self._context.wording),
+            label,
             *map(self._context.text, (sized.size_text, percent_text(sized.memory_percent), ratio, limit)),
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
-        return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), sized.label)
+        return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), _key(sized))
+
+
+def _on_setup(target: Target, setup: ClusterSetup, options: ProductOptions) -> Target:
+    target = replace(target, storage=setup.product, san=setup.san, copies=options.chosen_copies)
+    return replace(target, interval_s=options.interval_s(), product_name=options.product_name)
+
+
+def _key(sized: Sized) -> str:
+    """Tell variants apart whose labels are equal."""
+    return f"{sized.label} {sized.product and sized.product.id}"
 
 
 def _counts(sizes: tuple[Sized, ...]) -> tuple[Variant, ...]:

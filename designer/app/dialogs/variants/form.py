@@ -1,10 +1,11 @@
 """A labelled form whose fields report changes through one signal, and the frame of a dialog with a preview."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QSpinBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QLineEdit, QSpinBox, QWidget
 
+from designer.app.dialogs.variants.setup_popup import SetupButton
 from designer.app.layouts import column, form, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
@@ -15,6 +16,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
+from designer.model.storage.product import StorageProduct
 
 Entries = Iterable[tuple[str, Message | str]]
 """The keys and texts of a combo box."""
@@ -84,6 +86,20 @@ class Form(QWidget):
         box.currentIndexChanged.connect(self.changed)
         self.add(label, box)
         return box
+
+    def line(self, label: Message, placeholder: Message | str = "") -> QLineEdit:
+        field = QLineEdit(placeholderText=self._context.text(placeholder))
+        field.textChanged.connect(self.changed)
+        self.add(label, field)
+        return field
+
+    def setup_button(self, extra: Sequence[StorageProduct | None] = ()) -> SetupButton:
+        """Add the popup's button across both columns."""
+        button = SetupButton(self._context, extra)
+        button.setMinimumWidth(sum(self._widths) + PADDING)
+        button.changed.connect(self.changed)
+        self._rows.addRow(button)
+        return button
 
     def flag(self, label: Message) -> QCheckBox:
         box = QCheckBox(self._context.text(label))

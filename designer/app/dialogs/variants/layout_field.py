@@ -1,16 +1,13 @@
-"""The choices of a new cluster's network layout and SAN."""
+"""The choice of a new cluster's network layout."""
 
 from PySide6.QtCore import QSignalBlocker
 
 from designer.app.dialogs.variants.form import Form
 from designer.app.services.context import AppContext
-from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.help.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
 from designer.model.link import SanProtocol
-from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
-from designer.planning.network.san import iscsi_misfit
 
 _LAYOUTS = tuple(LAYOUT_MEANINGS)
 
@@ -42,18 +39,3 @@ class LayoutField:
             self.box.setCurrentIndex(_LAYOUTS.index(layout))
         self.meaning.setText(self._context.text(layout_meaning(layout, on_iscsi=on_iscsi)))
         self.box.setAccessibleDescription(self.meaning.text())
-
-
-class SanField:
-    """A combo box that is shown only for a product that has iSCSI."""
-
-    def __init__(self, form: Form) -> None:
-        self._form = form
-        self.box = form.choice(field_label("san"), ((san.value, name_of_choice(san)) for san in SanProtocol))
-
-    @property
-    def chosen(self) -> SanProtocol:
-        return SanProtocol.FC if self.box.isHidden() else SanProtocol(self.box.currentData())
-
-    def follow(self, product: StorageProduct | None) -> None:
-        self._form.offer(self.box, applies=iscsi_misfit(product) is None)

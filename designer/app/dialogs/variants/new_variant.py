@@ -1,11 +1,17 @@
 """The New variant dialog: the VMs and Windows version of the shown variant on other nodes or another product."""
 
+from collections.abc import Iterator
+from dataclasses import replace
+
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.lookups import oldest_era
+from designer.app.dialogs.variants.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.form import Form, PreviewDialog
-from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
+from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
+from designer.app.dialogs.variants.product_options import ProductOptions
+from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend
 from designer.app.services.context import AppContext
@@ -13,14 +19,18 @@ from designer.app.widgets.parts import secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in, msg_n
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.undo.command import Command
-from designer.editing.undo.macro import MacroCommand
+from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.products import products_of
-from designer.planning.advice import two_site_products, witnesses_for
+from designer.model.products import on_pools, without_replication
+from designer.planning.advice import witnesses_for
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.extent import node_counts
+from designer.planning.platforms import platform_of
 from designer.planning.reshape import shape_of
+from designer.planning.storage_choice import storage_choice_of
 from designer.report.terms import WITNESS_PLACE
 
 
@@ -37,15 +47,20 @@ class NewVariantDialog(PreviewDialog):
         self.setObjectName("newVariantDialog")
         self._controller = controller
         self._design = design
-        form = Form(context)
+        self._present = ClusterSetup(oldest_era(design) or Era.W2025, platform_of(design).product, design.san)
+        form = self._form = Form(context)
+        form.heading(SETUP_TITLE)
+        self.button = form.setup_button(extra=(on_pools(platform_of(design).product, ()),))
+        self.button.show_setup(self._present)
+        self.options = ProductOptions(context, form)
+        if choice := storage_choice_of(design):
+            self.options.show_schedule(choice.interval_s, choice.product_name)
         form.heading(msg("Sites and nodes"))
-        self.counts = add_counts_field(context, form)
-        self.counts.setText(f"{shape.primary + 1}+{shape.secondary and shape.secondary + 1}")
-        places = witnesses_for(oldest_era(design) or Era.W2025, next(iter(products_of(design)), None))
-        same = ("", msg("as in {label}", label=design.label))
-        products = ((product.id, product.label) for product in two_site_products(oldest_era(design) or Era.W2025))
-        self.product = form.choice(msg("Storage product"), (same, *products))
-        self.witness = form.choice(msg("Witness"), (same, *((place.value, WITNESS_PLACE[place]) for place in places)))
+        self._counts = CountsField(context, form, self.button)
+        self.counts = self._counts.line
+        larger = f"{shape.primary + 1}+{shape.secondary and shape.secondary + 1}"
+        self.counts.setText(larger.removesuffix(self._present.offer.implied_counts))
+        self.witness = form.choice(msg("Witness"))
         self.resizes = form.flag(msg("Size the nodes' memory for the VMs"))
         self.resizes.setChecked(True)
         form.note(msg("The Windows version and the VMs are kept; the VMs are rebalanced."), is_wide=True)
@@ -70,22 +85,40 @@ class NewVariantDialog(PreviewDialog):
 
     def _command(self) -> Command:
         witness = WitnessPlace(self.witness.currentData()) if self.witness.currentData() else None
-        return as_one_step(
-            tuple(
-                AddVariant(
-                    self._design.id,
-                    primary,
-                    secondary,
-                    witness,
-                    resize_nodes=self.resizes.isChecked(),
-                    storage=product.id if product else self.product.currentData(),
-                    wording=self._context.wording,
-                )
-                for primary, secondary, product in parse_counts(self.counts.text())
+        chosen, words = self.button.setup.product, self._context.wording
+        project, additions = self._controller.project, []
+        for primary, secondary, named in self._counts.variants():
+            product = named or (None if chosen == self._present.product else chosen)
+            add = AddVariant(
+                self._design.id,
+                primary,
+                secondary,
+                witness,
+                resize_nodes=self.resizes.isChecked(),
+                storage=product.id if product else "",
+                wording=words,
             )
-        )
+            project = add.apply(project)
+            options = MacroCommand(tuple(self._option_steps(project.designs[-1])), add.label(project))
+            project = options.apply(project)
+            additions.append(MacroCommand((add, options), options.name))
+        return PrecomputedCommand(as_one_step(tuple(additions)), self._controller.project, project)
+
+    def _option_steps(self, variant: Design) -> Iterator[Command]:
+        """Yield the edits that give a new variant the entered options and SAN."""
+        setup, choice = self.button.setup, storage_choice_of(variant)
+        if choice and setup.product and choice.product in (setup.product, without_replication(setup.product)):
+            entered = self.options.applied_to(choice, *node_counts(variant))
+            if entered != choice:
+                yield ChangeStorage(variant.id, entered, self._context.wording)
+        yield from replace(setup, product=platform_of(variant).product).san_steps(variant)
 
     def _update(self) -> None:
+        setup = self.button.setup
+        self.options.follow(setup.product)
+        self._counts.follow()
+        places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(setup.era, setup.product))
+        self._form.fill(self.witness, (("", msg("as in {label}", label=self._design.label)), *places))
         project = self._controller.project
         try:
             added = self._controller.revised(self._command()).project.designs[len(project.designs) :]

@@ -1,48 +1,69 @@
 """The field for the node counts of one or more variants, such as "3+3, 4+2", and a variant's summary line."""
 
 import re
+from contextlib import suppress
 
-from PySide6.QtWidgets import QLineEdit
+from PySide6.QtCore import QSignalBlocker
 
 from designer.app.dialogs.variants.form import Form
+from designer.app.dialogs.variants.setup_popup import SetupButton
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.products import unstretched_product
+from designer.model.products import on_pools
+from designer.model.storage.catalogue import CHOICES
+from designer.planning.labels import label_of
 from designer.planning.storage_choice import Variant
+from designer.replica.clusters import each_cluster
 
 MAX_VARIANTS = 6
-_COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})(replica)?")
+_COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})([a-z]*)")
+_BY_SUFFIX = {product.label_suffix.strip().casefold(): product for product in CHOICES if product.label_suffix}
 COUNTS_HINT = msg("Primary + secondary site. 3+2 Replica is two clusters with Hyper-V Replica; 3+0 is one site.")
 
 
-def add_counts_field(context: AppContext, form: Form) -> QLineEdit:
-    field = QLineEdit()
-    field.setPlaceholderText("3+3, 4+2, 2+2")
-    field.setToolTip(context.text(COUNTS_HINT))
-    field.textChanged.connect(form.changed)
-    form.add(msg("Nodes per site"), field)
-    form.note(msg("Several variants: 3+3, 3+2 Replica, 3+0"))
-    return field
+class CountsField:
+    """Node counts for the choice of a popup. They are rewritten when its architecture changes."""
+
+    def __init__(self, context: AppContext, form: Form, button: SetupButton) -> None:
+        self._context, self._button = context, button
+        self._setup = button.setup
+        self.line = form.line(msg("Nodes per site"))
+        self.line.setToolTip(context.text(COUNTS_HINT))
+        self._hint = form.note(button.setup.offer.counts_hint)
+
+    def follow(self) -> None:
+        offer = self._button.setup.offer
+        if offer is not self._setup.offer:
+            with suppress(DesignerError), QSignalBlocker(self.line):
+                entries = (
+                    label_of(primary, secondary, product) if product else offer.counts(primary, secondary)
+                    for primary, secondary, product in self.variants()
+                )
+                self.line.setText(", ".join(dict.fromkeys(entries)))
+        self._setup = self._button.setup
+        self._hint.setText(self._context.text(offer.counts_hint))
+
+    def variants(self) -> tuple[Variant, ...]:
+        """Return the variants, with a product where they name another than the popup. Raises ``DesignerError``."""
+        chosen = self._setup.product and on_pools(self._setup.product, ())
+        typed = _parse_counts(self.line.text(), self._setup.offer.implied_counts)
+        return tuple(dict.fromkeys(Variant(*each[:2]) if each.product == chosen else each for each in typed))
 
 
-def parse_counts(text: str) -> tuple[Variant, ...]:
-    """Return the distinct variants in the text, such as 3+3 and 3+2 Replica; raises ``DesignerError``."""
-    parts = re.sub(r"\s*(\+)\s*|\s+(?=replica)", r"\1", text.casefold()).replace(",", " ").replace(";", " ").split()
-    matches = [match for part in parts if (match := _COUNTS.fullmatch(part))]
+def _parse_counts(text: str, implied: str) -> tuple[Variant, ...]:
+    parts = re.sub(r"\s*(\+)\s*|\s+(?=[a-z])", r"\1", text.casefold()).replace(",", " ").replace(";", " ").split()
+    found = (_COUNTS.fullmatch(part + implied if part.isdigit() else part) for part in parts)
+    matches = [match for match in found if match and match[3] in {"", *_BY_SUFFIX}]
     if not parts or len(matches) < len(parts):
         message = msg("Enter the nodes at the primary and secondary site, such as 2+2, or a list: 3+3, 4+2, 2+2.")
         raise DesignerError("node-counts", message)
     counts = tuple(
         dict.fromkeys(
-            Variant(
-                int(match[1]),
-                int(match[2]),
-                unstretched_product(has_standby=True) if match[3] and int(match[2]) else None,
-            )
+            Variant(int(match[1]), int(match[2]), _BY_SUFFIX.get(match[3]) if int(match[2]) else None)
             for match in matches
         )
     )
@@ -52,16 +73,13 @@ def parse_counts(text: str) -> tuple[Variant, ...]:
 
 
 def variant_facts(design: Design) -> tuple[Message | str, ...]:
-    """Return the label, node memory, votes and VM count of a design."""
-    votes = sum(node.votes for node in design.nodes) + (1 if design.witness is not None else 0)
+    """Return the label, node memory and VM count of a design, and the votes of its first cluster."""
+    clusters = (cluster for cluster in each_cluster(design) if len(cluster.nodes) > 1)
+    votes = [sum(node.votes for node in cluster.nodes) + bool(cluster.witness) for cluster in clusters]
     sizes = tuple(memory_text(size) for size in dict.fromkeys(node.memory_mib for node in design.nodes))
     return (
         design.label,
         msg_n("{n} node with {memory}", "{n} nodes with {memory}", len(design.nodes), memory=sizes),
-        *(
-            []
-            if design.replica or len(design.nodes) == 1
-            else [msg_n("{n} vote configured", "{n} votes configured", votes)]
-        ),
+        *(msg_n("{n} vote configured", "{n} votes configured", count) for count in votes[:1]),
         role_counts(design.vms),
     )

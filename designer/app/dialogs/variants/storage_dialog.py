@@ -4,22 +4,21 @@ from PySide6.QtWidgets import QWidget
 
 from designer.analysis.lookups import oldest_era
 from designer.app.dialogs.variants.form import Form, PreviewDialog
-from designer.app.dialogs.variants.layout_field import SanField
+from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, extend, gap
+from designer.app.layouts import STRETCH, column, container, extend, gap, grows, scroll_area
 from designer.app.services.context import AppContext
-from designer.app.widgets.choice_box import choose
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
-from designer.editing.commands.network import SetSan
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.site import SiteRole
+from designer.planning.advice import products_for, usual_choice
 from designer.planning.storage_choice import storage_choice_of
 from designer.requirements.changes import hardware_changes
 
@@ -37,15 +36,15 @@ class StorageDialog(PreviewDialog):
         self._design = design
         self._era = oldest_era(design) or Era.W2025
         form = Form(context)
-        form.heading(msg("Storage"))
-        self.storage = StorageFields(form)
-        self.storage.show_choice(self._era, storage_choice_of(design))
-        self.san = SanField(form)
-        choose(self.san.box, design.san.value)
+        form.heading(SETUP_TITLE)
+        self.storage = StorageFields(context, form)
+        choice = storage_choice_of(design) or usual_choice(products_for(self._era)[0], 1, 1)
+        self.storage.show_choice(self._era, choice, design.san)
         self.changes = plain_label(context, "", wrap=True)
-        extend(self.left, form, gap(12), section_head(context, msg("What will change")), self.changes, STRETCH)
+        changes = scroll_area(container(column(self.changes, STRETCH), "page"))
+        extend(self.left, form, gap(12), section_head(context, msg("What will change")), grows(changes))
         form.changed.connect(self._update)
-        self.storage.product.setFocus()
+        self.storage.button.setFocus()
         self.confirm.setDefault(True)
         self.resize(1080, 600)
         self._update()
@@ -59,13 +58,11 @@ class StorageDialog(PreviewDialog):
         choice = self.storage.choice(*(len(self._design.nodes_in(site.id)) if site else 0 for site in sites))
         assert choice is not None
         change = ChangeStorage(self._design.id, choice, self._context.wording)
-        if self.san.box.isHidden() or self.san.chosen is self._design.san:
-            return change
-        return MacroCommand((change, SetSan(self._design.id, self.san.chosen)), change.label(self._controller.project))
+        steps = self.storage.button.setup.san_steps(self._design)
+        return MacroCommand((change, *steps), change.label(self._controller.project))
 
     def _update(self) -> None:
         self.storage.follow(self._era)
-        self.san.follow(self.storage.chosen)
         try:
             after = self._controller.revised(self._command()).project.design(self._design.id)
         except DesignerError as error:
@@ -75,9 +72,5 @@ class StorageDialog(PreviewDialog):
         lines = hardware_changes(self._design, after)
         unchanged = msg("The product and its options stay the same.")
         self.changes.setText("\n".join(map(self._context.text, lines or [unchanged])))
-        kept = msg(
-            "The nodes and VMs stay. Settings of the present arrays and volumes may be replaced; Undo restores them."
-        )
-        if (after.is_stretched, after.is_single_site) != (self._design.is_stretched, self._design.is_single_site):
-            kept = msg("To keep this design as well, use New variant.")
-        self.show_result(after, [[kept]])
+        replaced = msg("Settings of the present arrays and volumes may be replaced; Undo restores them.")
+        self.show_result(after, [[replaced], [msg("To keep this design as well, use New variant.")]])

@@ -22,11 +22,13 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import StartPriority
 from designer.model.write_load import write_load
+from designer.persistence.codec import decode
 from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import row
 from designer.storage.capacity.usage import volume_usage
+from tests.support.commands import in_process
 
 GIB = 1024
 
@@ -247,3 +249,49 @@ def test_pseudonyms_hide_the_names_of_the_sites():
     design = compose(at_sites("London", "London", "Slough"), wishes, "list.csv").design
 
     assert site_names(design) == ["Primary site", "Primary site", "Secondary site"]
+
+
+def test_a_pool_at_one_site_gets_drives_for_its_volumes():
+    # 100 × 200 GiB × 1.2 ÷ 0.8 = 30,000 GiB. Three copies on 4 × 7 drives, less 4 in reserve, hold only 28,608 GiB.
+    design = drafted(equal(100), nodes=((4, 0),), storage=product_named("none-s2d")).design
+
+    assert sum(lun.r1.size_gib for lun in design.luns) == 30_000
+    assert {(node.drives, node.drive_gib) for node in design.nodes} == {(8, 3576)}
+
+
+@pytest.mark.parametrize(
+    ("product", "shape", "gib"),
+    [
+        ("none", (2, 0), [256, 256]),
+        ("none-s2d", (2, 0), [384, 384]),
+        ("s2d-campus", (1, 1), [384, 384]),
+        ("other-replication-s2d", (2, 1), [384, 256]),
+        ("hyper-v-replica-s2d-secondary", (3, 2), [256, 384]),
+    ],
+)
+def test_the_listed_and_the_built_nodes_both_allow_for_a_pool(product, shape, gib):
+    # 240 GiB of VMs fit a node of 256 GiB, but not beside the pool's 16 GiB.
+    estate = equal(10 * max(shape[0] - 1, 1), gib=24)
+    draft = drafted(estate, nodes=(shape,), storage=product_named(product), growth_percent=0, headroom_percent=0)
+
+    (listed,), nodes = draft.sizes, draft.design.nodes
+    assert [size.memory_mib // GIB for size in (listed.size, listed.standby)] == gib
+    assert [node.memory_mib // GIB for node in (nodes[0], nodes[-1])] == gib
+
+
+def test_proposals_have_the_nodes_that_the_copies_need():
+    pool = product_named("none-s2d")
+
+    assert [sized.primary for sized in sizes(equal(5), storage=pool, copies=4)] == [2]
+    assert sizes(equal(5), storage=pool, copies=3)[0].primary == 3
+
+
+def test_the_command_sizes_two_clusters_with_another_product(tmp_path):
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\napp,4,16,200\n", "utf-8")
+    words = "import vms.csv -o out.geocluster --nodes auto --site-storage s2d --product-name Nightly --storage"
+
+    assert in_process(*words.split(), "hyper-v-replica", cwd=tmp_path).returncode == 2
+    in_process(*words.split(), "other-replication", "--replica-interval", "86400", cwd=tmp_path)
+
+    design = decode((tmp_path / "out.geocluster").read_bytes(), "out").designs[0]
+    assert (design.label, design.replica.title, design.replica.interval_s) == ("2+1 DR, S2D", "Nightly", 86_400)

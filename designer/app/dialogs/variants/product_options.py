@@ -1,0 +1,74 @@
+"""The form rows that follow the popup's choice: another product's name, the interval, and a pool's copies."""
+
+from contextlib import suppress
+from dataclasses import replace
+
+from designer.app.dialogs.variants.form import Form
+from designer.app.formatting.quantities import SECONDS
+from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import choose
+from designer.base.errors import DesignerError
+from designer.base.texts import msg
+from designer.base.units import duration_text, microseconds
+from designer.help.field_labels import field_label
+from designer.model.pool import Copies
+from designer.model.replica import INTERVALS_S, MOST_INTERVAL_S, MOST_NAME_LENGTH, USUAL_INTERVAL_S, ReplicaProduct
+from designer.model.storage.product import StorageProduct
+from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_plans import plan_for
+
+
+class ProductOptions:
+    """Only the options that the product has are shown and count."""
+
+    def __init__(self, context: AppContext, form: Form) -> None:
+        self._form, self._translator = form, context.translator
+        self._copy_counts: tuple[Copies, ...] = ()
+        self.name = form.line(field_label("product_name"), msg("optional"))
+        self.name.setMaxLength(MOST_NAME_LENGTH)
+        intervals = ((str(each), duration_text(microseconds(each))) for each in INTERVALS_S)
+        self.interval = form.choice(field_label("interval_s"), intervals)
+        self.any_interval = form.line(field_label("interval_s"))
+        self.any_interval.setMaxLength(20)
+        self.copies = form.choice(msg("Data copies"))
+        self.show_schedule(USUAL_INTERVAL_S, "")
+
+    @property
+    def product_name(self) -> str:
+        return "" if self.name.isHidden() else " ".join(self.name.text().split())
+
+    @property
+    def chosen_copies(self) -> Copies | None:
+        return (None, *self._copy_counts)[self.copies.currentIndex()]
+
+    def interval_s(self) -> int:
+        """Raises ``DesignerError`` if the typed text is no interval."""
+        if self.any_interval.isHidden():
+            return USUAL_INTERVAL_S if self.interval.isHidden() else int(self.interval.currentData())
+        with suppress(ValueError):
+            if 1 <= (seconds := SECONDS.parse(self.any_interval.text(), self._translator.language)) <= MOST_INTERVAL_S:
+                return int(seconds)
+        raise DesignerError("storage-misfit", msg("Enter an interval from 1\u00a0s to 30\u00a0d, such as 24\u00a0h."))
+
+    def follow(self, product: StorageProduct | None) -> None:
+        form, plain_id, counts = self._form, product and product.plain_id, plan_for(product).copy_counts
+        if counts != self._copy_counts:  # the same number is another kind of mirror there
+            form.fill(self.copies, ())
+        self._copy_counts = counts
+        form.fill(self.copies, (("", msg("by cluster size")), *((str(count), str(count)) for count in counts)))
+        form.offer(self.copies, applies=bool(counts))
+        form.offer(self.interval, applies=plain_id == ReplicaProduct.HYPER_V)
+        for field in (self.name, self.any_interval):
+            form.offer(field, applies=plain_id == ReplicaProduct.OTHER)
+
+    def show_schedule(self, interval_s: int, product_name: str) -> None:
+        choose(self.interval, str(interval_s))
+        self.any_interval.setText(SECONDS.shown(interval_s, self._translator))
+        self.name.setText(product_name)
+
+    def applied_to(self, choice: StorageChoice, *site_nodes: int) -> StorageChoice:
+        """Raises ``DesignerError`` for a wrong interval, and for copies that these nodes cannot keep."""
+        plan, copies = plan_for(choice.product), self.chosen_copies or choice.copies
+        if self.chosen_copies and (reason := plan.copies_misfit(copies, plan.mirror_nodes(*site_nodes))):
+            raise DesignerError("storage-misfit", reason)
+        return replace(choice, copies=copies, interval_s=self.interval_s(), product_name=self.product_name)

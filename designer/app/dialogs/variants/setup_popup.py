@@ -1,0 +1,204 @@
+"""The popup that chooses the architecture, then the product, then the storage, and the button that opens it."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import cast
+
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QStandardItemModel
+from PySide6.QtWidgets import (
+    QButtonGroup,
+    QComboBox,
+    QLayout,
+    QPushButton,
+    QRadioButton,
+    QStyleOptionButton,
+    QWidget,
+)
+
+from designer.app.dialogs.variants.by_architecture import (
+    OFFERS,
+    ClusterSetup,
+    products_in,
+)
+from designer.app.layouts import STRETCH, column, form, row
+from designer.app.runtime.screens import available_geometry
+from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import set_choices
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.parts import PADDING, hint_label
+from designer.base.texts import Message, msg, msg_in
+from designer.model.era import Era, facts
+from designer.model.link import SanProtocol
+from designer.model.products import on_pools
+from designer.model.site import SiteRole
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct
+from designer.planning.platforms import product_label
+from designer.planning.storage_choice import runs_on
+
+SETUP_TITLE = msg("Architecture and storage")
+_CLASSIC = msg("EMC arrays of this version")
+_STORAGE = {SanProtocol.FC: "Fibre Channel", SanProtocol.ISCSI: "iSCSI", None: "Storage Spaces Direct"}
+_SHORT = {SanProtocol.FC: "FC", SanProtocol.ISCSI: "iSCSI", None: "S2D"}
+
+
+class SetupButton(QPushButton):
+    """Shows a setup. ``extra`` are stretched products to offer besides the usual ones."""
+
+    changed = Signal()
+    _asks_version = False
+
+    def __init__(self, context: AppContext, extra: Sequence[StorageProduct | None] = ()) -> None:
+        super().__init__(autoDefault=False)
+        self._context, self._extra = context, extra
+        self.setProperty("kind", "setup")
+        self.setAccessibleDescription(context.text(SETUP_TITLE))
+        self.clicked.connect(self._open_popup)
+        self.show_setup(ClusterSetup(OFFERED[0].usual_era, OFFERED[0]))
+
+    def initStyleOption(self, option: QStyleOptionButton) -> None:
+        """Draw the arrow of a button with a menu."""
+        super().initStyleOption(option)
+        option.features |= QStyleOptionButton.ButtonFeature.HasMenu
+
+    def show_setup(self, setup: ClusterSetup) -> None:
+        self.setup = setup
+        self.setText(" · ".join(map(self._context.text, self._parts())))
+
+    def follow(self, era: Era) -> None:
+        """Give up, silently, what this Windows version lacks."""
+        if era is not self.setup.era:
+            self.show_setup(replace(self.setup, era=era).changed_to(self.setup.product))
+
+    def new_popup(self) -> "SetupPopup":
+        popup = SetupPopup(self._context, self.setup, self, self._extra, asks_version=self._asks_version)
+        popup.chosen.connect(self._choose)
+        return popup
+
+    def _open_popup(self) -> None:
+        self.new_popup().show_below(self)
+
+    def _choose(self, setup: ClusterSetup) -> None:
+        self.show_setup(setup)
+        self.changed.emit()
+
+    def _parts(self) -> list[Message | str]:
+        """Name the architecture, the product if there is a choice, and the storage."""
+        offer, product = self.setup.offer, self.setup.product
+        name = on_pools(product, ()).title if product else _CLASSIC
+        storage = " + ".join(dict.fromkeys(_SHORT[self.setup.storage_at(role)] for role in offer.sites))
+        return [offer.title, name, storage] if len(products_in(offer)) > 1 else [offer.title, storage]
+
+
+class SetupPopup(Dialog):
+    """Holds a possible setup at all times. Enter accepts it; Esc or a click elsewhere discards it."""
+
+    chosen = Signal(object)
+
+    def __init__(
+        self,
+        context: AppContext,
+        setup: ClusterSetup,
+        parent: QWidget,
+        extra: Sequence[StorageProduct | None] = (),
+        *,
+        asks_version: bool = False,
+    ) -> None:
+        super().__init__(parent, "setupPopup", context.text(SETUP_TITLE))
+        self.setWindowFlags(Qt.WindowType.Popup)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self._context, text = context, context.text
+        self._products = {offer: list[StorageProduct | None](products_in(offer)) for offer in OFFERS.values()}
+        for product in (*extra, setup.product and on_pools(setup.product, ())):
+            if product not in (listed := self._products[replace(setup, product=product).offer]):
+                listed.append(product)
+        self._last = {offer: products[0] for offer, products in self._products.items()}
+        self.era, self.product = QComboBox(), QComboBox(maxVisibleItems=16)
+        set_choices(self.era, context, {era.value: facts(era).label for era in reversed(Era)}, setup.era.value)
+        self.offers = _Options((text(offer.title) for offer in self._products), self._choose_offer)
+        self.storage = {
+            role: _Options(_STORAGE.values(), partial(self._choose_storage, role))
+            for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
+        }
+        self.hint = hint_label(context)
+        self.hint.setFixedSize(520, 3 * self.hint.fontMetrics().lineSpacing() + 4)
+        self.hint.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self._rows = form(
+            (text(msg("Windows version")), self.era),
+            (text(msg("Architecture")), self.offers),
+            (text(msg("Product")), self.product),
+            (text(msg("Storage")), self.storage[SiteRole.PRIMARY]),
+            (text(msg("Standby storage")), self.storage[SiteRole.SECONDARY]),
+            spacing=(PADDING, 10),
+        )
+        buttons = ButtonBox(self, context, msg_in("action", "Apply"))
+        layout = column(self._rows, self.hint, buttons, margins=PADDING, spacing=10)
+        layout.setSizeConstraint(QLayout.SizeConstraint.SetFixedSize)
+        self.setLayout(layout)
+        self._rows.labelForField(self.offers).setMinimumWidth(120)
+        self._rows.setRowVisible(self.era, asks_version)
+        self.era.activated.connect(self._choose_era)
+        self.product.activated.connect(self._choose_product)
+        self._show(setup)
+
+    def accept(self) -> None:
+        super().accept()
+        self.chosen.emit(self.setup)
+
+    def show_below(self, button: QWidget) -> None:
+        """Open within the screen, with room for the standby's row."""
+        room, corner = available_geometry(button), button.mapToGlobal(QPoint(0, button.height() + 2))
+        size = self.sizeHint()
+        x, y = min(corner.x(), room.right() - size.width()), min(corner.y(), room.bottom() - size.height() - 32)
+        self.move(max(x, room.left()), max(y, room.top()))
+        self.show()
+        self.offers.setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _choose_era(self) -> None:
+        self._show(replace(self.setup, era=Era(self.era.currentData())).changed_to(self.setup.product))
+
+    def _choose_offer(self, at: int) -> None:
+        self._show(self.setup.changed_to(list(self._last.values())[at]))
+
+    def _choose_product(self, at: int) -> None:
+        self._show(self.setup.changed_to(self._products[self.setup.offer][at]))
+
+    def _choose_storage(self, role: SiteRole, at: int) -> None:
+        self._show(self.setup.offer.with_storage(self.setup, role, list(_STORAGE)[at]))
+
+    def _show(self, setup: ClusterSetup) -> None:
+        self.setup, offer, era = setup, setup.offer, setup.era
+        self._last[offer], products = setup.product and on_pools(setup.product, ()), self._products[offer]
+        labels = (product_label(product, era) if product else _CLASSIC for product in products)
+        set_choices(self.product, self._context, dict(enumerate(labels)), products.index(self._last[offer]))
+        for at, product in enumerate(products):
+            cast(QStandardItemModel, self.product.model()).item(at).setEnabled(not product or runs_on(product, era))
+        self.product.setEnabled(len(products) > 1)
+        self.offers.show_options(list(self._products).index(offer))
+        misfits = [offer.misfit(setup, storage) for storage in _STORAGE]
+        for role, options in self.storage.items():
+            options.show_options(list(_STORAGE).index(setup.storage_at(role)), misfits)
+            self._rows.setRowVisible(options, role in offer.sites)
+        lines = map(self._context.text, filter(None, (offer.meaning, *misfits)))
+        self.hint.setText("\n".join(dict.fromkeys(lines)))
+
+
+class _Options(QWidget):
+    """A row of radio buttons."""
+
+    def __init__(self, texts: Iterable[str], choose: Callable[[int], None]) -> None:
+        super().__init__()
+        self.buttons = [QRadioButton(text) for text in texts]
+        self.setLayout(row(*self.buttons, STRETCH, spacing=PADDING))
+        group = QButtonGroup(self)
+        for at, button in enumerate(self.buttons):
+            group.addButton(button, at)
+        group.idClicked.connect(choose)
+
+    def show_options(self, chosen: int, misfits: Sequence[Message | None] = ()) -> None:
+        for button, misfit in zip(self.buttons, misfits, strict=False):
+            button.setEnabled(misfit is None)
+        self.buttons[chosen].setChecked(True)
+        self.setFocusProxy(self.buttons[chosen])

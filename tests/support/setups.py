@@ -1,0 +1,23 @@
+"""Make a choice in the popup for architecture, product and storage."""
+
+from designer.app.dialogs.variants.by_architecture import OFFERS, products_in
+from designer.model.products import product_named
+
+
+def pick(box, at):
+    box.setCurrentIndex(at)
+    box.activated.emit(at)
+
+
+def set_up(button, product="", *storage, era=None):
+    """Choose a product by its id, and the storage of each site by the start of its text."""
+    popup = button.new_popup()
+    if era:
+        pick(popup.era, popup.era.findData(era.value))
+    if product:
+        wanted = product_named(product)
+        popup.offers.buttons[list(OFFERS).index(wanted.architecture)].click()
+        pick(popup.product, products_in(OFFERS[wanted.architecture]).index(wanted))
+    for options, text in zip(popup.storage.values(), storage, strict=False):
+        next(option for option in options.buttons if option.text().replace("&", "").startswith(text)).click()
+    popup.accept()
