@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 from dataclasses import replace
 
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.project import Project
@@ -17,6 +17,7 @@ from designer.report.content import Align, Cell, Column, Row, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.failures import failure_list
 from designer.report.sections.inventory.address_list import address_list
+from designer.report.sections.inventory.local_storage import pool_notes
 from designer.report.sections.inventory.materials import bill_list
 from designer.report.sections.inventory.storage import lun_map, store_heading
 from designer.report.sections.lld.cabling import cable_list
@@ -97,7 +98,8 @@ def _volumes(design: Design) -> Table:
     first, *others = (_cluster_volumes(cluster) for cluster in with_replicas(design))
     store = Column(store_heading(with_replicas(design)[0]))
     columns = tuple(Column(store_heading(design)) if column == store else column for column in first.columns)
-    return replace(first, columns=columns, rows=(*first.rows, *(row for table in others for row in table.rows)))
+    rows = tuple(row for table in (first, *others) for row in table.rows)
+    return Table("", columns, rows, sentences(*pool_notes(design), msg("{value}", value=first.note)))
 
 
 def _cluster_volumes(design: Design) -> Table:

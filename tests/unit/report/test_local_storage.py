@@ -73,7 +73,7 @@ def test_half_of_a_single_hosts_drives_is_usable():
     *_, text = map(plain, filter(None, texts_in(tuple(local_storage_blocks(pooled(3, 1, "hyper-v-replica-s2d"))))))
 
     assert "S1 stores VMs on its own drives: 4 × 2,000 GiB" in text
-    assert "assumed to be mirrored in pairs, which gives 4,000 GiB" in text
+    assert "RAID 1 or 10 is assumed, which gives 4,000 GiB" in text
 
 
 @pytest.mark.parametrize("profile", Profile)
@@ -94,3 +94,4 @@ def test_the_workbook_heads_the_volumes_of_both_clusters(primary, sites, heading
     (sheet,) = worksheets(evidence.project, evidence.chosen, set(Chapter) - {Chapter.STORAGE})
 
     assert {"Array", "Pool", "Storage"} & {plain(column.title) for column in sheet.columns} == {heading}
+    assert "2 copies, 6,000 GiB usable." in plain(sheet.note)

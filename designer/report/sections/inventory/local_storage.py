@@ -46,7 +46,7 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
         yield Table("", columns, rows, note, whole=True)
     for host in filter(mirrored_gib, hosts_with_own_disks(design)):
         text = msg(
-            "{host} stores VMs on its own drives: {drives}. They are assumed to be mirrored in pairs, which gives "
+            "{host} stores VMs on its own drives: {drives}. RAID 1 or 10 is assumed, which gives "
             "{usable} and survives one failed drive.",
             host=host.name,
             drives=drives_text(host),
@@ -64,6 +64,13 @@ def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:
         for pool in cluster.pools
         if {node.site for node in cluster.nodes} == {pool.site} and len(cluster.pools) == 1
     ]
+
+
+def pool_notes(design: Design) -> Iterator[Message]:
+    """Yield each pool's copies and capacity in a sentence, for the workbook."""
+    for cluster, pool in local_pools(design):
+        usable = _gib(capacity_of(cluster, pool).usable_gib)
+        yield msg("{pool}: {copies} copies, {usable} usable.", pool=pool.name, copies=pool.copies, usable=usable)
 
 
 def drives_text(node: Node) -> Message:

@@ -14,6 +14,7 @@ from designer.planning.network.fabrics import PortKind, SanPort, Zone, zones_of
 from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.row_grouping import name_ranges
+from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.sections.lld.hosts import vlan_text
 from designer.report.sections.topics import clauses
 from designer.resilience.evaluation.name_lists import named
@@ -141,7 +142,10 @@ def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
 
 
 def _multipathing(design: Design) -> Iterator[Message]:
-    yield msg("Every node needs multipathing, or it sees each path as a disk of its own.")
+    if local_pools(design):
+        yield msg("The nodes that use an array need multipathing; Storage Spaces Direct does not use it.")
+    else:
+        yield msg("Every node needs multipathing, or it sees each path as a disk of its own.")
     for family, arrays in group_by(design.arrays, lambda array: array.family).items():
         names = named(design, (array.id for array in arrays))
         if family in _POLICIES:
