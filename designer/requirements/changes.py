@@ -42,6 +42,7 @@ def _equipment(design: Design) -> dict[_Text, _Values]:
     models = group_by(design.arrays, lambda array: array.model or name_of_choice(array.family))
     return {
         msg("Storage product"): tuple(product.title for product in products),
+        field_label("product_name"): (choice.product_name,) if choice and choice.product_name else (),
         msg("Nodes"): _counted(len(design.nodes)),
         msg("Sites"): tuple(site.name for site in design.sites),
         msg("Arrays"): tuple(_times(len(arrays), model) for model, arrays in models.items()),

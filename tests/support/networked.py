@@ -1,5 +1,8 @@
 """Designs with a network layout."""
 
+from functools import cache
+from typing import NamedTuple
+
 from designer.editing.commands.connections import Disconnect
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.network import SetNetworkLayout
@@ -12,8 +15,10 @@ from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised, usual_choice
+from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
+from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.shipped import sample_project
@@ -24,6 +29,24 @@ def networked(product: StorageProduct = ACTIVECLUSTER, layout: NetworkLayout | N
     era, storage = product.usual_era, usual_choice(product, 2, 2)
     network = layout or layout_for(product, era)
     return built(advised(Blueprint(2, 2, WitnessPlace.THIRD, era=era, storage=storage, network=network)))
+
+
+class Form(NamedTuple):
+    product: str
+    primary: int
+    secondary: int
+
+    @property
+    def choice(self):
+        return usual_choice(product_named(self.product), self.primary, self.secondary)
+
+
+@cache
+def fresh(form, network=None, san=SanProtocol.FC, witness=WitnessPlace.CLOUD):
+    """Return eight VMs on hardware that is sized for them."""
+    options = {"era": Era.W2025, "vms": 8, "mix": GENERAL, "storage": form.choice, "network": network}
+    san = san if form.choice.product.array else SanProtocol.FC
+    return sized(built(advised(Blueprint(form.primary, form.secondary, witness, san=san, **options))))
 
 
 def with_two_vms(product: str, layout: str, era: Era = Era.W2025, *, san: SanProtocol = SanProtocol.FC) -> Design:

@@ -3,6 +3,7 @@
 from designer.model.switch import NetworkLayout
 from designer.planning.network.addresses import address_plan, addressed_clusters, device_name
 from designer.planning.network.routing import Router, planned_networks, router_of
+from tests.support.networked import Form, fresh
 from tests.support.unstretched import replicated
 
 
@@ -39,3 +40,9 @@ def test_a_cluster_alone_proposes_the_addresses_of_the_whole_design():
     design = replicated(3, 2, network=NetworkLayout.CONVERGED)
     alone = {key: it for own in addressed_clusters(design) for key, it in address_plan(own).addresses.items()}
     assert alone == address_plan(design).addresses
+
+
+def test_another_product_has_cluster_names_but_no_brokers():
+    devices = address_plan(fresh(Form("other-replication", 2, 2))).devices
+
+    assert [(it.site, it.is_broker) for it in devices if it.owner is None] == [("site-p", False), ("site-s", False)]
