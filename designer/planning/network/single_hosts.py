@@ -6,6 +6,7 @@ from designer.model.node import Nic, Node
 from designer.model.reference import limits
 from designer.planning.network import host_ports
 from designer.planning.network.by_architecture import networking_of
+from designer.planning.network.switching import with_fitting_pfc
 from designer.planning.network.traffic import default_networks, forgetting, networks_for
 
 _OF_CLUSTER = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV, NetworkRole.LIVE_MIGRATION, NetworkRole.STORAGE})
@@ -18,9 +19,9 @@ def with_fitting_hosts(before: Design, design: Design) -> Design:
     had, lacks = _lacks(before), _lacks(design)
     grown = {site for site, roles in had.items() if not roles <= lacks.get(site, frozenset())}
     grown &= {node.site for node in design.nodes}
-    if grown:
-        design = _equipped(design, grown)
-    return _stripped(design, lacks) if lacks else design
+    fitted = _equipped(design, grown) if grown else design
+    fitted = _stripped(fitted, lacks) if lacks else fitted
+    return design if fitted is design else with_fitting_pfc(design, fitted)
 
 
 def _lacks(design: Design) -> _Lacks:

@@ -1,0 +1,50 @@
+"""Requirements reach a site's pool, a single host's drives and another replication product."""
+
+from dataclasses import replace
+
+import pytest
+
+from designer.model.project import Project
+from designer.planning.variants import with_product
+from designer.requirements.changes import hardware_changes
+from designer.requirements.fit import FitState, fits_of
+from designer.requirements.prices import with_kept_prices
+from designer.requirements.resize import Resize
+from designer.requirements.vms import with_vms
+from tests.support.networked import Form, fresh
+from tests.support.prices import enter, row, totals
+
+
+@pytest.mark.parametrize(
+    ("form", "priced"),
+    [
+        (Form("none-s2d", 2, 0), "server"),
+        (Form("none", 1, 0), "own-disks"),
+        (Form("other-replication-s2d", 3, 1), "own-disks"),
+    ],
+)
+def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_is_kept(form, priced):
+    design = fresh(form)
+    start = enter(Project(designs=(design,)), priced, 100.0)
+    grown = start.with_design(with_vms(design, [*design.vms, design.vms[0].evolve(name="Files", disk_gib=9000)]))
+
+    fit = fits_of(grown)[design.id]
+    resized = with_kept_prices(start, Resize((design.id,)).apply(grown))
+
+    assert fit.state is FitState.TOO_SMALL
+    assert sum(str(line).startswith("Drives per node") for line in fit.lines) == len(design.sites)
+    assert all(node.drives * node.drive_gib > 9000 for node in resized.designs[0].nodes)
+    assert totals(resized) == totals(start)
+    assert row(resized, priced).to_check
+
+
+def test_another_name_is_listed_and_marks_the_products_price():
+    form = Form("other-replication", 2, 2)
+    old, new = (with_product(fresh(form), replace(form.choice, product_name=name)) for name in ("Alpha", "Beta"))
+    start = enter(Project(designs=(old,)), "replication-product", 100.0)
+
+    renamed = with_kept_prices(start, start.with_design(new))
+
+    assert [*map(str, hardware_changes(old, new))] == ["Replication product: Alpha → Beta"]
+    assert totals(renamed) == [100]
+    assert "Alpha" in str(row(renamed, "replication-product").to_check)
