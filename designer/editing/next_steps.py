@@ -16,6 +16,9 @@ from designer.editing.layout.bounds import Box
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.trade_offs import WITNESS_RACE
 from designer.editing.support.auto_storage import has_storage_at_both_sites, vms_without_volume
+from designer.editing.support.by_architecture import editing_of
+from designer.editing.support.site_pools import missing_pools
+from designer.editing.support.volumes import stores_at
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -89,20 +92,22 @@ def _hosts(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
     if design.replica is not None:
         return _sites(design, words), _nodes(design, words)
     site = NextStep("sites", msg("A site"), bool(main_sites(design)), msg("Add a site"))
-    nodes = NextStep("nodes", msg("Nodes"), bool(design.nodes), msg("Add a node"))
-    return (
-        _adding(design, site, missing_parts.sites(design, words)),
-        _adding(design, nodes, missing_parts.nodes(design, words)),
-    )
+    missing = missing_parts.nodes(design, words)
+    button = msg("Add nodes") if missing[1:] else msg("Add a node")
+    nodes = NextStep("nodes", msg("Nodes"), bool(design.nodes) and not missing, button)
+    return _adding(design, site, missing_parts.sites(design, words)), _adding(design, nodes, missing)
 
 
 def _within_sites(design: Design, words: DefaultNames) -> Iterator[NextStep]:
     """Yield the storage and the witness of clusters that keep to their site. Single hosts need neither."""
-    sites, arrays = missing_parts.array_sites(design), missing_parts.arrays(design, words)
-    if sites:
+    sites, arrays = editing_of(design).storage_sites(), missing_parts.arrays(design, words)
+    if missing_parts.array_sites(design):
         button = msg("Add an array") if len(arrays) == 1 else msg("Add arrays")
         yield _adding(design, NextStep("storage", msg("Shared storage"), not arrays, button), arrays)
-    if any(design.arrays_in(design.node(vm.node).site) for vm in vms_without_volume(design)):
+    if any(site.role in platform_of(design).product.pooled_sites for site in sites):
+        building = WireStorage(design.id, words) if missing_pools(design) else None
+        yield NextStep("pool", msg("Storage pool"), building is None, msg("Create the pool"), building)
+    if any(stores_at(design, design.node(vm.node).site) for vm in vms_without_volume(design)):
         wiring = WireStorage(design.id, words)
         yield NextStep("replication", msg("Volumes"), is_done=False, button=msg("Set up the volumes"), command=wiring)
     votes = [sum(node.votes for node in design.nodes_in(site.id)) for site in sites]

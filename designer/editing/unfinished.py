@@ -5,7 +5,7 @@ from designer.editing.next_steps import NextStep, next_steps
 from designer.model.design import Design
 from designer.model.project import Project
 
-_PARTS = frozenset({"sites", "nodes", "vms", "storage", "replication", "witness"})
+_PARTS = frozenset({"sites", "nodes", "vms", "storage", "pool", "replication", "witness"})
 
 
 def missing_steps(design: Design) -> tuple[NextStep, ...]:

@@ -13,8 +13,8 @@ from designer.app.commands.mnemonics import shown
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.support.new_elements import ElementKind
+from designer.editing.support.volumes import takes_arrays
 from designer.model.design import Design
-from designer.storage.lookup import uses_arrays
 
 _RAIL = {
     "site": msg("Site"),
@@ -95,7 +95,7 @@ class PaletteRail(QToolBar):
 
     def show_design(self, design: Design | None) -> None:
         """Offer no array to a design that keeps its volumes in pools."""
-        self._has_arrays = design is None or uses_arrays(design)
+        self._has_arrays = design is None or takes_arrays(design)
         slot = next(action for action in self.actions() if self.widgetForAction(action) is self.buttons["array"])
         slot.setVisible(self._has_arrays)
 

@@ -3,8 +3,8 @@
 from designer.app.commands.actions import ActionState
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.editing.layout import bounds
+from designer.editing.support.volumes import takes_arrays
 from designer.model.site import SiteRole
-from designer.storage.lookup import uses_arrays
 
 _BOTH = {SiteRole.PRIMARY, SiteRole.SECONDARY}
 
@@ -29,5 +29,5 @@ def action_state_of(controller: DocumentController, *, plays_jointly: bool) -> A
         has_run=plays_jointly or (controller.mode is Mode.SIMULATE and controller.timeline is not None),
         is_recommended=design is not None and design.id == controller.project.recommended,
         has_both_sites=design is not None and {site.role for site in design.sites} >= _BOTH,
-        uses_arrays=design is None or uses_arrays(design),
+        uses_arrays=design is None or takes_arrays(design),
     )

@@ -15,6 +15,8 @@ class OneSiteTerms:
     single_copy_facts: tuple[Message, ...] = ()
 
     def storage_fact(self, design: Design, role: VirtualMachine) -> Message:
+        if role.node in design.pool_by_node:
+            return msg_n("{n} volume", "{n} volumes", len(role.luns))
         return msg_n("{n} LUN", "{n} LUNs", len(role.luns))
 
 

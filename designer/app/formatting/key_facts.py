@@ -15,6 +15,7 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import pool_of
 from designer.topology.carriers import as_carried
@@ -40,7 +41,9 @@ def key_facts(design: Design, element: Element) -> _Facts:
         case LunPair():
             return _of_lun(design, element)
         case StoragePool():
-            volumes = msg_n("{n} volume", "{n} volumes", len(design.luns_on(element.id)))
+            volumes = msg_n(
+                "{n} volume", "{n} volumes", sum(len(it.luns_on(element.id)) for it in each_cluster(design))
+            )
             return name_of_choice(element.platform), _copies(element), volumes
         case _:
             return _of_witness(design, element) if isinstance(element, Witness) else _of_connectivity(design, element)

@@ -16,7 +16,7 @@ from designer.editing.layout.collision import free_space_for
 from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
 from designer.editing.support import allowed_connections
-from designer.editing.support.auto_storage import with_volumes_following
+from designer.editing.support.auto_storage import with_site_pools, with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -435,7 +435,8 @@ def put_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) ->
             design = with_mediator_paths(design) if isinstance(element, Mediator) else design
             newcomers.append(element_id)
     carried = {vm.id for vm in design.vms if vm.node in newcomers}
-    return with_volumes_following(cabled(without(design, _invalid_links(design)), newcomers), carried)
+    design = cabled(without(design, _invalid_links(design)), newcomers)
+    return with_volumes_following(with_site_pools(design) if newcomers else design, carried)
 
 
 def _invalid_links(design: Design) -> tuple[str, ...]:

@@ -9,10 +9,12 @@ from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, with_element
+from designer.editing.support.volumes import stores_at
 from designer.editing.undo.command import refusal
 from designer.model.array import LunPair
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.products import on_pools
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -54,13 +56,18 @@ class SwapSiteRoles(DesignCommand):
 
 
 def _with_workloads_exchanged(design: Design, across: Mapping[str, str]) -> Design:
-    """Put each cluster's VMs on the other's nodes in turn, and its volumes on the other's array."""
+    """Put each cluster's VMs on the other's nodes in turn, and its volumes on the other's array or pool."""
+    if (platform := design.platform) and len(platform.product.pooled_sites) == 1:  # the pool stays at its site
+        product = on_pools(platform.product, set(SiteRole) - platform.product.pooled_sites)
+        design = design.evolve(platform=platform.evolve(storage=product.id))
     if not all(map(design.nodes_in, across)):
         return design
     hosts = {site: cycle(design.nodes_in(other)) for site, other in across.items()}
-    arrays = {old.id: new.id for old in design.arrays for new in design.arrays_in(across[old.site])[:1]}
+    stores = {
+        old.id: new.id for a, b in across.items() for old in stores_at(design, a) for new in stores_at(design, b)[:1]
+    }
     vms = tuple(vm.evolve(node=next(hosts[design.node(vm.node).site]).id) for vm in design.vms)
-    luns = tuple(lun.evolve(r1=lun.r1.evolve(array=arrays.get(lun.r1.array, lun.r1.array))) for lun in design.luns)
+    luns = tuple(lun.evolve(r1=lun.r1.evolve(array=stores.get(lun.r1.array, lun.r1.array))) for lun in design.luns)
     return with_volumes_following(design.evolve(vms=vms, luns=luns), {vm.id for vm in vms})
 
 

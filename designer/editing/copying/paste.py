@@ -20,7 +20,7 @@ from designer.base.texts import msg
 from designer.editing.layout.shifting import ends_of, pinned, with_places
 from designer.editing.layout.spacing import collision_free_offset, with_free_positions
 from designer.editing.support import allowed_connections
-from designer.editing.support.auto_storage import with_volumes_following
+from designer.editing.support.auto_storage import with_site_pools, with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import (
@@ -117,7 +117,7 @@ def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None
         after = with_element(after, *whole)
     if new_nodes:
         grown = groups_with_owners(design, [after.node(node_id) for node_id in new_nodes])
-        after = after.evolve(groups=(*grown, *after.groups[len(grown) :]))
+        after = with_site_pools(after.evolve(groups=(*grown, *after.groups[len(grown) :])))
     witness = next((element for element in added if isinstance(element, Witness)), None)
     if witness is not None:
         quorum = after.cluster.quorum.evolve(mode=QUORUM_MODES[witness.kind])

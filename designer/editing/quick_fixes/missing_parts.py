@@ -10,7 +10,7 @@ from designer.model.design import Design
 from designer.model.site import Site
 from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
-from designer.planning.storage_plans import plan_for
+from designer.planning.storage_plans import POOL_NODES, plan_for
 from designer.storage.lookup import kind_for
 
 USUAL_VMS, MOST_VMS = 6, 200
@@ -22,13 +22,17 @@ def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddEleme
 
 
 def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    """Add a node to each site that has none; the racks of a pool get equal numbers."""
+    """Add a node to each site that has none; racks get equal numbers, and the first pool of a site two nodes."""
     counts = {site.id: len(design.nodes_in(site.id)) for site in main_sites(design)}
-    wanted = plan_for(platform_of(design).product).wanted_nodes(counts.values())
+    product = platform_of(design).product
+    wanted = dict.fromkeys(counts, plan_for(product).wanted_nodes(counts.values()))
+    pooled = [site.id for site in main_sites(design) if site.role in product.pooled_sites]
+    if pooled and all(counts[site_id] < POOL_NODES[0] for site_id in pooled):
+        wanted[pooled[0]] = POOL_NODES[0]
     return tuple(
         AddElement(design.id, ElementKind.NODE, inside=site_id, wording=words, wired=True)
         for site_id, count in counts.items()
-        for _ in range(wanted - count)
+        for _ in range(wanted[site_id] - count)
     )
 
 
@@ -46,7 +50,9 @@ def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElem
 
 def array_sites(design: Design) -> tuple[Site, ...]:
     """Return the sites that need an array. A single host may use its own disks."""
-    return editing_of(design).storage_sites() if kind_for(platform_of(design).product).has_arrays else ()
+    product = platform_of(design).product
+    sites = editing_of(design).storage_sites() if kind_for(product).has_arrays else ()
+    return tuple(site for site in sites if site.role not in product.pooled_sites)
 
 
 def witness(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:

@@ -9,7 +9,8 @@ from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import free_id, free_name, names_in
 from designer.editing.support.new_elements import new_lun
 from designer.editing.support.removal import without
-from designer.editing.support.volumes import is_out_of_reach, is_shared, shared_volume, volume_loads
+from designer.editing.support.site_pools import missing_pools
+from designer.editing.support.volumes import is_out_of_reach, is_shared, shared_volume, stores_at, volume_loads
 from designer.model.array import Array, LunPair
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -47,18 +48,26 @@ from designer.storage.lookup import is_replicated, kind_for
 
 def has_storage_at_both_sites(design: Design) -> bool:
     sites = main_sites(design)
-    pooled = {pool.site for pool in design.pools}
-    return len(sites) == 2 and all(design.arrays_in(site.id) or pooled & {None, site.id} for site in sites)
+    return len(sites) == 2 and all(stores_at(design, site.id) for site in sites)
 
 
 def with_wired_storage(design: Design, words: DefaultNames) -> Design:
     """Give the VMs volumes, and replicate them or build the pool as soon as both sites can hold a copy."""
     product, sites = platform_of(design).product, main_sites(design)
-    design = with_volumes(design)
+    design = with_volumes(with_site_pools(design))
     is_ready = len(sites) == 2 and all(plan_for(product).can_hold_copy(design, site.id) for site in sites)
     if product in OFFERED and is_ready and not is_replicated(design):
         return with_volumes(on_product(design, product, words))
     return design
+
+
+def with_site_pools(design: Design) -> Design:
+    """Build the pool of each site that has become a cluster, and put its VMs there."""
+    if not (pools := missing_pools(design)):
+        return design
+    plan = plan_for(platform_of(design).product)
+    nodes = (plan.fitted_node(design, node) for pool in pools for node in design.nodes_in(pool.site or ""))
+    return with_enough_drives(with_volumes(with_new(with_element(design, *nodes), pools)))
 
 
 def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
@@ -69,6 +78,8 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
     choice = replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES)
     if old := storage_choice_of(design):
         choice = replace(choice, interval_s=old.interval_s, product_name=old.product_name)
+        if any(design.site(pool.site).role in product.pooled_sites for pool in design.pools[:1] if pool.site):
+            choice = replace(choice, copies=old.copies)
     if product == platform_of(design).product:  # the drawing has only become complete
         after = sized(with_storage(design, choice, words), () if design.replication_links else {SizedPart.LINKS})
     else:
@@ -111,13 +122,14 @@ def with_volumes_following(design: Design, vm_ids: Collection[str]) -> Design:
     for vm in strays:
         design = with_volume_for(design, vm)
     left = {key for vm in strays for key in vm.luns} - volume_loads(design).keys()
-    return without(design, tuple(key for key in left if not is_shared(design, design.lun(key))))
+    design = without(design, tuple(key for key in left if not is_shared(design, design.lun(key))))
+    return with_enough_drives(design) if vm_ids else design
 
 
 def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
     """Put the VM on a CSV that its site can write to, or on a LUN of its own, and make room for its disk."""
     product, site_id = platform_of(design).product, design.node(vm.node).site
-    if design.replica is not None and not design.arrays_in(site_id):
+    if design.replica is not None and not stores_at(design, site_id):
         return with_element(design, vm.evolve(luns=()))
     is_modern = design.platform is not None or design.replica is not None
     is_sharing = vm.is_vm and product.uses_csv and (is_modern or any(lun.csv for lun in design.luns))
@@ -154,7 +166,7 @@ def with_node_storage(before: Design, design: Design, node: Node) -> Design:
     if is_uniform and host_paths(platform_of(design).product) and not any(path.carried_by for path in own):
         taken = design.by_id
         design = with_new(design, remote_paths(own, design.replication_links, lambda key: free_id(key, taken)))
-    return with_fitting_pools(before, design)
+    return with_site_pools(with_fitting_pools(before, design))
 
 
 def _needs_another_volume(design: Design, volume: LunPair, site_id: str) -> bool:
@@ -171,12 +183,7 @@ def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool
 
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
     site_id = design.node(vm.node).site
-    stores: tuple[Array | StoragePool, ...] = (
-        *(pool for pool in design.pools if pool.site in {None, site_id}),
-        *design.arrays_in(site_id),
-        *design.pools,
-        *design.arrays,
-    )
+    stores: tuple[Array | StoragePool, ...] = (*stores_at(design, site_id), *design.pools, *design.arrays)
     lun = new_lun(design, stores[0]).evolve(id=next_id("lun-", design.by_id, digits=2))
     name = free_name("CSV-01" if shared else "LUN-01", names_in(design))
     size_gib = volume_size_gib(vm.disk_gib or USUAL_DISK_GIB, shared=shared)

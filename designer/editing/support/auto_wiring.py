@@ -29,6 +29,8 @@ from designer.planning.extent import main_sites
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
+from designer.planning.storage_plans import plan_for
+from designer.planning.structure.storage_change import with_enough_drives
 from designer.replica.clusters import voting_clusters
 from designer.replica.links import site_links
 from designer.storage.lookup import kind_for
@@ -95,7 +97,8 @@ def _with_site(before: Design, design: Design, site: Site) -> Design:
 
 def _witness_array(design: Design, witness: Witness) -> Array | None:
     """Return the array for a disk, if each cluster keeps to one site and has one. A share at a third site stays."""
-    clusters = voting_clusters(design) if is_unstretched(design) else ()
+    may_have_disk = is_unstretched(design) and plan_for(platform_of(design).product).has_disk_witness
+    clusters = voting_clusters(design) if may_have_disk else ()
     is_outside = witness.site is not None and design.site(witness.site).role is SiteRole.THIRD
     return clusters[0].arrays[0] if clusters and not is_outside and all(part.arrays for part in clusters) else None
 
@@ -131,11 +134,12 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
 
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:
     usual = template(platform_of(before)).arrays
-    if not usual and not before.arrays:
+    if (not usual and not before.arrays) or design.site(array.site).role in platform_of(before).product.pooled_sites:
         reason = msg("Storage Spaces Direct uses the nodes' own drives. For arrays, change the storage product.")
         raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design
+    design = with_element(design, *(node.evolve(drives=0) for node in design.nodes_in(array.site)))
     if not before.arrays:
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
     return auto_storage.with_wired_storage(design, words)
@@ -153,7 +157,9 @@ def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:
     if design.platform is None and design.replica is None and not any(lun.csv for lun in design.luns):
         return design
     design = with_element(design, vm.evolve(luns=())).evolve(luns=before.luns)
-    return auto_storage.with_volume_for(design, design.vm(vm.id)) if design.arrays or design.pools else design
+    if design.arrays or design.pools:
+        design = auto_storage.with_volume_for(design, design.vm(vm.id))
+    return with_enough_drives(design) if is_unstretched(design) else design
 
 
 def _needs_site(design: Design, element: Witness | Mediator) -> bool:

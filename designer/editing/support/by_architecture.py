@@ -6,6 +6,7 @@ from typing import ClassVar
 from designer.base.texts import Message, msg
 from designer.editing.layout.bounds import Box, bounding_box
 from designer.editing.support.naming import free_id
+from designer.editing.support.site_pools import with_following_drives
 from designer.model.architecture import Architecture
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -62,7 +63,7 @@ class _LocalEditing(StretchedEditing):
 
     def settled(self, before: Design) -> Design:
         is_new_cluster = len(before.nodes) == 1 < len(self.design.nodes) and not before.groups
-        return _with_roles(self.design) if is_new_cluster else self.design
+        return with_following_drives(before, _with_roles(self.design) if is_new_cluster else self.design)
 
     def storage_sites(self) -> tuple[Site, ...]:
         return tuple(site for site in main_sites(self.design) if len(self.design.nodes_in(site.id)) > 1)

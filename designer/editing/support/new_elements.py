@@ -215,7 +215,7 @@ def new_lun(design: Design, array: Array | StoragePool, name: str = "") -> LunPa
 
 def host_storage(design: Design, inside: str | None) -> Array | StoragePool:
     """Choose the pool or the array for a new LUN."""
-    pools = [pool for pool in design.pools if pool.id == inside]
+    pools = [pool for pool in design.pools if inside and inside in {pool.id, pool.site}]
     if not design.arrays:
         pools += [*_pools_at(design, inside), *design.pools]
     return pools[0] if pools else host_array(design, inside)
@@ -370,7 +370,7 @@ _ADD_LABELS: dict[ElementKind, Message] = {
 
 def _lun(design: Design, array: Array | StoragePool, lun_id: str, name: str) -> LunPair:
     partner = _partner(design, array) if array.site else None
-    second = None if partner is None else LunCopy(array=partner)
+    second = LunCopy(array=partner) if partner and type(design.store(partner)) is type(array) else None
     return fitted_lun(design, LunPair(id=lun_id, name=name, r1=LunCopy(array=array.id), r2=second))
 
 

@@ -19,6 +19,7 @@ from designer.planning.storage_choice import StorageChoice, is_unstretched, medi
 from designer.planning.structure import unstretched
 from designer.planning.structure.era_change import in_era
 
+_HARDWARE = ("hbas", "drives", "drive_gib", "pool_reserve_mib")
 _Value = TypeVar("_Value", bound=Frozen)
 
 
@@ -53,9 +54,15 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
         design = on_product(design, new.product, words)
         return design.evolve(platform=new, networks=_with_defaults(design, old, new).networks)
     usual = template(new).arrays
-    gone = [lun.id for lun in design.luns] + ([] if usual else [array.id for array in design.arrays])
+    pooled = {site.id for site in design.sites if not usual or site.role in new.product.pooled_sites}
+    gone = [lun.id for lun in design.luns] + [pool.id for pool in design.pools]
+    gone += [array.id for array in design.arrays if array.site in pooled]
     gone += [mediator.id for mediator in design.mediators if not mediator_places(new.product)]
     design = _with_defaults(without(design, tuple(gone)), old, new)
+    if old.product.pooled_sites or new.product.pooled_sites:  # the sites may differ in their hardware
+        like = {template(new).site(node.site).role: node for node in template(new).nodes}
+        nodes = (node.with_fields_of(like.get(design.site(node.site).role, node), _HARDWARE) for node in design.nodes)
+        design = design.evolve(nodes=tuple(nodes))
     arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
     return with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
 

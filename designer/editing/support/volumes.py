@@ -3,12 +3,14 @@
 from collections import Counter
 
 from designer.editing.support.by_architecture import editing_of
-from designer.model.array import LunCopy, LunPair
+from designer.model.array import Array, LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.pool import StoragePool
 from designer.model.products import product_for, product_of
+from designer.planning.platforms import platform_of
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
-from designer.storage.lookup import kind_for, pool_of
+from designer.storage.lookup import kind_for, pool_of, uses_arrays
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:
@@ -19,6 +21,17 @@ def is_shared(design: Design, lun: LunPair) -> bool:
 def is_out_of_reach(design: Design, lun: LunPair, site_id: str) -> bool:
     """Whether the volume belongs to the other cluster of two."""
     return site_id not in editing_of(design).sites_using(lun)
+
+
+def stores_at(design: Design, site_id: str) -> tuple[Array | StoragePool, ...]:
+    return *(pool for pool in design.pools if pool.site in {None, site_id}), *design.arrays_in(site_id)
+
+
+def takes_arrays(design: Design) -> bool:
+    """Whether an array can be added: beside a pool, only for the other cluster."""
+    if design.platform is not None and design.platform.product.pooled_sites:
+        return design.platform.product.array is not None
+    return uses_arrays(design)
 
 
 def volume_loads(design: Design) -> Counter[str]:
@@ -40,7 +53,7 @@ def fitted_lun(design: Design, lun: LunPair) -> LunPair:
     used = {other.technology for other in design.luns if other.r2 is not None}
     if len(used) == 1:
         return lun.evolve(technology=used.pop())
-    if pool_of(design, lun) is not None:
+    if pool_of(design, lun) is not None and not platform_of(design).product.pooled_sites:
         return lun.evolve(technology=STRETCH_PRODUCT.technology)
     fits_arrays = kind_for(product_for(lun.technology)).has_arrays
     return lun if fits_arrays else lun.evolve(technology=LunPair.model_fields["technology"].default)

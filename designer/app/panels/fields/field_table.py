@@ -81,7 +81,7 @@ _DYNAMIC = frozenset(
 """Fields that apply only to Dynamic Memory."""
 
 _USUAL: dict[type, str] = {
-    Node: "name site os memory_mib available sockets cores_per_socket",
+    Node: "name site os memory_mib available sockets cores_per_socket drives drive_gib",
     VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib priority replicated",
     Array: "name site family model usable_gib address",
     LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
@@ -140,12 +140,13 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
             sections = _reduced(sections, unused) if element.is_vm else _role_sections(element)
             fitted = partial(fields_of(design).vm_field, design)
             sections = tuple(replace(part, fields=tuple(map(fitted, part.fields))) for part in sections)
+            sections = _relabelled(sections, product_fields.storage_labels(design))
         case ResourceGroup():
             sections = _group_sections(design.vm(element.vm))
         case Witness():
             sections = _witness_sections(element)
         case StoragePool():
-            sections = _pool_sections(design)
+            sections = _pool_sections(design, element)
         case _:
             sections = _with_network_fields(design, element, sections)
     if isinstance(element, Array | Witness | Mediator):
@@ -175,9 +176,11 @@ def _with_identity(sections: tuple[SectionSpec, ...], fields: tuple[FieldSpec, .
     return replace(identity, fields=(*identity.fields, *fields)), *others
 
 
-def _pool_sections(design: Design) -> tuple[SectionSpec, ...]:
-    """Offer the numbers of copies that the design's kind of pool can keep."""
-    entries = tuple((count, str(count)) for count in plan_of(design).copy_counts)
+def _pool_sections(design: Design, pool: StoragePool) -> tuple[SectionSpec, ...]:
+    """Offer the numbers of copies that this kind of pool can keep on its nodes."""
+    plan, nodes = plan_of(design), len(design.nodes_in(pool.site or ""))
+    counts = {pool.copies, *(count for count in plan.copy_counts if not plan.copies_misfit(count, nodes))}
+    entries = tuple((count, str(count)) for count in sorted(counts))
     identity, capacity = _SECTIONS[StoragePool]
     copies, *others = capacity.fields
     return identity, replace(capacity, fields=(replace(copies, entries=entries), *others))
@@ -227,9 +230,13 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
     """Return the cluster settings that apply to the design, or all of them."""
     if design is None:
         return _CLUSTER
-    labels = product_fields.setting_labels(design)
     identity, *others = _CLUSTER
     sections = (identity, *fields_of(design).own_settings(design), *others)
+    unused = product_fields.unused_settings(design) | fields_of(design).unused_settings
+    return _relabelled(_reduced(sections, unused), product_fields.setting_labels(design))
+
+
+def _relabelled(sections: tuple[SectionSpec, ...], labels: dict[str, Message]) -> tuple[SectionSpec, ...]:
     return tuple(
         replace(
             part,
@@ -238,7 +245,7 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
                 for spec in part.fields
             ),
         )
-        for part in _reduced(sections, product_fields.unused_settings(design) | fields_of(design).unused_settings)
+        for part in sections
     )
 
 
@@ -416,6 +423,7 @@ def _node_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
                 network_fields.wwpn_field(node),
                 _amount("drives"),
                 _amount("drive_gib", q.SPACE),
+                _amount("pool_reserve_mib", q.MEMORY),
             ),
         ),
     )

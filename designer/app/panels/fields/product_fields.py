@@ -14,8 +14,9 @@ from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
 from designer.planning.platforms import platform_of
+from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_for, kinds_of, pool_of, uses_arrays
+from designer.storage.lookup import kind_for, kinds_of, pool_of
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}
@@ -71,6 +72,11 @@ def unused_settings(design: Design) -> frozenset[str]:
 def setting_labels(design: Design) -> dict[str, Message]:
     """Return the labels, by path, that replace those in SRDF's words."""
     return {} if has_r1_and_r2(design) else _ROLE_CHANGE
+
+
+def storage_labels(design: Design) -> dict[str, Message]:
+    """Return the labels, by path, that replace those in an array's words."""
+    return {"luns": msg("Volumes"), "r1.array": msg("Storage")} if design.pools else {}
 
 
 def uses_enabler(design: Design) -> bool:
@@ -142,16 +148,24 @@ def _of_preference(design: Design, lun: LunPair) -> frozenset[str]:
 
 def _of_node(design: Design, node: Node) -> frozenset[str]:
     unused = set() if uses_enabler(design) else {"cluster_enabler_installed"}
-    if not design.pools and not node.drives:
+    in_pool = node.id in design.pool_by_node
+    is_alone = any(cluster.node_ids == {node.id} and not cluster.arrays for cluster in each_cluster(design))
+    if not in_pool and not node.pool_reserve_mib:
+        unused.add("pool_reserve_mib")
+    if not (in_pool or is_alone or node.drives):
         unused |= {"drives", "drive_gib"}
-    if not uses_arrays(design) or design.uses_iscsi:
+    if not _has_fabric(design, node.site):
         unused |= {"hbas", "hba_rate_mbit", "wwpns"}
     return frozenset(unused)
 
 
+def _has_fabric(design: Design, site_id: str) -> bool:
+    return not design.uses_iscsi and (not design.pools or bool(design.arrays_in(site_id)))
+
+
 def _of_place(design: Design, element: Element) -> frozenset[str]:
     """Only Fibre Channel has fabrics, and only a pool across both sites has a choice of platform."""
-    if isinstance(element, Site) and (not uses_arrays(design) or design.uses_iscsi):
+    if isinstance(element, Site) and not _has_fabric(design, element.id):
         return frozenset({"fabrics"})
     if isinstance(element, Network) and element.stretched:
         return frozenset({"secondary_subnet"})

@@ -16,6 +16,7 @@ from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head, show_or
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
+from designer.editing.support.volumes import takes_arrays
 from designer.model.design import Design
 from designer.storage.racks import SiteText, worded_for
 
@@ -28,7 +29,7 @@ _TITLES: tuple[Message | SiteText, ...] = (
     msg("A node"),
     SiteText(msg("A site"), msg("A rack")),
     msg("A link or switch"),
-    SiteText(msg("An array"), msg("A drive")),
+    msg("An array"),
 )
 SIGNS = {
     "good": ("circle-check", Role.ONLINE),
@@ -72,7 +73,8 @@ class FailureCards(QWidget):
         elif design is not None and outcome.value is not None:
             self._design_id = design.id
             for card, title, answer in zip(self.cards, _TITLES, outcome.value, strict=True):
-                card.show_answer(worded_for(title, design), answer)
+                is_drive = title is _TITLES[-1] and (answer.event.startswith("drive:") or not takes_arrays(design))
+                card.show_answer(msg("A drive") if is_drive else worded_for(title, design), answer)
             self.answered.emit(design, outcome.value)
 
     def _play(self) -> None:

@@ -10,7 +10,7 @@ from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import command_for, sections_of, value_at
 from designer.app.panels.fields.network_fields import port_fields, switch_options
-from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries
+from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries, storage_labels
 from designer.app.panels.fields.replica_fields import VM_FIELDS, VM_PATHS
 from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
@@ -141,7 +141,7 @@ def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
 def heading(spec: FieldSpec, design: Design | None = None) -> Message | str:
     """Return a column's heading. A copy's fields are prefixed with R1 or R2, or its number if the product has none."""
     if not spec.path.startswith(("r1.", "r2.")) or (design and "r2.array" in fields_of(design).unused_columns):
-        return spec.text
+        return storage_labels(design).get(spec.path, spec.text) if design else spec.text
     if design is None or has_r1_and_r2(design):
         return msg("{copy}: {field}", copy=spec.path[:2].upper(), field=spec.text)
     return msg("Copy {number}: {field}", number=spec.path[1], field=spec.text)

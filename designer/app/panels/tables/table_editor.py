@@ -20,6 +20,7 @@ from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import DocumentChange, DocumentController
 from designer.app.formatting.by_architecture import terms_of
 from designer.app.layouts import grows
+from designer.app.panels.fields.product_fields import storage_labels
 from designer.app.panels.tables.cell_errors import CellErrorsDialog
 from designer.app.panels.tables.cell_grid import CellGrid
 from designer.app.panels.tables.cell_model import CellModel
@@ -315,7 +316,7 @@ class TableEditor(QWidget):
         if not has_ports and self.model.rows is Rows.PORTS:
             self.show_rows(Rows.NODES)
         self.kinds.setTabVisible(list(Rows).index(Rows.PORTS), has_ports)
-        title = _TITLES[Rows.LUNS] if design is None else terms_of(design).luns
+        title = _TITLES[Rows.LUNS] if design is None else storage_labels(design).get("luns", terms_of(design).luns)
         self.kinds.setTabText(list(Rows).index(Rows.LUNS), self._context.text(title))
 
     def _fill(self) -> None:

@@ -38,7 +38,7 @@ def test_pairs_are_counted_together_where_the_product_has_one_word_for_their_sta
 
     mixed = next(state for state in states if {pair.state for pair in state.pairs} == both)
 
-    assert str(RunFacts(design, timeline).storage.figure(mixed).value) == "Offline"
+    assert str(next(RunFacts(design, timeline).storage.figures(mixed)).value) == "Offline"
 
 
 def test_the_outcome_follows_the_administrators_actions():

@@ -207,7 +207,7 @@ def _of_nodes(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     clustered = {node.id for cluster in each_cluster(design) if cluster.nodes[1:] for node in cluster.nodes}
     for node in design.nodes:
         yield EventCategory.NODES, Loss(LossKind.NODE, node.id)
-        if design.pools and node.drives:
+        if node.id in design.pool_by_node and node.drives:
             yield EventCategory.STORAGE, Loss(LossKind.DRIVE, node.id)
         for nic in node.nics:
             yield EventCategory.LINES, Loss(LossKind.NIC, f"{node.id}/{nic.network}")

@@ -31,6 +31,7 @@ _LABELS = {
     ScenarioParameter.VOLUME: msg("Volume"),
     ScenarioParameter.NODE: msg_in("movement", "Node"),
     ScenarioParameter.ARRAY: msg("Array"),
+    ScenarioParameter.DRIVE: msg("Node"),
     ScenarioParameter.SWITCH: msg("Switch"),
     ScenarioParameter.ROUTE: msg("Route"),
     ScenarioParameter.TO: msg_in("movement", "To"),

@@ -27,6 +27,7 @@ class ScenarioParameter(StrEnum):
     VOLUME = "lun"
     NODE = "node"
     ARRAY = "array"
+    DRIVE = "drive"
     SWITCH = "switch"
     ROUTE = "link"
     TO = "to"
@@ -95,6 +96,9 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     if design.arrays:
         array = _choice(ScenarioParameter.ARRAY, {array.id: array.name for array in design.arrays}, wanted)
         yield Offer(msg("An array"), failure(f"array:{array.value}"), (array,))
+    if pooled := {key: name for key, name in _node_names(design).items() if key in design.pool_by_node}:
+        drive = _choice(ScenarioParameter.DRIVE, pooled, wanted)
+        yield Offer(msg("A drive"), failure(f"drive:{drive.value}"), (drive,))
     if design.witness is not None:
         yield Offer(msg("The witness"), failure("witness"))
     if mediator_of(design) is not None:

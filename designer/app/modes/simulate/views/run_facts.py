@@ -84,12 +84,11 @@ class RunFacts:
     def figures(self, place: int, moment: Moment) -> tuple[StripMetric, ...]:
         """Return the strip's metrics at a moment; ``place`` is the moment's step index."""
         copying = (self._sent(place, moment), self._throughput(moment)) if self.timeline.sent_kib else ()
-        storage = (self.storage.figure(moment.state),) if self.design.pools or not self.design.is_single_site else ()
         votes = (
             evolve(votes_figure(quorum), **({"name": msg("standby votes")} if subject == STANDBY_CLUSTER else {}))
             for subject, _, quorum in self._clusters(moment.state)
         )
-        return self._blackout(moment), *copying, *storage, *votes
+        return self._blackout(moment), *copying, *self.storage.figures(moment.state), *votes
 
     def _clusters(self, state: ClusterState) -> Iterator[tuple[str, Design, QuorumState]]:
         """Yield the subject, the design and the quorum of each cluster. With two clusters, a host is none."""

@@ -23,6 +23,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
+from designer.model.site import SiteRole
 from designer.replica.clusters import clusters_of
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, pool_of
@@ -75,12 +76,21 @@ class StorageFacts:
             return words_of(self.design, lun).state(PairState(state))
         return state
 
-    def figure(self, state: ClusterState) -> StripMetric:
-        pairs = [pair for pair in state.pairs if pair.target is not None]
+    def figures(self, state: ClusterState) -> Iterator[StripMetric]:
+        """Yield the state of the replication, and of each pool that holds the only copy of its volumes."""
+        design = self.design
         if state.replica is not None:
-            return StripMetric(msg("replication"), *_REPLICA_STATES[state.replica.status])
-        if pool := self.design.pool:
-            return StripMetric(msg("pool"), *self._pool_state(state, pool), msg("Whether the pool has all its copies."))
+            yield StripMetric(msg("replication"), *_REPLICA_STATES[state.replica.status])
+        elif design.is_stretched and design.pool is None:
+            yield self._pairs_figure(state)
+            return
+        for pool in design.pools:
+            is_standby = pool.site is not None and design.site(pool.site).role is SiteRole.SECONDARY
+            name = msg("standby pool") if is_standby else msg("pool")
+            yield StripMetric(name, *self._pool_state(state, pool), msg("Whether the pool has all its copies."))
+
+    def _pairs_figure(self, state: ClusterState) -> StripMetric:
+        pairs = [pair for pair in state.pairs if pair.target is not None]
         if not pairs:
             return StripMetric(msg("replication"), _NONE)
         worst = max(pairs, key=lambda pair: _pair_rank(pair.state))

@@ -1,0 +1,30 @@
+"""The inspector and Simulate with Storage Spaces Direct as a site's storage."""
+
+import pytest
+
+from designer.app.modes.simulate.scenarios.standard_scenarios import failure, standard_failures
+from designer.app.modes.simulate.views.storage_facts import StorageFacts
+from designer.app.panels.fields.field_table import sections_of
+from designer.engine.run import run
+from tests.unit.editing.test_site_pools import stages
+
+
+def fields(design, element_id):
+    return {spec.path: spec for part in sections_of(design, design.by_id[element_id]) for spec in part.fields}
+
+
+def test_each_node_has_the_fields_of_its_own_sites_storage():
+    (design,) = stages("hyper-v-replica-s2d-primary")[-1].designs
+
+    assert [fields(design, node).keys() & {"drives", "hbas"} for node in ("p1", "s1")] == [{"drives"}, {"hbas"}]
+    assert [count for count, _ in fields(design, "pool-p")["copies"].entries] == [2, 4]
+
+
+@pytest.mark.parametrize(("node", "states"), [("p1", ["degraded", "healthy"]), ("s1", ["healthy", "degraded"])])
+def test_each_pool_has_its_own_figure(node, states):
+    (design,) = stages("hyper-v-replica-s2d")[-1].designs
+
+    _, *pools = StorageFacts(design).figures(run(design, failure(f"node:{node}")).end)
+
+    assert [str(pool.value) for pool in pools] == states
+    assert {str(offer.title) for offer in standard_failures(design, {})} & {"A drive", "An array"} == {"A drive"}
