@@ -10,10 +10,12 @@ from designer.app.panels.capacity import CapacityTable
 from designer.app.panels.fields.field_table import cluster_sections, sections_of
 from designer.app.panels.tables.table_cells import Rows, used_columns
 from designer.app.panels.vote_table import VoteTable
+from designer.editing.commands.drawing import SetPlatform
 from designer.enabler.obstacles import find_obstacles
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.scenario import MovementKind
+from designer.planning.platforms import platform_of
 from tests.property.test_drawing_unstretched import canvas, parts
 from tests.support.unstretched import replicated, single_site
 
@@ -115,3 +117,28 @@ def test_the_summary_scrolls_rather_than_clip_a_line(open_window, qtbot):
     workload, distance = summary.buttons["workload"], summary.buttons["distance"]
     assert workload.height() >= workload.sizeHint().height()
     assert workload.geometry().bottom() < distance.y()
+
+
+def test_another_product_takes_typed_values_and_has_none_of_replicas_fields(open_window, workspace, qtbot):
+    window, controller = open_window(Project(designs=(replicated(vms=2),))), workspace.controller
+    summary, platform = window.each.guide.summary, platform_of(controller.design)
+    summary.buttons["replicated"].click()
+    controller.run(SetPlatform(controller.design_id, platform.evolve(storage="other-replication")))
+    controller.select(())
+    qtbot.waitUntil(lambda: "replica.product_name" in summary.replica_rows.rows)
+    typed = {"product_name": "Backup", "interval_s": "24 h", "history_h": "7 d", "product_failover_ms": "20"}
+    for name, text in typed.items():
+        editor = summary.replica_rows.rows[f"replica.{name}"].editor
+        editor.selectAll()
+        QTest.keyClicks(editor, text)
+        controller.open_field.take()
+    model = window.each.tables.model
+    assert model.setData(model.index(0, model.columnCount() - 2), "10 s")
+    controller.run(SetPlatform(controller.design_id, platform.evolve(storage="other-replication-s2d")))
+
+    assert [getattr(controller.design.replica, name) for name in typed] == ["Backup", 86_400, 168, 1_200_000]
+    assert paths(cluster_sections(controller.design)).isdisjoint({"replica.authentication", "replica.failover_ms"})
+    assert model.text_at(0, model.columnCount() - 2) == "10\u00a0s"
+    controller.run(SetPlatform(controller.design_id, platform))
+    assert (controller.design.replica.interval_s, controller.design.replica.history_h) == (300, 24)
+    assert "15\u00a0min" in model.choices(model.columnCount() - 2)
