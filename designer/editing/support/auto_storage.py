@@ -67,7 +67,9 @@ def with_site_pools(design: Design) -> Design:
         return design
     plan = plan_for(platform_of(design).product)
     nodes = (plan.fitted_node(design, node) for pool in pools for node in design.nodes_in(pool.site or ""))
-    return with_enough_drives(with_volumes(with_new(with_element(design, *nodes), pools)))
+    home = main_sites(design)[0].id
+    primary_first = tuple(sorted((*design.pools, *pools), key=lambda pool: pool.site != home))
+    return with_enough_drives(with_volumes(with_element(design, *nodes).evolve(pools=primary_first)))
 
 
 def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
