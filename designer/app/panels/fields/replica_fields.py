@@ -66,7 +66,7 @@ OTHER_FIELDS = ReplicationFields(
     msg("Replication"),
     main=(
         FieldSpec("replica.product_name", EditorKind.TEXT, brief=msg("Product"), is_optional=True),
-        FieldSpec("replica.interval_s", EditorKind.QUANTITY, q.SECONDS, brief=msg("Interval"), references=()),
+        FieldSpec("replica.interval_s", EditorKind.QUANTITY, q.INTERVAL, brief=msg("Interval"), references=()),
         FieldSpec("replica.history_h", EditorKind.QUANTITY, q.RETENTION, brief=msg("History"), references=()),
         FieldSpec(
             "replica.product_failover_ms",
@@ -81,6 +81,6 @@ OTHER_FIELDS = ReplicationFields(
     further=(_RIGHTS,),
     of_vm=tuple(
         FieldSpec(path, EditorKind.QUANTITY, quantity, is_optional=True, unset=_FOLLOWS, references=())
-        for path, quantity in (("replica_interval_s", q.SECONDS), ("replica_history_h", q.RETENTION))
+        for path, quantity in (("replica_interval_s", q.INTERVAL), ("replica_history_h", q.RETENTION))
     ),
 )
