@@ -535,7 +535,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The replication link whose fibres carry these paths to the other site's array. They fail with it.")
     ),
     "Node.drives": Meaning(
-        msg("The capacity drives that the node contributes to the pool. All nodes should have the same drives."),
+        msg("The node's capacity drives for the pool, equal on all nodes, or a single host's own drives."),
         standing=JUDGEMENT,
     ),
     "Node.drive_gib": Meaning(msg("The capacity of one drive. A 3.84 TB drive has 3,576 GiB."), standing=JUDGEMENT),

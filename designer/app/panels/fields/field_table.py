@@ -371,7 +371,7 @@ def _usable_space(design: Design, element: Element) -> int:
 
 
 def _allocated_space(design: Design, element: Element) -> int:
-    return sum(lun.r1.size_gib for lun in design.luns_on(element.id))
+    return sum(lun.r1.size_gib for cluster in each_cluster(design) for lun in cluster.luns_on(element.id))
 
 
 _USAGE = SectionSpec(
@@ -421,7 +421,7 @@ def _node_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
                 _amount("hbas"),
                 _amount("hba_rate_mbit", q.RATE),
                 network_fields.wwpn_field(node),
-                _amount("drives"),
+                _amount("drives", label=msg("Drives")),
                 _amount("drive_gib", q.SPACE),
                 _amount("pool_reserve_mib", q.MEMORY),
             ),

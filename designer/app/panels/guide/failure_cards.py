@@ -29,7 +29,6 @@ _TITLES: tuple[Message | SiteText, ...] = (
     msg("A node"),
     SiteText(msg("A site"), msg("A rack")),
     msg("A link or switch"),
-    msg("An array"),
 )
 SIGNS = {
     "good": ("circle-check", Role.ONLINE),
@@ -54,7 +53,7 @@ class FailureCards(QWidget):
         self._design_id = ""
         self._running: Design | None = None
         self._latest: Design | None = None
-        self.cards = tuple(FailureCard(context, worded_for(title)) for title in _TITLES)
+        self.cards = tuple(FailureCard(context, worded_for(title)) for title in (*_TITLES, msg("An array")))
         for card in self.cards:
             card.clicked.connect(self._play)
         self.setLayout(column(section_head(context, msg("If this fails")), *self.cards, spacing=UNIT))
@@ -72,9 +71,9 @@ class FailureCards(QWidget):
             self.evaluate(self._latest)
         elif design is not None and outcome.value is not None:
             self._design_id = design.id
-            for card, title, answer in zip(self.cards, _TITLES, outcome.value, strict=True):
-                is_drive = title is _TITLES[-1] and (answer.event.startswith("drive:") or not takes_arrays(design))
-                card.show_answer(msg("A drive") if is_drive else worded_for(title, design), answer)
+            storage = msg("A drive") if is_about_drive(design, outcome.value[-1]) else msg("An array")
+            for card, title, answer in zip(self.cards, (*_TITLES, storage), outcome.value, strict=True):
+                card.show_answer(worded_for(title, design), answer)
             self.answered.emit(design, outcome.value)
 
     def _play(self) -> None:
@@ -138,6 +137,10 @@ class FailureCard(QPushButton):
         )
         if sheet != self.styleSheet():
             self.setStyleSheet(sheet)
+
+
+def is_about_drive(design: Design, storage: "OverviewAnswer") -> bool:
+    return storage.event.startswith("drive:") or not takes_arrays(design)
 
 
 def _answers(design: Design) -> "tuple[OverviewAnswer, ...]":

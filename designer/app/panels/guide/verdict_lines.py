@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import grid
-from designer.app.panels.guide.failure_cards import SIGNS
+from designer.app.panels.guide.failure_cards import SIGNS, is_about_drive
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head
@@ -24,7 +24,7 @@ _TITLES: tuple[Message | SiteText, ...] = (
     msg("Node"),
     SiteText(msg("Site"), msg("Rack")),
     msg("Link"),
-    SiteText(msg("Array"), msg("Drive")),
+    msg("Array"),
 )
 _SIGN = 14
 
@@ -54,7 +54,8 @@ class VerdictLines(QWidget):
 
     def show_answers(self, design: Design, answers: "Sequence[OverviewAnswer]") -> None:
         text = self._context.text
-        for (sign, subject, outcome), title, answer in zip(self.lines, _TITLES, answers, strict=True):
+        titles = (*_TITLES[:-1], msg("Drive")) if is_about_drive(design, answers[-1]) else _TITLES
+        for (sign, subject, outcome), title, answer in zip(self.lines, titles, answers, strict=True):
             sign.setPixmap(self._context.icons.pixmap(*SIGNS[answer.tone or ""], _SIGN))
             subject.setText(text(worded_for(title, design)))
             clauses = text(answer.note).split("; ") if answer.note else []
