@@ -13,6 +13,7 @@ from designer.model.node import Node
 from designer.model.products import products_of
 from designer.planning.sizing.sized import SizedPart
 from designer.planning.storage_choice import storage_choice_of
+from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms
 from designer.topology.carriers import is_on_routes
 
@@ -24,7 +25,8 @@ def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
     old, new = _equipment(before), _equipment(after)
     equipment = (_line(what, old[what], new[what]) for what in new if old[what] != new[what])
-    return (*equipment, *(line for part in SizedPart for line in part_changes(part, before, after)))
+    sizes = (line for part in SizedPart for line in part_changes(part, before, after))
+    return (*equipment, *_renaming(before, after), *sizes)
 
 
 def part_changes(part: SizedPart, before: Design, after: Design) -> tuple[Message, ...]:
@@ -42,7 +44,6 @@ def _equipment(design: Design) -> dict[_Text, _Values]:
     models = group_by(design.arrays, lambda array: array.model or name_of_choice(array.family))
     return {
         msg("Storage product"): tuple(product.title for product in products),
-        field_label("product_name"): (choice.product_name,) if choice and choice.product_name else (),
         msg("Nodes"): _counted(len(design.nodes)),
         msg("Sites"): tuple(site.name for site in design.sites),
         msg("Arrays"): tuple(_times(len(arrays), model) for model, arrays in models.items()),
@@ -58,6 +59,12 @@ def _equipment(design: Design) -> dict[_Text, _Values]:
         field_label("interval_s"): interval,
         msg("Cluster Enabler"): (name_of_choice(design.cluster.enabler.product),),
     }
+
+
+def _renaming(before: Design, after: Design) -> Iterator[Message]:
+    old, new = clusters_of(before).settings, clusters_of(after).settings
+    if old.product is new.product and old.title != new.title:
+        yield _line(field_label("product_name"), (old.title,), (new.title,))
 
 
 def _node_changes(title: Message, size: Callable[[Node], _Text], before: Design, after: Design) -> Iterator[Message]:
