@@ -74,5 +74,6 @@ class ReplicaRows(QObject):
             self._controller.attempt(SetClusterSetting(self._controller.design_id, path, value))
         except DesignerError as refusal:
             row.refuse(refusal.message)
+            row.refusal.setMinimumHeight(row.refusal.heightForWidth(row.width()))  # the form would clip it
         else:
             row.refuse(None)
