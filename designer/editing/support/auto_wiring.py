@@ -139,10 +139,10 @@ def _with_array(before: Design, design: Design, array: Array, words: DefaultName
         raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design
-    design = with_element(design, *(node.evolve(drives=0) for node in design.nodes_in(array.site)))
     if not before.arrays:
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
-    return auto_storage.with_wired_storage(design, words)
+    design = auto_storage.with_wired_storage(design, words)
+    return with_element(design, *(node.evolve(drives=0) for node in design.nodes_in(array.site)))
 
 
 def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:

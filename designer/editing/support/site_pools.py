@@ -6,6 +6,7 @@ from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
+from designer.model.reference import limits
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.layout_update import with_parts
 from designer.planning.platforms import platform_of
@@ -38,11 +39,13 @@ def with_following_drives(before: Design, design: Design) -> Design:
     plan, sites = plan_for(platform_of(design).product), {site for _, site in moved}
 
     def fitted(node: Node) -> Node:
+        if design.arrays_in(node.site) and node.id not in design.pool_by_node:
+            needs_hbas = (node.id, node.site) in moved and not node.hbas and not design.uses_iscsi
+            return node.evolve(drives=0, hbas=limits.MIN_HOST_PATHS.value if needs_hbas else node.hbas)
         peers = [peer for peer in design.nodes_in(node.site) if (peer.id, peer.site) not in moved]
         if node.site not in sites or (node in peers and len(peers) > 1):
             return node
-        node = plan.fitted_node(design, node.with_fields_of((*peers, node)[0], ("drives", "drive_gib")))
-        return node.evolve(drives=0) if design.arrays_in(node.site) else node
+        return plan.fitted_node(design, node.with_fields_of((*peers, node)[0], ("drives", "drive_gib")))
 
     design = _without_lone_pools(design.evolve(nodes=tuple(map(fitted, design.nodes))))
     return with_enough_drives(with_fitting_pools(before, design))
