@@ -32,7 +32,7 @@ def with_following_drives(before: Design, design: Design) -> Design:
     """Fit the pools and the drives to the nodes that have come, gone or moved since ``before``."""
     moved = {(node.id, node.site) for node in before.nodes} ^ {(node.id, node.site) for node in design.nodes}
     has_lost_store = len(design.pools + design.arrays) < len(before.pools + before.arrays)
-    if before.pools and design.platform is None and (moved or has_lost_store):
+    if before.pools and design.platform == before.platform and (moved or has_lost_store):
         design = design.evolve(platform=platform_of(before))  # so that the same storage can return
     if not moved:
         return design
