@@ -25,11 +25,9 @@ class PlatformButton(SetupButton):
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__(context)
         self._controller = controller
-        self.setProperty("kind", "")
         self.setToolTip(context.text(msg("Windows version, architecture and storage")))
         self.setAccessibleDescription(self.toolTip())
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
-        self.setStyleSheet("QPushButton { padding-right: 24px; }")
         controller.document_changed.connect(self._refresh)
         controller.design_shown.connect(self._refresh)
         self._refresh()

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QListWidget, QWidget
+from PySide6.QtWidgets import QListWidget, QSizePolicy, QWidget
 
 from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.by_architecture import ClusterSetup
@@ -13,7 +13,7 @@ from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.node_counts import CountsField
 from designer.app.dialogs.variants.product_options import ProductOptions
 from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
-from designer.app.layouts import LEFT, TOP, aligned, column, grows, row
+from designer.app.layouts import LEFT, TOP, aligned, column, container, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import choose
@@ -88,12 +88,15 @@ class TargetPage(QWidget):
         self.assumed.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
         self.assumed.setResizeMode(QListWidget.ResizeMode.Adjust)
         self.assumed.setSelectionMode(QListWidget.SelectionMode.NoSelection)
+        self.assumed.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        self.assumed.setMinimumHeight(72)
         load = section_head(context, msg("Load after a failure, with growth"))
         assumptions = section_head(context, msg("Assumptions"))
         right = column(
             load, self.variants, self.disks, aligned(others, LEFT), assumptions, grows(self.assumed), spacing=8
         )
-        self.setLayout(row(aligned(self._form, TOP), grows(right), spacing=2 * PADDING))
+        page = container(row(aligned(self._form, TOP), grows(right), spacing=2 * PADDING), "page")
+        self.setLayout(column(scroll_area(page)))
 
     def _build_form(self) -> None:
         form, usual, text = Form(self._context, label_width=130, field_width=230), Target(), self._context.text

@@ -73,13 +73,13 @@ def _parse_counts(text: str, implied: str) -> tuple[Variant, ...]:
 
 
 def variant_facts(design: Design) -> tuple[Message | str, ...]:
-    """Return the label, node memory and VM count of a design, and the votes of its first cluster."""
+    """Return the label, node memory and VM count of a design, and the votes of each cluster."""
     clusters = (cluster for cluster in each_cluster(design) if len(cluster.nodes) > 1)
     votes = [sum(node.votes for node in cluster.nodes) + bool(cluster.witness) for cluster in clusters]
     sizes = tuple(memory_text(size) for size in dict.fromkeys(node.memory_mib for node in design.nodes))
     return (
         design.label,
         msg_n("{n} node with {memory}", "{n} nodes with {memory}", len(design.nodes), memory=sizes),
-        *(msg_n("{n} vote configured", "{n} votes configured", count) for count in votes[:1]),
+        *([msg("configured votes: {votes}", votes="+".join(map(str, votes)))] if votes else []),
         role_counts(design.vms),
     )

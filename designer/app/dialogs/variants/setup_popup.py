@@ -53,7 +53,7 @@ class SetupButton(QPushButton):
     def __init__(self, context: AppContext, extra: Sequence[StorageProduct | None] = ()) -> None:
         super().__init__(autoDefault=False)
         self._context, self._extra = context, extra
-        self.setProperty("kind", "setup")
+        self.setStyleSheet("SetupButton { padding-right: 24px; }")
         self.setAccessibleDescription(context.text(SETUP_TITLE))
         self.clicked.connect(self._open_popup)
         self.show_setup(ClusterSetup(OFFERED[0].usual_era, OFFERED[0]))
