@@ -117,7 +117,7 @@ def test_numbers_become_a_blueprint(qtbot, context):
 
     assert blueprint == Blueprint(3, 2, witness=blueprint.witness, vms=12, vm_memory_mib=2048, link_sets_routes=True)
     assert blueprint.witness == "third"
-    assert "6 votes" in dialog.summary.text(), "five nodes and the share"
+    assert "votes: 6" in dialog.summary.text(), "five nodes and the share"
 
 
 def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):

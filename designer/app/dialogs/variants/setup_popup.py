@@ -6,7 +6,7 @@ from functools import partial
 from typing import cast
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtGui import QStandardItemModel
+from PySide6.QtGui import QKeyEvent, QStandardItemModel
 from PySide6.QtWidgets import (
     QButtonGroup,
     QComboBox,
@@ -146,6 +146,13 @@ class SetupPopup(Dialog):
     def accept(self) -> None:
         super().accept()
         self.chosen.emit(self.setup)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Let Enter in a list go on to the next row: a popup also gets the key that closed the list."""
+        if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter} and isinstance(self.focusWidget(), QComboBox):
+            self.focusNextChild()
+        else:
+            super().keyPressEvent(event)
 
     def show_below(self, button: QWidget) -> None:
         """Open within the screen, with room for the standby's row."""

@@ -271,7 +271,7 @@ def test_a_pool_at_one_site_gets_drives_for_its_volumes():
 )
 def test_the_listed_and_the_built_nodes_both_allow_for_a_pool(product, shape, gib):
     # 240 GiB of VMs fit a node of 256 GiB, but not beside the pool's 16 GiB.
-    estate = equal(10 * max(shape[0] - 1, 1), gib=24)
+    estate = equal(30 * max(shape[0] - 1, 1), gib=8)
     draft = drafted(estate, nodes=(shape,), storage=product_named(product), growth_percent=0, headroom_percent=0)
 
     (listed,), nodes = draft.sizes, draft.design.nodes
