@@ -1,6 +1,6 @@
 """Make a choice in the popup for architecture, product and storage."""
 
-from designer.app.dialogs.variants.by_architecture import OFFERS, products_in
+from designer.app.cluster_setup.by_architecture import OFFERS, products_in
 from designer.model.products import product_named
 
 

@@ -2,8 +2,8 @@
 
 from PySide6.QtCore import Qt
 
-from designer.app.dialogs.variants.by_architecture import ClusterSetup
-from designer.app.dialogs.variants.setup_popup import SetupButton
+from designer.app.cluster_setup.by_architecture import ClusterSetup
+from designer.app.cluster_setup.popup import SetupButton
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg

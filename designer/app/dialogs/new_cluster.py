@@ -4,12 +4,12 @@ from dataclasses import replace
 
 from PySide6.QtWidgets import QWidget
 
+from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.new_variant import as_one_step
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
-from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend, row

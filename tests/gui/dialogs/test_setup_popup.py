@@ -6,10 +6,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.canvas.platform_button import PlatformButton
+from designer.app.cluster_setup.by_architecture import ClusterSetup
+from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.new_variant import NewVariantDialog
-from designer.app.dialogs.variants.setup_popup import SetupButton
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.widgets.choice_box import choose
 from designer.model.design import Design

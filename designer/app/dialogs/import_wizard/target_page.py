@@ -6,13 +6,13 @@ from typing import Any
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QListWidget, QSizePolicy, QWidget
 
+from designer.app.cluster_setup.by_architecture import ClusterSetup
+from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.import_wizard.selection_page import size_text
-from designer.app.dialogs.variants.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.form import Form
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.node_counts import CountsField
 from designer.app.dialogs.variants.product_options import ProductOptions
-from designer.app.dialogs.variants.setup_popup import SETUP_TITLE
 from designer.app.layouts import LEFT, TOP, aligned, column, container, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList

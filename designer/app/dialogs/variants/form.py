@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QLineEdit, QSpinBox, QWidget
 
-from designer.app.dialogs.variants.setup_popup import SetupButton
+from designer.app.cluster_setup.popup import SetupButton
 from designer.app.layouts import column, form, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
@@ -87,7 +87,7 @@ class Form(QWidget):
         self.add(label, box)
         return box
 
-    def line(self, label: Message, placeholder: Message | str = "") -> QLineEdit:
+    def line(self, label: Message | str, placeholder: Message | str = "") -> QLineEdit:
         field = QLineEdit(placeholderText=self._context.text(placeholder))
         field.textChanged.connect(self.changed)
         self.add(label, field)

@@ -5,8 +5,8 @@ from contextlib import suppress
 
 from PySide6.QtCore import QSignalBlocker
 
+from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.variants.form import Form
-from designer.app.dialogs.variants.setup_popup import SetupButton
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from designer.app.dialogs.variants.by_architecture import ClusterSetup
+from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.form import Form
 from designer.app.dialogs.variants.product_options import ProductOptions
 from designer.app.services.context import AppContext

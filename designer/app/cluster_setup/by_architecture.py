@@ -88,7 +88,7 @@ class TwoClusterOffer(OneSiteOffer):
     sites = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 
     def counts(self, primary: int, secondary: int) -> str:
-        return f"{primary}+{secondary or max(primary - 1, 1)}"
+        return f"{primary}+{secondary or (primary - 1 if primary > 2 else primary)}"
 
     def with_storage(self, setup: ClusterSetup, role: SiteRole, storage: SiteStorage) -> ClusterSetup:
         """A standby that is like the primary follows it."""

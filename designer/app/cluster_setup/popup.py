@@ -17,7 +17,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.app.dialogs.variants.by_architecture import (
+from designer.app.cluster_setup.by_architecture import (
     OFFERS,
     ClusterSetup,
     products_in,

@@ -1,0 +1,1 @@
+"""The popup for architecture, product and storage, which the canvas and the dialogs share."""
