@@ -16,7 +16,7 @@ def label_of(primary: int, secondary: int, product: StorageProduct | None, words
         label, product = words.one_site.replace("{nodes}", str(primary)), without_replication(product)
     else:
         label = f"{primary}+{secondary}{product.label_suffix if product else ''}"
-    return f"{label}, S2D" if product and product.pooled_sites else label
+    return f"{label} (S2D)" if product and product.pooled_sites else label
 
 
 def label_beside(design: Design, others: Sequence[Design], words: DefaultNames) -> str:

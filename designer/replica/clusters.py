@@ -20,6 +20,7 @@ from designer.model.layout import Layout
 from designer.model.link import Network, NetworkRole, WitnessPath
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
+from designer.model.pool import StoragePool
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
@@ -146,6 +147,16 @@ def voting_clusters(design: Design) -> tuple[Design, ...]:
     """Return the clusters that have a quorum to count: those with nodes, except single hosts."""
     least = 1 if design.replica is None else 2
     return tuple(cluster for cluster in each_cluster(design) if len(cluster.nodes) >= least)
+
+
+def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:
+    """Return each pool that holds all storage of a cluster within one site, with that cluster."""
+    return [
+        (cluster, pool)
+        for cluster in each_cluster(design)
+        for pool in cluster.pools
+        if {node.site for node in cluster.nodes} == {pool.site} and len(cluster.pools) == 1
+    ]
 
 
 def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, str]:

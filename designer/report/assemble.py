@@ -42,10 +42,10 @@ from designer.report.sections.inventory.dependencies import with_dependencies
 from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.lld.cabling import cabling_section
 from designer.report.sections.migration import migration_section
+from designer.report.sections.planned_failover import planned_failover_section
 from designer.report.sections.planned_tests import brief_plan_section, merged_plan_section, plan_section
 from designer.report.sections.quorum import quorum_section
 from designer.report.sections.registers import registers_section
-from designer.report.sections.replica.failover import planned_failover_section
 from designer.report.sections.runbook import runbook_section
 from designer.report.sections.storage_details import storage_chapter
 from designer.report.sections.summary import summary_blocks

@@ -10,6 +10,7 @@ from designer.base.units import duration_text, exact_duration_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of
+from designer.replica.clusters import local_pools
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook import cmdlets
 from designer.runbook.by_architecture.choice import procedures_of
@@ -18,7 +19,6 @@ from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
-from designer.runbook.provisioning.disks import has_local_pool
 from designer.runbook.steps import Runbook, RunbookProcedure, ScriptParameter, is_plain_host, own_clusters
 from designer.runbook.timing.rehearsal import ends_of
 from designer.storage.selection import mirrored_volumes
@@ -99,7 +99,7 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield msg("Commands for"), procedures.dialect.label
     if design.arrays:
         yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
-    if has_local_pool(design):
+    if local_pools(design):
         yield msg("Storage"), "Storage Spaces Direct"
     yield from procedures.products()
     if (mediator := mediator_of(design)) and mirrored_volumes(design):

@@ -11,7 +11,6 @@ from math import hypot, inf
 from designer.base.record import record
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.editing.support.by_architecture import editing_of
 from designer.model.design import Design
 from designer.model.note import Note
 from designer.model.witness import Witness
@@ -181,7 +180,11 @@ def free_space_for(
                 boxes[member] for member in (*loose, *(member for member in members[home] if member not in gone))
             ]
             nodes = [boxes[node.id] for node in design.nodes_in(home) if node.id not in gone]
-            standing += editing_of(design).witness_obstacles(nodes) if isinstance(design.by_id[key], Witness) else []
+            standing += (
+                [bounds.bounding_box(nodes)]
+                if design.replica and nodes and isinstance(design.by_id[key], Witness)
+                else []
+            )
         else:
             standing = [boxes[card] for card in cards]
             standing += [_site_header(boxes[site]) if is_note else boxes[site] for site in members]

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from designer.base.texts import Message, msg
-from designer.editing.layout.bounds import Box, bounding_box
 from designer.editing.support.naming import free_id
 from designer.editing.support.site_pools import with_following_drives
 from designer.model.architecture import Architecture
@@ -50,10 +49,6 @@ class StretchedEditing:
         """Return the other routes that the first one stands for. A later route stands only for itself."""
         first, *others = (route for route in self.design.network_links if {route.a, route.b} == {link.a, link.b})
         return others if first.id == link.id and all(route.rate_mbit == link.rate_mbit for route in others) else []
-
-    def witness_obstacles(self, _nodes: list[Box]) -> list[Box]:
-        """Return what a witness must keep clear of around a site's nodes."""
-        return []
 
 
 class _LocalEditing(StretchedEditing):
@@ -103,9 +98,6 @@ class TwoClustersEditing(_LocalEditing):
 
     def routes_drawn_as(self, _link: NetworkLink) -> list[NetworkLink]:
         return []
-
-    def witness_obstacles(self, nodes: list[Box]) -> list[Box]:
-        return [bounding_box(nodes)] if nodes else []
 
 
 _EDITING = {

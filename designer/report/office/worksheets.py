@@ -10,11 +10,11 @@ from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.workload import VirtualMachine
 from designer.replica.sizing import replicated_vms
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Cell, Column, Row, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.failures import failure_list
 from designer.report.sections.inventory.address_list import address_list
 from designer.report.sections.inventory.local_storage import pool_notes

@@ -9,11 +9,11 @@ from designer.model.policy import MigrationSettings, MigrationTransport, Precopy
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text, write_load
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of

@@ -6,8 +6,6 @@ from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
-from designer.report.by_architecture.base import ArchitectureWriter
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import (
     Callout,
     Column,
@@ -22,6 +20,8 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile, number_for
+from designer.report.sections.by_architecture.base import ArchitectureWriter
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import STATUS, date_text
 
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"

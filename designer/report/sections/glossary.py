@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Facts, Paragraph, Section
+from designer.report.sections.by_architecture.lookup import writer_of
 
 
 @record

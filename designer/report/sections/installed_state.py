@@ -10,7 +10,6 @@ from designer.inventory.as_built.collected import CollectedCluster, CollectedPro
 from designer.inventory.as_built.comparison import compare
 from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.clusters import by_cluster, with_replicas
 from designer.report.content import (
@@ -28,6 +27,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.row_grouping import abbreviated_names
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import date_text
 from designer.runbook.steps import is_plain_host
 

@@ -1,10 +1,10 @@
 """The storage chapter of the low-level and as-built documents."""
 
 from designer.drawing.views.view import View
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter, heading_in
 from designer.report.content import Block, Section
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.lld.san import san_sections
 from designer.report.sections.views import view_figure
 

@@ -22,7 +22,6 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -40,6 +39,7 @@ from designer.report.content import (
     texts_in,
 )
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for

@@ -9,7 +9,6 @@ from designer.drawing.graphics.geometry import Rect
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import (
     Block,
     Facts,
@@ -24,6 +23,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import AnalysedDesign
 from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
 from designer.report.terms import QUORUM_MODE, outage_text
 from designer.requirements.stored_texts import current_description

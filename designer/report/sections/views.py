@@ -3,10 +3,10 @@
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.legibility import LARGEST_TEXT, fitting_scale
 from designer.drawing.views.view import View, compose_view
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Block, Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.variants import alt_text, caption_of
 
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0

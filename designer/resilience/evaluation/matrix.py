@@ -7,9 +7,9 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.resilience.by_architecture import failure_model_of
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, describe, parse_target
+from designer.resilience.evaluation.by_architecture import failure_model_of
 from designer.resilience.evaluation.single_failures import route_losses
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_in_turn, first_verdicts
 

@@ -8,12 +8,12 @@ from designer.base.units import US_PER_S, seconds_text
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from designer.resilience.by_architecture import failure_model_of
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation import outcome_sentences as say
+from designer.resilience.evaluation.by_architecture import failure_model_of
 from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of

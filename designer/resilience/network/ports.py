@@ -4,7 +4,7 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
 from designer.model.reference.limits import PORTS
-from designer.resilience.by_architecture import REPLICA_PORTS, failure_model_of
+from designer.model.replica import ReplicaAuthentication, ReplicaProduct
 from designer.storage.lookup import nodes_replicate
 
 MANAGEMENT_PORTS = msg(
@@ -27,16 +27,22 @@ PURPOSES = {
     PortUse.WINRM: msg("WS-Management, for managing the storage"),
     PortUse.LIVE_MIGRATION: msg("Live Migration"),
 }
+_REPLICA_PORTS = {
+    ReplicaAuthentication.KERBEROS: PortUse.REPLICA_HTTP,
+    ReplicaAuthentication.CERTIFICATE: PortUse.REPLICA_HTTPS,
+}
 
 
 def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortUse, ...]:
     """Return the ports that the nodes use, or those that they use over one link."""
+    if link is not None and design.replica is not None:
+        is_known = design.replica.product is ReplicaProduct.HYPER_V
+        return (_REPLICA_PORTS[design.replica.authentication],) if is_known else ()
     migration = {network.id for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles}
     if link is not None and link.networks:
         migration &= set(link.networks)
     is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: nodes_replicate(design)}
-    ports = tuple(use for use in PortUse if is_used.get(use, use not in REPLICA_PORTS.values()))
-    return ports if link is None else failure_model_of(design).link_ports(design, ports)
+    return tuple(use for use in PortUse if is_used.get(use, use not in _REPLICA_PORTS.values()))
 
 
 def smb_direct_note(design: Design) -> Message | None:

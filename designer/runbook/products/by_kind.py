@@ -1,12 +1,12 @@
 """The runbook's table by kind of storage."""
 
 from designer.model.design import Design
+from designer.replica.clusters import local_pools
 from designer.runbook.products.active_active import ActiveActiveSteps
 from designer.runbook.products.pool import CampusSteps, LocalPoolSteps
 from designer.runbook.products.replica import ReplicaSteps
 from designer.runbook.products.site_pools import SitePoolSteps
 from designer.runbook.products.storage_steps import StorageSteps
-from designer.runbook.provisioning.disks import has_local_pool
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.pool import CampusPool
@@ -25,7 +25,7 @@ _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
 
 def storage_steps(design: Design) -> tuple[StorageSteps, ...]:
     """Return the entries of the design's kinds, in the table's order."""
-    if has_local_pool(design):
+    if local_pools(design):
         return (LocalPoolSteps(),)
     used = built_kinds(design)
     return tuple(steps for kind, entry in _STEPS.items() if kind in used for steps in entry)

@@ -10,7 +10,7 @@ from designer.model.array import LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import local_pools
 from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
@@ -192,17 +192,10 @@ def node_beside(design: Design, array_id: str) -> str:
     return (design.nodes_in(design.site_of(array_id)) or design.nodes)[0].name
 
 
-def has_local_pool(design: Design) -> bool:
-    """Whether a cluster has one pool, with or without volumes, at the site of all its nodes."""
-    return any(
-        len(it.pools) == 1 and {it.pools[0].site} == {node.site for node in it.nodes} for it in each_cluster(design)
-    )
-
-
 def _is_created_shared(design: Design, lun: LunPair) -> bool:
     """Whether the volume is in a pool that all nodes of its cluster use."""
     kind = kind_of(design, lun)
-    return kind.spans_racks or (not kind.has_arrays and has_local_pool(design))
+    return kind.spans_racks or (not kind.has_arrays and bool(local_pools(design)))
 
 
 def _disk_count(design: Design) -> int:

@@ -11,8 +11,8 @@ from designer.planning.network.fabrics import FabricSwitch, SanPort, fabric_swit
 from designer.planning.network.qos import QOS_SOURCE, traffic_classes
 from designer.planning.network.routing import has_ring
 from designer.planning.network.switch_ports import SwitchPorts, switch_ports
+from designer.replica.clusters import local_pools
 from designer.runbook.provisioning.checklists import merged
-from designer.runbook.provisioning.disks import has_local_pool
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
 _USES = {
@@ -96,7 +96,7 @@ def _loop_prevention(design: Design, cluster: Design) -> Iterator[Message]:
             "between the pairs. Otherwise they form a layer 2 loop.",
             routes=tuple(link.name for link in design.routes),
         )
-    if has_local_pool(design) and not cluster.arrays:
+    if local_pools(design) and not cluster.arrays:
         yield msg(
             "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes edge ports."
         )

@@ -6,8 +6,8 @@ from itertools import groupby
 
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.base.units import duration_text
+from designer.replica.clusters import local_pools
 from designer.runbook.acceptance.plan import rules_of
-from designer.runbook.provisioning.disks import has_local_pool
 from designer.runbook.steps import (
     PREAMBLE,
     WHERE,
@@ -117,7 +117,7 @@ class _Writer:
             groups = dict.fromkeys(design.name_of(lun.consistency_group) for lun in luns if lun.consistency_group)
             cells = (", ".join(lun.name for lun in luns), ", ".join(groups))
             rows.append((vm.name, design.name_of(vm.node), *(cell or "–" for cell in cells)))
-        storage = msg("Volumes") if has_local_pool(design) else msg("LUNs")
+        storage = msg("Volumes") if local_pools(design) else msg("LUNs")
         columns = (msg("VM") if only_vms else msg("Role"), msg("Runs on"), storage, msg("Consistency group"))
         width = len(columns) if any(lun.r2 for lun in design.luns) else len(columns) - 1
         yield self._table(columns[:width], (row[:width] for row in rows))

@@ -5,7 +5,7 @@ from designer.base.texts import ENGLISH
 from designer.model.design import Design
 from designer.model.switch import NetworkLayout
 from designer.model.workload import ServiceRole
-from designer.report.by_architecture.two_clusters import standby_name_services
+from designer.report.sections.by_architecture.two_clusters import standby_name_services
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests
 from designer.runbook.writers.document import runbook

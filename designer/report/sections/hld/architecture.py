@@ -7,13 +7,13 @@ from designer.analysis.bom.parts import model_text
 from designer.assessment.settings import ChangedSetting
 from designer.base.texts import Message, msg, msg_n
 from designer.model.era import facts
-from designer.report.by_architecture.lookup import writer_of
+from designer.replica.clusters import local_pools
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
-from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.sections.topics import Topic, clauses, lines, topics_table
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description

@@ -15,13 +15,13 @@ from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
 from designer.replica.clusters import has_only_single_hosts
-from designer.report.by_architecture.base import ArchitectureWriter
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Section, Table
 from designer.report.sections.assumptions import timing_titles
+from designer.report.sections.by_architecture.base import ArchitectureWriter
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.topics import Topic
 from designer.storage.racks import SiteText
 

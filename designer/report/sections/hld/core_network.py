@@ -14,8 +14,8 @@ from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.replica.clusters import clusters_of
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import medium_text
 from designer.storage.racks import SiteText
 

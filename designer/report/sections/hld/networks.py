@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.products import products_of
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
 from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
 from designer.report.sections.lld.hosts import host_networking_section

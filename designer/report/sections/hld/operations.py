@@ -12,12 +12,12 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
 from designer.model.witness import WitnessKind
+from designer.replica.clusters import local_pools
 from designer.replica.sizing import replicated_vms
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
-from designer.report.sections.inventory.local_storage import local_pools
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
 

@@ -11,10 +11,10 @@ from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, ke
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Storyboard, StoryFrame, Table, Text, Tone
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 

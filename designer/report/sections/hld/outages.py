@@ -12,10 +12,10 @@ from designer.assessment.risk_texts import what_happens
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.model.design import Design
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.storage.failover_table import DataLoss
 

@@ -4,10 +4,10 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.model.design import Design
 from designer.model.project_data.estate import EstateSummary, LeftOutReason
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 
 _MOST_SYSTEMS = 8
 

@@ -7,14 +7,15 @@ from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of
-from designer.report.by_architecture.lookup import writer_of
+from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.bandwidth import bandwidth_table
-from designer.report.sections.inventory.local_storage import local_pools, local_storage_blocks
+from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.storage import has_one_copy, store_heading
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of

@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import local_pools
 from designer.replica.own_disks import mirrored_gib, own_disks_gib
 from designer.report.citations import citations
 from designer.report.clusters import hosts_with_own_disks
@@ -54,16 +54,6 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
         )
         needed = own_disks_gib(design).get(host.id)
         yield Paragraph(sentences(text, msg("The VMs need {size}.", size=_gib(needed)) if needed else None))
-
-
-def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:
-    """Return each pool that holds all storage of a cluster within one site, with that cluster."""
-    return [
-        (cluster, pool)
-        for cluster in each_cluster(design)
-        for pool in cluster.pools
-        if {node.site for node in cluster.nodes} == {pool.site} and len(cluster.pools) == 1
-    ]
 
 
 def pool_notes(design: Design) -> Iterator[Message]:

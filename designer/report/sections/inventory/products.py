@@ -11,10 +11,10 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
+from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph
-from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.storage_facts import Fact, graded
 from designer.storage.selection import protected_volumes
 

@@ -11,14 +11,14 @@ from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of, words_of
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import each_cluster, local_pools
 from designer.report.appendices import LONG_ROWS
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
-from designer.report.sections.inventory.local_storage import local_pools, local_storage_blocks
+from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.products import explained_products, product_blocks
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, POLICY, pair_state_text

@@ -11,10 +11,10 @@ from designer.model.design import Design
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.fabrics import PortKind, SanPort, Zone, zones_of
+from designer.replica.clusters import local_pools
 from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.row_grouping import name_ranges
-from designer.report.sections.inventory.local_storage import local_pools
 from designer.report.sections.lld.hosts import vlan_text
 from designer.report.sections.topics import clauses
 from designer.resilience.evaluation.name_lists import named

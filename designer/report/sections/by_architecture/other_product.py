@@ -8,9 +8,9 @@ from designer.model.design import Design
 from designer.model.replica import ReplicaSettings
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_load, vms_by_interval
-from designer.report.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.content import Block, Paragraph
-from designer.report.sections.replica.replication import history_text, replication_tables
+from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
+from designer.report.sections.inventory.replication import history_text, replication_tables
 from designer.resilience.network.ports import MANAGEMENT_PORTS
 
 

@@ -16,8 +16,11 @@ from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import production_vms, replica_load
-from designer.report.by_architecture.base import BOOT_NOTE, ArchitectureWriter, DesignPhrases
-from designer.report.by_architecture.cluster_texts import (
+from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
+from designer.report.content import Block, Text
+from designer.report.evidence import AnalysedDesign
+from designer.report.sections.by_architecture.base import BOOT_NOTE, ArchitectureWriter, DesignPhrases
+from designer.report.sections.by_architecture.cluster_texts import (
     LOCAL_MAINTENANCE,
     controller_sentences,
     controllers_of,
@@ -28,17 +31,14 @@ from designer.report.by_architecture.cluster_texts import (
     servers_scope,
     witness_needs,
 )
-from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
-from designer.report.content import Block, Text
-from designer.report.evidence import AnalysedDesign
 from designer.report.sections.inventory.local_storage import local_storage_blocks
-from designer.report.sections.inventory.storage import arrays_table, lun_map
-from designer.report.sections.lld.volumes import volume_layout
-from designer.report.sections.replica.replication import (
+from designer.report.sections.inventory.replication import (
     addresses_text,
     change_rate_text,
     unreplicated_table,
 )
+from designer.report.sections.inventory.storage import arrays_table, lun_map
+from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.topics import Topic
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.steps import is_plain_host

@@ -4,10 +4,10 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import msg, sentences
 from designer.base.units import duration_text
 from designer.replica.clusters import clusters_of
-from designer.report.by_architecture.lookup import writer_of
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.failover.replica_failover import planned_failovers
 
 

@@ -11,13 +11,13 @@ from designer.base.texts import Message, msg, sentences
 from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.products import products_of
-from designer.report.by_architecture.cluster_texts import controller_sentences, domain_sentences
+from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
 from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.sections.inventory.local_storage import local_pools
+from designer.report.sections.by_architecture.cluster_texts import controller_sentences, domain_sentences
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.sections.inventory.storage import storage_intro, storage_section
 from designer.report.sections.lld.volumes import volume_layout

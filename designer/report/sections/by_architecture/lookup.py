@@ -3,11 +3,11 @@
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.replica import ReplicaProduct
-from designer.report.by_architecture.base import ArchitectureWriter
-from designer.report.by_architecture.hyper_v_replica import HyperVReplicaWriter
-from designer.report.by_architecture.one_site import OneSiteWriter
-from designer.report.by_architecture.other_product import OtherProductWriter
-from designer.report.by_architecture.stretched import StretchedWriter
+from designer.report.sections.by_architecture.base import ArchitectureWriter
+from designer.report.sections.by_architecture.hyper_v_replica import HyperVReplicaWriter
+from designer.report.sections.by_architecture.one_site import OneSiteWriter
+from designer.report.sections.by_architecture.other_product import OtherProductWriter
+from designer.report.sections.by_architecture.stretched import StretchedWriter
 
 _WRITERS: dict[Architecture | ReplicaProduct, ArchitectureWriter] = {
     Architecture.ONE_SITE: OneSiteWriter(),

@@ -7,8 +7,10 @@ from designer.base.texts import Message, msg, msg_in, sentences
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.replica.clusters import is_single_host
-from designer.report.by_architecture.base import ArchitectureWriter, DesignPhrases
-from designer.report.by_architecture.cluster_texts import (
+from designer.report.clusters import servers_text
+from designer.report.content import Text
+from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases
+from designer.report.sections.by_architecture.cluster_texts import (
     LOCAL_MAINTENANCE,
     cluster_scope,
     name_services_need,
@@ -16,8 +18,6 @@ from designer.report.by_architecture.cluster_texts import (
     servers_scope,
     witness_needs,
 )
-from designer.report.clusters import servers_text
-from designer.report.content import Text
 from designer.report.sections.topics import Topic
 from designer.runbook.steps import is_plain_host
 

@@ -15,8 +15,10 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.products import products_of
 from designer.model.site import SiteRole
-from designer.report.by_architecture.base import ArchitectureWriter, DesignPhrases
-from designer.report.by_architecture.cluster_texts import (
+from designer.report.by_kind import texts_for
+from designer.report.content import Text
+from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases
+from designer.report.sections.by_architecture.cluster_texts import (
     cluster_scope,
     link_rates,
     name_services_need,
@@ -24,8 +26,6 @@ from designer.report.by_architecture.cluster_texts import (
     witness_needs,
     witness_phrase,
 )
-from designer.report.by_kind import texts_for
-from designer.report.content import Text
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.storage.capacity.logs import log_volumes

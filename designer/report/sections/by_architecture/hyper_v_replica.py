@@ -9,11 +9,11 @@ from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history
-from designer.report.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
-from designer.report.sections.replica.replication import history_text, replication_tables, unreplicated_table
+from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
+from designer.report.sections.inventory.replication import history_text, replication_tables, unreplicated_table
 from designer.report.sections.topics import topics_table
 from designer.resilience.network.ports import MANAGEMENT_PORTS
 

@@ -1,1 +1,0 @@
-"""What only a document about two clusters says."""
