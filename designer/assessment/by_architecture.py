@@ -46,7 +46,7 @@ class FailureWords:
     def site_name(self, design: Design, site: Site) -> Message:
         return worded_for(SiteText(_SITES[site.role], msg("{name}", name=site.name)), design)
 
-    def protection_note(self, design: Design, verdict: Verdict) -> Message | None:
+    def protection_note(self, design: Design, _verdict: Verdict) -> Message | None:
         """Say what it means that the verdict leaves the data unprotected."""
         has_replica = any(kind.has_replica for kind in kinds_of(design))
         return msg("replication stops") if has_replica else msg("redundancy reduced")
@@ -56,7 +56,7 @@ class _OneSite(FailureWords):
     if_site_is_lost = msg("If the site is lost")
     if_site_or_array_is_lost = msg("If the site or its array is lost")
 
-    def site_name(self, design: Design, site: Site) -> Message:
+    def site_name(self, _design: Design, _site: Site) -> Message:
         return msg_in("what fails", "the site")
 
 

@@ -30,11 +30,11 @@ class Contender:
         SiteRole.SECONDARY: msg("any secondary node"),
     }
 
-    def without_latency_limit(self, design: Design) -> Message | None:
+    def without_latency_limit(self, _design: Design) -> Message | None:
         """Return the note on a link for which no limit is known."""
         return None
 
-    def count_of_all(self, count: Message | None) -> Message | None:
+    def count_of_all(self, _count: Message | None) -> Message | None:
         """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
         return None
 
@@ -60,7 +60,7 @@ class Contender:
         own = [vm for node in nodes for vm in design.vms_on(node.id)]
         return max(needed, self._restart_mib(design, own, len(nodes) - 1))
 
-    def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
+    def _vms_for(self, design: Design, _node: Node) -> Sequence[VirtualMachine]:
         return design.vms
 
     def _restart_mib(self, design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
@@ -82,7 +82,7 @@ class _OneSite(Contender):
 
 
 class _Stretched(Contender):
-    def distinctions(self, design: Design) -> tuple[Message, ...]:
+    def distinctions(self, _design: Design) -> tuple[Message, ...]:
         """Its label names the product."""
         return ()
 
@@ -92,7 +92,7 @@ class _Stretched(Contender):
     def data_note(self, worst: WorstCase) -> Message | None:
         return msg("data may be lost") if worst.rpo_s else None
 
-    def _restart_mib(self, design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
+    def _restart_mib(self, _design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
         """The other site provides the headroom."""
         return memory_for_vms_mib(list(map(memory_need_mib, vms)), node_count, 0, 0)
 

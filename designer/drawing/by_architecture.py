@@ -21,11 +21,11 @@ class ArchitectureLook:
 
     design: Design
 
-    def site_caption(self, site: Site) -> Message | None:
+    def site_caption(self, _site: Site) -> Message | None:
         """Return what a site's header says in place of its nodes and votes; None to keep those."""
         return None
 
-    def framed_nodes(self, site: Site) -> tuple[Node, ...]:
+    def framed_nodes(self, _site: Site) -> tuple[Node, ...]:
         """Return the site's nodes if a frame tells them from another cluster."""
         return ()
 
@@ -41,7 +41,7 @@ class ArchitectureLook:
         """Return the ids of the sites in which the link's line goes on to the nodes."""
         return link.a, link.b
 
-    def csvs_text(self, count: int) -> Message | None:
+    def csvs_text(self, _count: int) -> Message | None:
         """Count the volumes of an array that holds only CSVs; None to count them as LUNs."""
         return None
 
@@ -68,7 +68,7 @@ class _OneSite(_Unstretched):
     def site_caption(self, site: Site) -> Message | None:
         return msg("single host") if site.role is not SiteRole.THIRD and is_single_host(self.design) else None
 
-    def reach_text(self, network: Network) -> None:
+    def reach_text(self, _network: Network) -> None:
         return None
 
 
@@ -85,7 +85,7 @@ class _TwoClusters(_Unstretched):
         """Take the fastest, as the sizing does."""
         return max(replica_links(self.design), key=lambda link: link.rate_mbit, default=None)
 
-    def wired_sites(self, link: NetworkLink) -> tuple[str, ...]:
+    def wired_sites(self, _link: NetworkLink) -> tuple[str, ...]:
         return ()
 
     def reach_text(self, network: Network) -> Message | str | None:

@@ -64,7 +64,7 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         return SizingRow(title, None, msg("Replication never catches up."), links, is_short=True)
 
     need = msg(
-        "{data}\u00a0GB change by {change} a day, which is {mean}\u00a0Mbit/s. Assumed: a peak of {peak} times that, "
+        "{data}\u00a0GB change by {change} a day, which is {mean}\u00a0Mbit/s. Assumed: a peak factor of {peak}, "
         "{growth} growth, {usable} of the link usable, and no compression.",
         data=Decimal(load.data_gb, 0),
         change=percent_text(load.change_percent, 1),

@@ -11,7 +11,7 @@ from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import is_unstretched
 
 EMPTY_LABEL = "Design"
-_POOLED = ", S2D"
+_POOLED = " (S2D)"
 _NUMBER = re.compile(r" \(\d+\)$")
 
 

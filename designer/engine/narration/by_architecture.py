@@ -58,9 +58,10 @@ class _Stretched(ClusterNarrator):
     )
 
     def lost_quorum(self, *, has_nodes: bool) -> Narration:
+        del has_nodes
         return explain_manual_intervention()
 
-    def lost_array(self, vm: str) -> None:
+    def lost_array(self, _vm: str) -> None:
         return None
 
 

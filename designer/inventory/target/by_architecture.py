@@ -44,18 +44,18 @@ class OneSiteSizing:
     def clusters(self, variant: Variant) -> tuple[ClusterNodes, ...]:
         return (ClusterNodes(variant.primary, max(variant.primary - 1, 1), _pool_mib(variant, SiteRole.PRIMARY)),)
 
-    def staying(self, vms: Sequence[VirtualMachine], target: Target, variant: Variant) -> _SiteVms:
+    def staying(self, _vms: Sequence[VirtualMachine], _target: Target, _variant: Variant) -> _SiteVms:
         """Return the VMs that must not leave the primary site when a node fails, and those of the secondary."""
         return (), ()
 
-    def none_fits(self, survivors: int, size: NodeSize) -> Message:
+    def none_fits(self, _survivors: int, size: NodeSize) -> Message:
         return msg(
             "The largest cluster, with nodes of {size}, cannot run these VMs with a node down. Choose larger nodes, "
             "fewer VMs, less growth or a higher vCPU ratio.",
             size=size.label,
         )
 
-    def too_few(self, label: str, fewest: int, era: Era) -> Message:
+    def too_few(self, label: str, fewest: int, _era: Era) -> Message:
         return msg("{label} has too few nodes: these VMs need {fewest} running.", label=label, fewest=fewest)
 
     def shortfall(self, sized: Sized) -> Message:
@@ -67,7 +67,7 @@ class OneSiteSizing:
             ratio=Decimal(sized.vcpus_per_core),
         )
 
-    def assumptions(self, plan: TargetPlan, product: StorageProduct) -> Iterator[Message]:
+    def assumptions(self, plan: TargetPlan, _product: StorageProduct) -> Iterator[Message]:
         target = plan.target
         yield msg("The new nodes run {system}.", system=facts(plan.era).label)
         yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)

@@ -36,6 +36,7 @@ class StretchedStructure:
         return _on_platform(changed, before, choice) if before.platform else changed
 
     def with_usual_targets(self, cluster: ClusterSettings, *, has_cluster: bool = True) -> ClusterSettings:
+        del has_cluster
         return cluster.evolve(targets=Targets(), quorum=cluster.quorum.evolve(automatic_failover_wanted=True))
 
 
@@ -53,7 +54,7 @@ class TwoClusterStructure(StretchedStructure):
 
 
 class OneSiteStructure(StretchedStructure):
-    def with_sites(self, design: Design, words: DefaultNames) -> Design:
+    def with_sites(self, design: Design, _words: DefaultNames) -> Design:
         return _require_sites(design, SiteRole.PRIMARY)
 
     def converted(self, before: Design, design: Design, choice: StorageChoice, on_storage: _OnStorage) -> Design:

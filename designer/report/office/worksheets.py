@@ -97,7 +97,7 @@ def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
 def _volumes(design: Design) -> Table:
     first, *others = (_cluster_volumes(cluster) for cluster in with_replicas(design))
     store = Column(store_heading(with_replicas(design)[0]))
-    columns = tuple(Column(store_heading(design)) if column == store else column for column in first.columns)
+    columns = tuple(Column(msg("Array")) if column == store else column for column in first.columns)
     rows = tuple(row for table in (first, *others) for row in table.rows)
     return Table("", columns, rows, sentences(*pool_notes(design), msg("{value}", value=first.note)))
 

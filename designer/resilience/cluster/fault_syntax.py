@@ -245,7 +245,7 @@ def _parse_without_id(kind: LossKind, design: Design) -> Loss:
 
 
 def replica_needed(design: Design) -> UnknownElement:
-    return UnknownElement("replica-none", msg("The design {design} does not use Hyper-V Replica.", design=design.label))
+    return UnknownElement("replica-none", msg("The design {design} has no standby cluster.", design=design.label))
 
 
 def _parse_degraded_link(part: str, text: str, design: Design) -> Loss:

@@ -114,7 +114,7 @@ def _drives(design: Design, node: Node) -> Message:
     if node.id in design.pool_by_node:
         return msg("Pool drives: {n} × {size}.", n=node.drives, size=size)
     return msg(
-        "Data drives: {n} × {size}, in mirrored pairs, formatted as one volume for the VMs.", n=node.drives, size=size
+        "Data drives: {n} × {size}, in RAID 1 or 10, formatted as one volume for the VMs.", n=node.drives, size=size
     )
 
 

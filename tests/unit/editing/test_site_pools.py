@@ -84,9 +84,9 @@ def test_the_pool_goes_with_the_cluster_and_returns_with_it(storage, adding):
 def test_a_third_node_ends_a_nested_mirror_and_a_czech_label_follows():
     design = SetProperty(DESIGN, "pool-p", "copies", 4).apply(stages("none-s2d")[-1]).design(DESIGN)
 
-    project = ADD_NODE.apply(Project(designs=(design.evolve(label="2, jedna lokalita, S2D"),)))
+    project = ADD_NODE.apply(Project(designs=(design.evolve(label="2, jedna lokalita (S2D)"),)))
 
-    assert (copies(project), project.design(DESIGN).label) == ({"site-p": 3}, "3, jedna lokalita, S2D")
+    assert (copies(project), project.design(DESIGN).label) == ({"site-p": 3}, "3, jedna lokalita (S2D)")
 
 
 def test_a_deleted_pool_is_a_step_again():

@@ -81,8 +81,9 @@ class ArchitectureWriter(ABC):
     @abstractmethod
     def phrases(self, design: Design) -> DesignPhrases: ...
 
-    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
+    def site_loss(self, _assessment: Assessment, *, with_figures: bool) -> Message | None:
         """Summary: what the loss of the primary site means, if the cluster does not handle it."""
+        del with_figures
         return None
 
     def introduction(self, assessment: Assessment) -> Message:
@@ -102,18 +103,18 @@ class ArchitectureWriter(ABC):
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         return *storage_section(variant).blocks, *view, volume_layout(variant.design)
 
-    def workbook_note(self, design: Design) -> Text:
+    def workbook_note(self, _design: Design) -> Text:
         """Stands under the list of VMs, for a reader who has no storage chapter."""
         return ""
 
-    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
+    def network_topics(self, _design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
         """Short networks chapter: add what crosses the sites to the ``core`` network's topics."""
         return core
 
-    def network_sentences(self, design: Design) -> Iterable[Message]:
+    def network_sentences(self, _design: Design) -> Iterable[Message]:
         return ()
 
-    def wan(self, design: Design) -> Message | None:
+    def wan(self, _design: Design) -> Message | None:
         """Return the requirement for a routed link, which takes the place of one for latency."""
         return None
 
@@ -125,7 +126,7 @@ class ArchitectureWriter(ABC):
         accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)
         return *domain_sentences(design, accounts), *controller_sentences(design)
 
-    def exposures(self, design: Design) -> Iterable[Message]:
+    def exposures(self, _design: Design) -> Iterable[Message]:
         """Security: what is exposed besides the cluster."""
         return ()
 
@@ -138,7 +139,7 @@ class ArchitectureWriter(ABC):
         own = titles | {"manual_decision_ms": msg("Administrator decides and acts")}
         return {name: title for name, title in own.items() if name in used}
 
-    def assumptions(self, design: Design) -> Iterable[tuple[Message, Message]]:
+    def assumptions(self, _design: Design) -> Iterable[tuple[Message, Message]]:
         return ()
 
 

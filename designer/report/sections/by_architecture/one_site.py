@@ -42,6 +42,7 @@ class OneSiteWriter(ArchitectureWriter):
         )
 
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
+        del with_figures
         return _site_loss(assessment.design) if assessment.design.vms else None
 
     def operation(self, assessment: Assessment) -> Iterable[Topic]:

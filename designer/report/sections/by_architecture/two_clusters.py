@@ -118,7 +118,7 @@ class TwoClustersWriter(ArchitectureWriter):
         for cluster in each_cluster(design):
             yield from witness_needs(cluster, msg("Witness of {name}", name=cluster.cluster.name))
 
-    def accounts(self, design: Design, cluster: Design) -> tuple[str, ...]:
+    def accounts(self, _design: Design, cluster: Design) -> tuple[str, ...]:
         return (cluster.cluster.name,)
 
     def directory(self, design: Design) -> Iterator[Message]:
@@ -135,7 +135,7 @@ class TwoClustersWriter(ArchitectureWriter):
         if clusters.settings.changes_addresses:
             yield msg("The VMs register new addresses after a failover, so their DNS records need a short TTL.")
 
-    def exposures(self, design: Design) -> Iterator[Message]:
+    def exposures(self, _design: Design) -> Iterator[Message]:
         yield msg("The standby site holds a full copy of the replicated VMs, and needs the same protection.")
         yield msg(
             "A failover should be reserved to named administrators: if only the link is down, both copies of a VM "
