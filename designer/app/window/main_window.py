@@ -26,11 +26,10 @@ from designer.app.bars.tool_bar import action_button
 from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
-from designer.app.canvas.empty_canvas import EmptyCanvas
 from designer.app.canvas.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
-from designer.app.canvas.platform_button import PlatformButton
 from designer.app.canvas.presenter import Presenter
+from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
@@ -42,6 +41,7 @@ from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.widgets.notice_strip import NoticeStrip
+from designer.app.window.empty_canvas import EmptyCanvas
 from designer.app.window.mode_switch import ModeController
 from designer.app.window.pages import Pages
 from designer.app.window.panel_handlers import PanelHandlers

@@ -5,8 +5,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from designer.app.canvas.platform_button import PlatformButton
 from designer.app.cluster_setup.by_architecture import ClusterSetup
+from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.new_variant import NewVariantDialog

@@ -6,7 +6,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
-from designer.app.canvas.platform_button import PlatformButton
+from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import needs_failable
 from designer.app.dialogs.new_cluster import NewClusterDialog

@@ -4,7 +4,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
-from designer.app.canvas.platform_button import PlatformButton
+from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, STRETCH, aligned, column, row
