@@ -149,6 +149,11 @@ def voting_clusters(design: Design) -> tuple[Design, ...]:
     return tuple(cluster for cluster in each_cluster(design) if len(cluster.nodes) >= least)
 
 
+def used_witness_paths(design: Design) -> tuple[WitnessPath, ...]:
+    """Leave out that of a single host beside a cluster, which has no witness."""
+    return tuple(path for path in design.witness_paths if any(path.id in it.by_id for it in each_cluster(design)))
+
+
 def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:
     """Return each pool that holds all storage of a cluster within one site, with that cluster."""
     return [

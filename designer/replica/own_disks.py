@@ -14,7 +14,7 @@ def own_disks_gib(design: Design) -> dict[str, int]:
 
     At the primary, that includes the replication logs at their limit.
     """
-    if design.is_stretched or all(len(design.nodes_in(node.site)) > 1 for node in design.nodes):
+    if not any(map(is_single_host, each_cluster(design))):
         return {}
     disks, sizes_gib = disks_gib(design), {}
     history = {vm.id: history_share(design, vm) for vm in design.vms}

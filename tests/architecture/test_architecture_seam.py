@@ -8,7 +8,14 @@ from tests.architecture.test_storage_seam import modules_with, sources
 
 SPELLINGS = {
     *("Architecture", "is_single_site", "is_stretched", "is_unstretched", "is_for_one_site", "is_replica"),
-    *("replicates_vms", "has_standby", "unstretched_product", "HYPER_V_REPLICA", "ReplicaProduct"),
+    *(
+        "replicates_vms",
+        "has_standby",
+        "unstretched_product",
+        "HYPER_V_REPLICA",
+        "ReplicaProduct",
+        "intended_architecture",
+    ),
 }
 ATTRIBUTES = {"architecture", "replica"}
 
@@ -43,7 +50,7 @@ def asks(node):
 
 
 def asking_modules():
-    return modules_with(asks, SPELLINGS | ATTRIBUTES | TRAITS)
+    return modules_with(asks, SPELLINGS | ATTRIBUTES | TRAITS | {"each_cluster"})
 
 
 @pytest.mark.parametrize(
@@ -65,3 +72,10 @@ def test_a_flag_of_an_architectures_class_is_a_way_to_ask():
     source = "class Texts:\n    has_wan = True\n    title = 'x'\n    def is_far(self): return False"
 
     assert traits(source) == {"has_wan", "is_far"}
+
+
+def test_few_modules_ask_for_the_architecture():
+    modules = asking_modules()
+
+    assert "analysis/by_architecture.py" in modules
+    assert len(modules) <= 109, "\n".join(modules)

@@ -20,7 +20,7 @@ from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.fabrics import fabric_switches
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import each_cluster, used_witness_paths
 
 FABRIC, MEDIATOR, OTHER, OWN_DISKS = "fabric", "mediator", "other", "own-disks"
 
@@ -252,6 +252,6 @@ def _others(design: Design) -> Iterator[BomItem]:
     title = None if witness is None else witness_text(witness)
     if witness and title and (count := sum(cluster.witness is not None for cluster in each_cluster(design))):
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
-    if paths := tuple(path.id for path in design.witness_paths):
+    if paths := tuple(path.id for path in used_witness_paths(design)):
         yield BomItem("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
     yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

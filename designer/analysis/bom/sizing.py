@@ -45,10 +45,8 @@ class SizingRow:
 
 def line_sizes(design: Design) -> tuple[SizingRow, ...]:
     """Return the rows for write latency, needed bandwidth and resync time."""
-    if design.replica is not None:
-        return replica_sizes(design)
     loads = (*link_loads(design), *rack_loads(design))
-    return (*_writes(design), *(row for load in loads for row in _load(design, load)))
+    return (*replica_sizes(design), *_writes(design), *(row for load in loads for row in _load(design, load)))
 
 
 def replica_sizes(design: Design) -> tuple[SizingRow, ...]:

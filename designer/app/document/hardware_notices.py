@@ -14,11 +14,10 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import ArrayFamily
 from designer.model.design import Design
-from designer.model.products import unstretched_product
+from designer.model.products import products_of, without_replication
 from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import is_unstretched
 from designer.requirements.changes import hardware_changes
 from designer.requirements.resize import UseEmptyNodes, unused_nodes_text
 
@@ -47,12 +46,12 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
         notice = replace(notice, message=message, severity=NoticeSeverity.WARNING, hint=changes)
     gone = {array.family for array in old.arrays} - {array.family for array in new.arrays}
     is_named = bool(gone) and any(array.family is not ArrayFamily.OTHER for array in new.arrays)
-    unnamed = unstretched_product(has_standby=True).array
+    unnamed = without_replication(None).array
     behind = [design for design in others if design.arrays and new.arrays]
     steps: list[SetProperties | SetSan] = [
         SetProperties(design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in _ARRAY_FIELDS))
         for design in behind
-        if is_unstretched(design)  # otherwise the arrays belong to its own product
+        if not products_of(design)  # otherwise the arrays belong to its own product
         for array in design.arrays
         if array.family in gone or (is_named and (array.family, array.model) == unnamed)
     ]

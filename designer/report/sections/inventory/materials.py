@@ -55,7 +55,7 @@ from designer.model.workload import WorkloadKind
 from designer.planning.network.cables import CableUse, cables_of, device_names, ethernet_cables
 from designer.planning.network.fabrics import FabricSwitch, fabric_switches, switch_id
 from designer.planning.network.routing import Router, router_of
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import medium_text
@@ -282,7 +282,7 @@ def _fabric_switches(design: Design) -> Iterator[_Item]:
 
 
 def _witness_links(design: Design) -> Iterator[_Item]:
-    if paths := design.witness_paths:
+    if paths := used_witness_paths(design):
         what = msg("Path to the witness, through the uplinks") if design.switches else msg("Link to the witness")
         yield _Item(len(paths), what, _places(design, paths), paths[0].id)
 
