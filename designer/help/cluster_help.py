@@ -39,7 +39,6 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         JUDGEMENT,
     ),
     "ReplicaSettings.standby_name": Meaning(msg("The name of the cluster at the standby site."), standing=JUDGEMENT),
-    "ReplicaSettings.product": Meaning(msg("Hyper-V Replica, or another product such as backup software or arrays.")),
     "ReplicaSettings.product_name": Meaning(msg("The name of the replication product, as documents print it.")),
     "ReplicaSettings.product_failover_ms": Meaning(
         msg("The time that the product takes to fail over all VMs, before they boot."), standing=JUDGEMENT

@@ -5,7 +5,7 @@ import pytest
 from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.help.element_help import ELEMENT_MEANINGS
 from designer.model.era import Era
-from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, S2D_STRETCH
+from designer.model.storage.catalogue import ACTIVECLUSTER, OTHER_REPLICATION, S2D_CAMPUS, S2D_STRETCH
 from designer.model.switch import NetworkLayout
 from designer.model.workload import MemoryKind, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -34,6 +34,7 @@ def _fields():
             (ACTIVECLUSTER, WitnessPlace.DISK),
             (S2D_CAMPUS, WitnessPlace.CLOUD),
             (S2D_STRETCH, WitnessPlace.THIRD),
+            (OTHER_REPLICATION, WitnessPlace.DISK),
         )
     )
     for design in (*full_project().designs, *current, replicated()):

@@ -39,10 +39,10 @@ def with_following_label(
     # "3, one site" and "3+3 stretched" may be in any language, so only their numbers are recognised.
     counts = old.partition(",")[0]
     if not any(map(is_unstretched, project.designs)) or not re.fullmatch(
-        rf"{re.escape(counts)}(, \w+)? \w+({_POOLED})?", before.label
+        rf"{re.escape(counts)}(, \w+)? \w+({re.escape(_POOLED)})?", before.label
     ):
         return after
-    if (before.is_stretched, before.is_single_site) == (after.is_stretched, after.is_single_site):
+    if before.architecture is after.architecture:
         wording = before.label.removeprefix(counts).removesuffix(_POOLED)
         label = label.partition(",")[0] + wording + _POOLED * label.endswith(_POOLED)
     return after.evolve(label=free_label(project, label))

@@ -229,8 +229,8 @@ def test_a_migration_to_the_other_site_is_refused_and_names_the_planned_failover
 
 
 @pytest.mark.parametrize("event", [PLANNED, "+failover"])
-def test_a_failover_needs_hyper_v_replica(event):
-    with pytest.raises(DesignerError, match="does not use Hyper-V Replica"):
+def test_a_failover_needs_two_clusters(event):
+    with pytest.raises(DesignerError, match="has no standby cluster"):
         run(single_site(vms=2), script(event))
 
 

@@ -85,13 +85,10 @@ def test_a_pool_is_not_described_as_other_storage(shape, profile):
     assert [line for line in lines if re.search(r"\b([Aa]rrays?|LUNs?|SAN|[Rr]ack|Storage Replica)\b", line)] == []
 
 
-@pytest.mark.parametrize(
-    ("primary", "sites", "heading"),
-    [(2, "", "Pool"), (1, "", "Pool"), (2, "-primary", "Storage"), (2, "-secondary", "Storage")],
-)
-def test_the_workbook_heads_the_volumes_of_both_clusters(primary, sites, heading):
+@pytest.mark.parametrize(("primary", "sites"), [(2, ""), (1, ""), (2, "-primary"), (2, "-secondary")])
+def test_the_workbook_keeps_its_released_heading_for_pools(primary, sites):
     evidence = evidence_of(pooled(primary, 2, f"hyper-v-replica-s2d{sites}"))
     (sheet,) = worksheets(evidence.project, evidence.chosen, set(Chapter) - {Chapter.STORAGE})
 
-    assert {"Array", "Pool", "Storage"} & {plain(column.title) for column in sheet.columns} == {heading}
+    assert {"Array", "Pool", "Storage"} & {plain(column.title) for column in sheet.columns} == {"Array"}
     assert "2 copies, 6,000 GiB usable." in plain(sheet.note)
