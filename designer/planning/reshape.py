@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
-from designer.model.products import product_named, products_of, without_replication
+from designer.model.products import on_pools, product_named, products_of, without_replication
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
@@ -151,7 +151,11 @@ def product_after(design: Design, shape: Shape) -> StorageProduct | None:
     choice = storage_choice_of(design)
     if choice is not None and choice.product.is_for_one_site and shape.secondary:
         return products_for(oldest_era(design))[0]
-    return None if choice is None else choice.product
+    if choice is None:
+        return None
+    counts = {SiteRole.PRIMARY: shape.primary, SiteRole.SECONDARY: shape.secondary}
+    has_pool = any(counts[role] > 1 for role in choice.product.pooled_sites)
+    return choice.product if has_pool else on_pools(choice.product, ())
 
 
 def witness_after(design: Design, shape: Shape) -> WitnessPlace:
@@ -236,8 +240,9 @@ def _on_product(design: Design, product: StorageProduct, words: DefaultNames) ->
     if before is not None:
         paths = before.paths if host_paths(before.product) else None
         choice = replace(choice, volumes=before.volumes, interval_s=before.interval_s, product_name=before.product_name)
-        if before.product.pooled_sites and product.pooled_sites and plan_of(design).copy_counts:
-            choice = replace(choice, copies=before.copies)
+        for pool in design.pools[:1] if before.product.pooled_sites and product.pooled_sites else ():
+            if pool.copies != plan_of(design).usual_copies(len(design.nodes_in(pool.site or ""))):
+                choice = replace(choice, copies=pool.copies)
         choice = choice.keeping(paths, before.mediator)
     return with_storage(design, choice, words)
 
