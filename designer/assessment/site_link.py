@@ -17,6 +17,7 @@ from designer.model.write_load import WriteRate
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.failover.replica_failover import planned_failovers
+from designer.resilience.failover.switch_order import switch_order
 from designer.storage.selection import protected_volumes
 
 
@@ -24,7 +25,7 @@ from designer.storage.selection import protected_volumes
 class SiteSwitch:
     """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible.
 
-    ``total_s`` is the time to move all VMs of the primary site, one after another.
+    ``total_s`` is the time to move all VMs of the primary site.
     """
 
     is_live: bool
@@ -66,9 +67,9 @@ def site_switch(design: Design) -> SiteSwitch | None:
         return SiteSwitch(False, None, msg("No replica is kept current, so a planned failover is impossible."))
     longest_us, total_us = max(stage.downtime_us for stage in stages), max(stage.end_us for stage in stages)
     reason = sentences(
+        switch_order(clusters_of(design)).principle,
         msg(
-            "Each VM in turn shuts down, sends its last changes and boots at the other site. No data is lost. With the "
-            "assumed times, a VM is down for up to {time}, and the whole switch takes {total}.",
+            "No data is lost. With the assumed times, a VM is down for up to {time}, and the whole switch takes {total}.",
             time=duration_text(longest_us),
             total=duration_text(total_us),
         ),

@@ -3,15 +3,15 @@
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import US_PER_MS, duration_text
+from designer.base.units import duration_text
 from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
-from designer.model.replica import ReplicaProduct
 from designer.replica.clusters import clusters_of
 from designer.resilience.failover.replica_failover import network_change_us
+from designer.resilience.failover.switch_order import switch_order
 
 
 def protection_texts(state: ClusterState) -> tuple[Message, ...]:
@@ -63,12 +63,7 @@ def _own_reason(title: Message) -> Callable[[Design, Passage], Caption]:
 def _boots(design: Design, _passage: Passage) -> Caption:
     clusters = clusters_of(design)
     title = msg("The replicas boot at {site}", site=clusters.standby.sites[0].name)
-    if (settings := clusters.settings).product is ReplicaProduct.OTHER:
-        time = duration_text(settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS)
-        return title, msg(
-            "{product} is assumed to take {time} to fail over all VMs.", product=settings.title, time=time
-        )
-    return title, msg("The VMs are failed over one after another, in order of priority.")
+    return title, switch_order(clusters).booting(clusters)
 
 
 def _addresses(design: Design, _passage: Passage) -> Caption:
@@ -80,8 +75,8 @@ def _addresses(design: Design, _passage: Passage) -> Caption:
 
 REPLICA_TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
     Topic.FAILOVER: lambda _design, passage: (passage.steps[0].text, passage.steps[0].why),
-    Topic.SHUTDOWNS: _own_reason(msg("Each VM shuts down in turn")),
-    Topic.LAST_CHANGES: _own_reason(msg("Its last changes are sent")),
+    Topic.SHUTDOWNS: lambda design, passage: (switch_order(clusters_of(design)).shutdown, passage.steps[0].why),
+    Topic.LAST_CHANGES: lambda design, passage: (switch_order(clusters_of(design)).sending, passage.steps[0].why),
     Topic.REVERSAL: _own_reason(msg("The direction of replication is reversed")),
     Topic.REPLICAS_BOOT: _boots,
     Topic.NEW_ADDRESSES: _addresses,

@@ -151,7 +151,8 @@ def voting_clusters(design: Design) -> tuple[Design, ...]:
 
 def used_witness_paths(design: Design) -> tuple[WitnessPath, ...]:
     """Leave out that of a single host beside a cluster, which has no witness."""
-    return tuple(path for path in design.witness_paths if any(path.id in it.by_id for it in each_cluster(design)))
+    hosts = {host.nodes[0].site for host in each_cluster(design) if design.replica and is_single_host(host)}
+    return tuple(path for path in design.witness_paths if path.site not in hosts)
 
 
 def local_pools(design: Design) -> list[tuple[Design, StoragePool]]:

@@ -13,6 +13,7 @@ from designer.drawing.diagram.storage_links import wire_storage
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.symbols.display_state import DisplayState
 from designer.model.design import Design
+from designer.replica.clusters import used_witness_paths
 from designer.topology.carriers import carried_links
 
 _CACHE_SIZE = 4
@@ -78,7 +79,7 @@ def _routing_inputs(design: Design) -> tuple[object, ...]:
         architecture_look(design).arrow_link(),
         carried_links(design),
         bool(design.switches),
-        design.witness_paths,
+        used_witness_paths(design),
         design.layout.routes,
         design.luns,
         design.witness,

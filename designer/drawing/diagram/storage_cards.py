@@ -158,6 +158,8 @@ class StorageCards:
     def _rack_caption(self, pool: StoragePool, rack: Site) -> Message:
         drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in self.design.nodes_in(rack.id)))
         role = role_label(self.design, pool.id, self.condition)
+        if pool.site and not role:  # the state gives the copies
+            return drives
         return msg("{name} · {facts}", name=role or _copies(pool.site_copies), facts=drives)
 
 

@@ -16,13 +16,14 @@ from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
 from designer.model.link import WitnessPath
 from designer.model.pool import StoragePool
 from designer.planning.auto_layout import witness_site
+from designer.replica.clusters import used_witness_paths
 
 _OUTSIDE = 20.0
 
 
 def wire_storage(wiring: LinkPainter) -> None:
     """Add these lines to a wiring whose links are routed."""
-    for path in wiring.design.witness_paths:
+    for path in used_witness_paths(wiring.design):
         _wire_witness(wiring, path)
     _wire_mediator(wiring)
     _wire_mirrored_witness(wiring)

@@ -34,7 +34,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Interval, Moment, Timeline
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.resilience.cluster.votes import is_witness_unreachable
 
 _GUESTS = {
@@ -159,7 +159,7 @@ def _links_with_failed_end(design: Design, state: ClusterState) -> Iterator[str]
     for san in design.san_links:
         if {san.node, san.array} & failed:
             yield san.id
-    for path in design.witness_paths:
+    for path in used_witness_paths(design):
         if down.witness or path.site in failed:
             yield path.id
 

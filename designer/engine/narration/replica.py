@@ -246,7 +246,7 @@ def explain_old_copies(count: int) -> Narration:
     )
 
 
-def explain_planned_failover(count: int, site: str) -> Narration:
+def explain_planned_failover(count: int, site: str, pace: Message) -> Narration:
     return Narration(
         msg_n(
             "A planned failover of {n} VM to {site} begins",
@@ -254,7 +254,7 @@ def explain_planned_failover(count: int, site: str) -> Narration:
             count,
             site=site,
         ),
-        msg("The VMs go one after another. Each is down from its shutdown until clients reach it again."),
+        sentences(pace, msg("Each is down from its shutdown until clients reach it again.")),
         msg("The VMs would stay at the primary site."),
         _FAILOVER,
         StepKind.PLANNED_FAILOVER_STARTED,

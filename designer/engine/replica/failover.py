@@ -28,12 +28,12 @@ from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.protection import Protection, is_serving
 from designer.resilience.failover.replica_failover import (
-    PlannedFailover,
     ReplicaStart,
     failover_starts,
     planned_failovers,
     replica_hosts,
 )
+from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 
 
 class ReplicaFailovers:
@@ -94,7 +94,7 @@ class ReplicaFailovers:
         self._tell_misfits(starts, Phase.MANUAL)
 
     def planned(self) -> None:
-        """Move every running replicated VM, one after another, or refuse."""
+        """Move every running replicated VM, or refuse."""
         run, stages = self._run, planned_failovers(self._run.clusters, self._protection.current_load())
         vms = [run.primary.vm(vm.id) for vm in run.clusters.replicated]
         starts = self._starts(vm.id for vm in vms if is_serving(vm))
@@ -102,7 +102,10 @@ class ReplicaFailovers:
         if (reason := self._obstacle(vms, starts, has_stages=bool(stages))) is not None:
             self.refuse(reason)
             return
-        run.tell(narration.explain_planned_failover(len(placed), self._site), Phase.PRE_CHECK)
+        run.tell(
+            narration.explain_planned_failover(len(placed), self._site, switch_order(run.clusters).pace),
+            Phase.PRE_CHECK,
+        )
         if len(placed) < len(starts):
             with run.acting(run.primary) as context:
                 for start in starts:

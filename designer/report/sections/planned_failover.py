@@ -9,6 +9,7 @@ from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.failover.replica_failover import planned_failovers
+from designer.resilience.failover.switch_order import switch_order
 
 
 def planned_failover_section(assessment: Assessment) -> Section | None:
@@ -25,7 +26,7 @@ def planned_failover_section(assessment: Assessment) -> Section | None:
         last = msg("The other VMs follow, and the subnet is moved")
     stages = (
         (msg("The guest shuts down"), slowest.shutdown_us),
-        (msg("Its last changes are sent"), slowest.last_changes_us),
+        (switch_order(clusters_of(design)).sending, slowest.last_changes_us),
         (msg("The replica takes over, and replication is reversed"), slowest.reversal_us),
         (msg("The guest boots at the other site"), slowest.boot_us),
         (last, slowest.readdress_us),

@@ -7,18 +7,18 @@ from collections.abc import Iterable, Mapping
 
 from designer.base.ids import natural_key
 from designer.base.record import evolve, record
-from designer.base.units import US_PER_MS, microseconds
+from designer.base.units import US_PER_MS
 from designer.model.design import Design
-from designer.model.write_load import write_load
 from designer.replica.clusters import Clusters
 from designer.replica.links import replica_mbit
-from designer.replica.sizing import ReplicaLoad, replica_load, replica_writes, schedule_of
+from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.host_fit import Misfit, incompatibility, why_off
 from designer.resilience.cluster.votes import Quorum, count_votes
-from designer.resilience.failover.durations import start_ms, stop_us
+from designer.resilience.failover.durations import start_ms
+from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 from designer.topology.carriers import management_network
 from designer.topology.reach import partitions, reach_in
 
@@ -35,53 +35,15 @@ class ReplicaStart:
     misfit: Misfit | None = None
 
 
-@record
-class PlannedFailover:
-    """The stages of one VM's planned failover, in their order. It is down for all of them, and loses no data (S271).
-
-    ``turn_us`` is when its shutdown begins. ``readdress_us`` lasts from its boot until clients reach it.
-    """
-
-    shutdown_us: int
-    last_changes_us: int
-    reversal_us: int
-    boot_us: int
-    readdress_us: int
-    turn_us: int = 0
-
-    @property
-    def downtime_us(self) -> int:
-        return self.shutdown_us + self.last_changes_us + self.reversal_us + self.boot_us + self.readdress_us
-
-    @property
-    def end_us(self) -> int:
-        return self.turn_us + self.downtime_us
-
-
 def planned_failovers(
     clusters: Clusters, load: ReplicaLoad | None = None, vm_ids: Iterable[str] | None = None
 ) -> dict[str, PlannedFailover]:
-    """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval.
-
-    The VMs, by default all, go in start order and share the time to fail over. Each boots while the next shuts down.
-    """
-    design, settings, load = clusters.design, clusters.settings, load or replica_load(clusters.design)
-    if not load.keeps_up:
+    """Return the stages of these VMs, by default all replicated ones; none if the link never catches up."""
+    design, load = clusters.design, load or replica_load(clusters.design)
+    vms = clusters.replicated if vm_ids is None else design.vms_by_id(vm_ids)
+    if not (vms and load.keeps_up):
         return {}
-    writes, total_mib_s = write_load(design), replica_writes(design).average_mib_s
-    sending_s = {vm.id: load.catch_up_s(schedule_of(settings, vm).interval_s) for vm in clusters.replicated}
-    moves, turn_us = {}, 0
-    vms = clusters.replicated if vm_ids is None else tuple(design.vms_by_id(vm_ids))
-    for vm in in_start_order(design, vms):
-        moves[vm.id] = move = PlannedFailover(
-            stop_us(design, vm),
-            microseconds(sending_s[vm.id] * writes.of_vms((vm.id,)).average_mib_s / (total_mib_s or 1)),
-            settings.failover_time_ms(len(vms)) * US_PER_MS // len(vms),
-            start_ms(design, vm) * US_PER_MS,
-            readdress_us=0,
-            turn_us=turn_us,
-        )
-        turn_us = move.end_us - move.boot_us
+    moves = dict(switch_order(clusters).stages(clusters, load, in_start_order(design, vms)))
     reached = _reached_us(clusters, {vm_id: move.end_us for vm_id, move in moves.items()})
     return {vm_id: evolve(move, readdress_us=reached[vm_id] - move.end_us) for vm_id, move in moves.items()}
 

@@ -100,18 +100,16 @@ def _test() -> RunbookProcedure:
 def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProcedure:
     names = failover.unfit_names(clusters, target)
     leave = msg("No node of {name} can run {vms}. Fail over only the other VMs.", name=name_of(target), vms=names)
-    checking = RunbookStep(msg("Check the health of replication"), seen=_CURRENT, points=(leave,) if names else ())
+    checking = RunbookStep(msg("Bring the replicas up to date"), seen=_CURRENT, points=(leave,) if names else ())
     points = (
         msg(
-            "Shut down each VM on {name} only when its turn comes, then replicate its last changes.",
+            "Shut down the VMs on {name}, then replicate their last changes.",
             name=name_of(source),
         ),
         *_starting(target),
         msg("Replicate from {source} to {target}.", source=name_of(target), target=name_of(source)),
     )
-    moving = RunbookStep(
-        msg("Fail over the VMs to {name}, one at a time", name=name_of(target)), seen=STARTED, points=points
-    )
+    moving = RunbookStep(msg("Fail over the VMs to {name} together", name=name_of(target)), seen=STARTED, points=points)
     return failover.planned(clusters, target, checking, moving)
 
 

@@ -13,7 +13,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
-from designer.replica.clusters import clusters_of
+from designer.replica.clusters import clusters_of, used_witness_paths
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import medium_text
@@ -206,7 +206,7 @@ def _services(design: Design) -> Iterator[_Row]:
     yield from writer_of(design).services(design)
     if (mediator := mediator_host(design)) is not None:
         yield msg("Mediator"), msg("A host that both arrays' management ports reach: {host}.", host=mediator)
-    if sites := tuple(dict.fromkeys(design.name_of(path.site) for path in design.witness_paths)):
+    if sites := tuple(dict.fromkeys(design.name_of(path.site) for path in used_witness_paths(design))):
         yield (
             msg("Paths to the witness") if mediator is None else msg("Paths to witness and mediator"),
             msg("Through the uplinks.")
