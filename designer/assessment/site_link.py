@@ -69,7 +69,8 @@ def site_switch(design: Design) -> SiteSwitch | None:
     reason = sentences(
         switch_order(clusters_of(design)).principle,
         msg(
-            "No data is lost. With the assumed times, a VM is down for up to {time}, and the whole switch takes {total}.",
+            "No data is lost. With the assumed times, a VM is down for up to {time}, and the whole switch "
+            "takes {total}.",
             time=duration_text(longest_us),
             total=duration_text(total_us),
         ),

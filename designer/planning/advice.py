@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.products import without_replication
-from designer.model.storage.catalogue import CHOICES, OFFERED
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.arithmetic.vm_mix import GENERAL
@@ -23,7 +23,6 @@ __all__ = [
     "check_fit",
     "products_for",
     "todays_blueprint",
-    "two_site_products",
     "usual_choice",
     "usual_era",
     "usual_witness",
@@ -57,11 +56,6 @@ def todays_blueprint(words: DefaultNames = ENGLISH_NAMES) -> Blueprint:
 def products_for(era: Era) -> tuple[StorageProduct, ...]:
     """Return the offered products that run on this Windows version."""
     return tuple(product for product in OFFERED if runs_on(product, era))
-
-
-def two_site_products(era: Era) -> tuple[StorageProduct, ...]:
-    """Return those, and Hyper-V Replica if the version has it."""
-    return tuple(product for product in CHOICES if runs_on(product, era) and not product.is_for_one_site)
 
 
 def usual_era(products: Collection[StorageProduct]) -> Era | None:

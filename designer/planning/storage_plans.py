@@ -172,11 +172,14 @@ class _OnDrives(StoragePlan):
     """Pools of the nodes' own drives."""
 
     has_disk_witness = False
+    has_equal_sites = False
 
     def can_hold_copy(self, design: Design, site_id: str) -> bool:
         return bool(design.nodes_in(site_id))
 
     def fitted_node(self, design: Design, node: Node) -> Node:
+        peers = (node, *design.nodes) if self.has_equal_sites else (node,)
+        node = node.with_fields_of(max(peers, key=lambda it: it.drives * it.drive_gib), ("drives", "drive_gib"))
         return node.evolve(hbas=0, pool_reserve_mib=node.pool_reserve_mib or POOL_RESERVE_MIB)
 
 
@@ -184,6 +187,7 @@ class _Campus(_OnDrives):
     """One pool over two equal racks."""
 
     copy_counts = (2, 4)
+    has_equal_sites = True
     nodes_goal = msg("Equal nodes in both racks")
 
     def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
@@ -236,6 +240,7 @@ class _Stretch(_ReplicatedByNodes, _AtEachSite):
     """A pool at each of two equal sites."""
 
     copy_counts = (2, 3)
+    has_equal_sites = True
 
     def site_nodes(self, era: Era) -> range:
         return STRETCH_SITE_NODES

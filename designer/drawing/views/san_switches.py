@@ -55,7 +55,8 @@ def _of_iscsi(frame: Frame) -> Iterator[SanSwitch]:
     design = frame.design
     iscsi = {network.id: network.name for network in iscsi_networks(design)}
     mirrors = {network.id for network in array_replication_networks(design)}
-    for site in design.sites:
+    pooled = {node.site for node in design.pool_nodes}
+    for site in (site for site in design.sites if site.id not in pooled):
         for fabric, switch in zip(FABRICS, design.switches_in(site.id), strict=False):
             cables = _cables_on(frame, switch.id)
             own = [cable for cable in cables if not iscsi.keys().isdisjoint(cable.networks)]

@@ -77,7 +77,7 @@ def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
         "SameSubnet": (beat.same_subnet_delay_ms, beat.same_subnet_threshold),
         "CrossSubnet": (beat.cross_subnet_delay_ms, beat.cross_subnet_threshold),
     }
-    if _is_since(design, Era.W2016) and design.is_stretched:
+    if is_site_aware(design):
         beats["CrossSite"] = beat.cross_site_delay_ms, beat.cross_site_threshold
     for reach, (delay_ms, threshold) in beats.items():
         yield of.time(f"{reach}Delay", delay_ms, seen.number(f"{reach}Delay"))

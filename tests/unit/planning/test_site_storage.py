@@ -10,6 +10,7 @@ from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.sized import sized
+from designer.planning.structure.storage_change import with_storage
 from designer.replica.clusters import each_cluster
 from designer.storage.capacity.pool_capacity import pool_capacity
 from tests.support.commands import in_process
@@ -89,3 +90,11 @@ def test_what_cannot_exist_is_refused_with_its_reason(tmp_path, options, reason)
 
     assert result.returncode == 2
     assert reason in " ".join(result.stderr.decode().split())
+
+
+@pytest.mark.parametrize("product", ["s2d-campus", "s2d-stretch"])
+def test_two_pools_that_are_stretched_get_the_larger_ones_drives(product):
+    design = made("hyper-v-replica-s2d", 2, 2)
+    design = design.evolve(nodes=tuple(node.evolve(drives=6 if node.site == "site-p" else 4) for node in design.nodes))
+
+    assert {node.drives for node in with_storage(design, usual_choice(product_named(product), 2, 2)).nodes} == {6}

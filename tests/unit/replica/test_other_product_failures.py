@@ -11,6 +11,7 @@ from designer.comparison.diff.difference import difference
 from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.replica.clusters import clusters_of
+from designer.replica.sizing import ReplicaLoad
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
@@ -60,7 +61,15 @@ def test_the_failover_time_is_that_of_all_vms(vms, typed_ms, minutes):
     design = daily(vms, product_failover_ms=typed_ms)
 
     assert row(design, "site:site-p").verdict.rto_us == (30 + minutes + 1 + 5) * 60_000_000
-    assert sum(move.reversal_us for move in planned_failovers(clusters_of(design)).values()) == minutes * 60_000_000
+    moves = planned_failovers(clusters_of(design)).values()
+    assert {(move.turn_us, move.reversal_us) for move in moves} == {(0, minutes * 60_000_000)}
+
+
+def test_a_planned_failover_sends_what_was_written_during_one_more_run():
+    """500 GB take 4.63 h at 240 Mbit/s. Meanwhile 96.5 GB change, which take 53.6 min."""
+    moves = planned_failovers(clusters_of(daily(3)), ReplicaLoad(10_000, 5, 300, 86_400)).values()
+
+    assert [round(move.last_changes_us / 60e6, 1) for move in moves] == [53.6] * 3
 
 
 def test_it_has_none_of_replicas_logs_ports_and_terms():

@@ -11,7 +11,6 @@ from designer.replica.sizing import replica_load, vms_by_interval
 from designer.report.content import Block, Paragraph
 from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.sections.inventory.replication import history_text, replication_tables
-from designer.resilience.network.ports import MANAGEMENT_PORTS
 
 
 class OtherProductWriter(TwoClustersWriter):
@@ -44,12 +43,11 @@ class OtherProductWriter(TwoClustersWriter):
 
     def wan(self, design: Design) -> Message:
         load = replica_load(design)
-        link = msg(
+        return msg(
             "A link of {rate}, of which replication needs {need}. For the ports, see the product's documentation.",
             rate=rate_text(int(load.link_mbit)),
             need=rate_text(load.needed_mbit),
         )
-        return sentences(link, MANAGEMENT_PORTS)
 
     def exposures(self, design: Design) -> Iterator[Message]:
         yield msg("Unless the product encrypts the replication, encrypt the WAN.")

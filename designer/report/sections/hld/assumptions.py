@@ -9,7 +9,7 @@ from designer.analysis.lookups import swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
 from designer.base.texts import Decimal, Message, msg
-from designer.base.units import US_PER_MS, exact_duration_text
+from designer.base.units import US_PER_MS, exact_duration_text, memory_text
 from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
@@ -34,7 +34,7 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     if not design.vms:
         return None
     writer = writer_of(design)
-    rows = (*_times(design), *writer.assumptions(design), *_reliability(assessment))
+    rows = (*_times(design), *writer.assumptions(design), *_pool_reserve(design), *_reliability(assessment))
     note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
     if has_only_single_hosts(design):
         note = msg("The figures rest mainly on these values, which were not measured on this hardware.")
@@ -49,6 +49,11 @@ def assumptions_section(assessment: Assessment) -> Section | None:
 
 def _is_relevant(writer: ArchitectureWriter, caveat: Caveat) -> bool:
     return all(caveat.affects != (result,) for result in writer.unprinted_results)
+
+
+def _pool_reserve(design: Design) -> Iterator[Topic]:
+    if mib := max((node.pool_reserve_mib for node in design.nodes if node.reserve_mib is None), default=0):
+        yield msg("Host reserve for Storage Spaces Direct"), memory_text(mib)
 
 
 def _times(design: Design) -> Iterator[Topic]:
