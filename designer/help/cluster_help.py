@@ -40,6 +40,9 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "ReplicaSettings.standby_name": Meaning(msg("The name of the cluster at the standby site."), standing=JUDGEMENT),
     "ReplicaSettings.product_name": Meaning(msg("The name of the replication product, as documents print it.")),
+    "ReplicaSettings.by_arrays": Meaning(
+        msg("Backup software copies each VM. Arrays copy whole volumes, which the standby mounts only at a failover.")
+    ),
     "ReplicaSettings.product_failover_ms": Meaning(
         msg("The time that the product takes to fail over all VMs, before they boot."), standing=JUDGEMENT
     ),

@@ -220,6 +220,7 @@ _LABELS: dict[str, Message] = {
     "port": msg("Port"),
     "ports": msg("Ports"),
     "pool_reserve_mib": msg("Reserve for the pool"),
+    "by_arrays": msg("Runs on"),
     "product_failover_ms": msg("Time to fail over all VMs"),
     "product_name": msg("Replication product"),
     "rdma": msg("RDMA"),

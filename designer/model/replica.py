@@ -51,11 +51,13 @@ class ReplicaSettings(Frozen):
     Where addresses are kept, ``move_subnet_ms`` is that to move the VMs' subnet and gateway to the other site.
 
     Another product has a ``product_name``, and fails all VMs over in ``product_failover_ms``; None assumes a time.
+    With ``by_arrays`` it copies whole volumes, if both sites have an array.
     """
 
     product: ReplicaProduct = ReplicaProduct.HYPER_V
     product_name: str = Field(default="", max_length=MOST_NAME_LENGTH)
     product_failover_ms: int | None = Field(default=None, ge=1000, le=86_400_000)
+    by_arrays: bool = False
     interval_s: int = Field(default=USUAL_INTERVAL_S, ge=1, le=MOST_INTERVAL_S)
     history_h: int = Field(default=0, ge=0, le=MOST_HISTORY_H)
     change_percent: float | None = Field(default=None, gt=0, le=1000)

@@ -21,7 +21,7 @@ from designer.model.link import Network, NetworkRole, WitnessPath
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.pool import StoragePool
-from designer.model.replica import ReplicaSettings
+from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine, change_by_class
@@ -79,6 +79,22 @@ class Clusters:
         bridged = (net.stretched and any(net.id in it.networks or not it.networks for it in links) for net in guests)
         return not self.settings.changes_addresses and not (guests and all(bridged))
 
+    @property
+    def joins_arrays(self) -> bool:
+        """Whether the product could be the arrays' own."""
+        return self.settings.product is ReplicaProduct.OTHER and len({it.site for it in self.design.arrays}) > 1
+
+    @property
+    def copies_volumes(self) -> bool:
+        """Whether the arrays replicate, so that the standby's hosts know nothing of the VMs until a failover."""
+        return self.settings.by_arrays and self.joins_arrays
+
+    @property
+    def are_built_alike(self) -> bool:
+        """Whether the standby takes the primary's steps, up to those for its VMs."""
+        kinds = {(is_single_host(it), bool(it.arrays)) for it in (self.primary, self.standby)}
+        return len(kinds) == 1 and not self.copies_volumes
+
     def broker_name(self, cluster: Design) -> str:
         """Return the name of the cluster's Replica Broker, or that of a single host, which needs none (S272)."""
         if is_single_host(cluster):
@@ -109,6 +125,8 @@ class Clusters:
         for key, name in zip(keys, names, strict=True):
             needed_gib = sum(gib * factor for factor, gib in used[key].items())
             size_gib = min(max(ceil(needed_gib / 10), 1) * 10, 1 << 30)
+            if key and self.copies_volumes:
+                size_gib = self.design.lun(key).r1.size_gib
             wanted = f"{key[:50] or 'lun'}-replica"
             taken.add(lun_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
             volumes[key] = LunPair(

@@ -1,6 +1,7 @@
 """The sizing table: links, CPUs, licences and cost, each with its value and calculation."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.bom.licences import licence_counts, processor_count, quantity_text
@@ -73,6 +74,9 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         growth=percent_text(load.growth_percent),
         usable=percent_text(USABLE_PERCENT),
     )
+    if load.interval_s > PEAK_S:
+        least_rpo = duration_text(microseconds(replace(load, link_mbit=load.needed_mbit).rpo_s))
+        need = sentences(need, msg("At this rate the RPO would be {time}.", time=least_rpo))
     rate = rate_text(int(load.link_mbit))
     return (
         SizingRow(msg("Link needed"), rate_text(load.needed_mbit), need, links, load.link_mbit < load.needed_mbit),

@@ -26,7 +26,7 @@ _MEMBERS = Style(11.5, role=Role.DIM)
 
 def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
-    if not (clusters := clusters_of(design)).replicated or not clusters.standby.nodes:
+    if not (clusters := clusters_of(design)).replicated or not clusters.standby.nodes or clusters.copies_volumes:
         return Counter()
     homes, standby = {vm.id: vm.node for vm in clusters.failed_over.vms}, clusters.standby.node_ids
     moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}

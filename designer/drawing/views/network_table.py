@@ -72,10 +72,7 @@ def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterato
 
 
 def _cells(design: Design, network: Network, plan: AddressPlan) -> dict[str, Message | str]:
-    used = {node.site for node in design.nodes if any(nic.network == network.id for nic in node.nics)}
-    planned = dict.fromkeys(
-        subnet for (owner, site), subnet in plan.subnets.items() if owner == network.id and (site in used or not used)
-    )
+    planned = dict.fromkeys(subnet for (owner, _), subnet in plan.subnets.items() if owner == network.id)
     subnets = ", ".join(f"{subnet.subnet}{_PROPOSED * subnet.is_proposed}" for subnet in planned)
     carried = msg("{items}", items=tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
     if network.id in TRANSITS:

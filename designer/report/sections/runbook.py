@@ -9,6 +9,7 @@ from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
+from designer.replica.clusters import clusters_of
 from designer.report.chapter import Chapter
 from designer.report.citations import citations
 from designer.report.content import (
@@ -207,6 +208,14 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
             "here. The exported runbook has every step with these values. The following steps differ.",
             procedure=earlier[0].title,
         )
+        if not clusters_of(runbook.design).are_built_alike:
+            shared = tuple(msg("“{name}”", name=step.title) for step in procedure.steps if step.title in known)
+            text = msg(
+                "Of “{procedure}”, only these steps apply, with this site's values: {steps}. The following are "
+                "additional. The exported runbook has all of them in their order.",
+                procedure=earlier[0].title,
+                steps=shared,
+            )
         blocks, procedure = [*blocks, Paragraph(text)], replace(procedure, steps=own)
     return Section(procedure.title, (*blocks, *_step_sections(procedure, assumed=assumed, earlier=earlier)))
 

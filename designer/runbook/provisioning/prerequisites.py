@@ -42,7 +42,7 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
         yield RunbookStep(msg("Prepare the networks"), points=points, owner=StaffRole.NETWORK, runs_on=NETWORK_DEVICES)
     yield from switch_steps(design, whole)
     yield from routing_step(design, whole)
-    yield from fabric_steps(design)
+    yield from fabric_steps(design, whole)
     if points := tuple(_storage_points(design)):
         yield RunbookStep(
             msg("Prepare the arrays and the LUNs") if design.arrays else msg("Prepare the replication link"),

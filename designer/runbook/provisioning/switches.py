@@ -37,7 +37,7 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
             *merged((switch.name, _switch(design, switch)) for switch in cluster.switches),
             *_loop_prevention(design, cluster),
             *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in own),
-            *_traffic_classes(design),
+            *_traffic_classes(cluster),
         ),
         notes=(
             msg("Lay the cables as the cable schedule of the low-level design lists them."),
@@ -49,9 +49,10 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
     )
 
 
-def fabric_steps(design: Design) -> Iterator[RunbookStep]:
-    switches = fabric_switches(design) if design.switches else ()
-    if not switches:
+def fabric_steps(design: Design, whole: Design | None = None) -> Iterator[RunbookStep]:
+    """Only the ``whole`` design knows by which site's letter a switch is named."""
+    own = {switch.id for switch in fabric_switches(design)} if design.switches else ()
+    if not (switches := [switch for switch in fabric_switches(whole or design) if switch.id in own]):
         return
     place = msg("the SAN switches")
     ports = tuple(merged((it.name, _fabric_switch(design, it)) for it in switches))

@@ -21,12 +21,16 @@ def manual_set_up(clusters: Clusters) -> RunbookProcedure:
     copy_us, count = failover.first_copy_us(clusters), len(clusters.replicated)
     order = tuple(vm.name for vm in in_start_order(clusters.design, clusters.replicated))
     installing = (
-        msg("Install and license it for both sites, following its documentation. The design omits its servers."),
+        msg("Cable and pair the arrays as their documentation says. The design omits their replication ports.")
+        if clusters.copies_volumes
+        else msg("Install and license it for both sites, following its documentation. The design omits its servers."),
         msg("It can run a failover while {site} is down.", site=clusters.primary.sites[0].name),
     )
     plan = (
         msg("Start order: {vms}.", vms=order),
-        msg("Every replica's adapter is on the virtual switch, in the right VLAN."),
+        msg("The standby's virtual switch has the primary's name, and carries the VMs' VLANs.")
+        if clusters.copies_volumes
+        else msg("Every replica's adapter is on the virtual switch, in the right VLAN."),
         *((msg("Each guest has its address for either site."),) if clusters.settings.changes_addresses else ()),
     )
     steps = (
@@ -82,7 +86,10 @@ def _jobs(clusters: Clusters) -> Iterator[Message]:
         )
         yield msg("{name}: {value}", name=tuple(vm.name for vm in vms), value=plan)
     places = tuple(lun.name for lun in clusters.standby.luns if lun.id not in clusters.design.by_id)
-    yield msg("Store the replicas on {places}.", places=places or name_of(clusters.standby))
+    if clusters.copies_volumes:
+        yield msg("Replicate each volume to its copy: {places}. Do not format or mount the copies.", places=places)
+    else:
+        yield msg("Store the replicas on {places}.", places=places or name_of(clusters.standby))
 
 
 def _test() -> RunbookProcedure:
@@ -106,15 +113,20 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
             "Shut down the VMs on {name}, then replicate their last changes.",
             name=name_of(source),
         ),
-        *_starting(target),
+        *_starting(clusters, target),
         msg("Replicate from {source} to {target}.", source=name_of(target), target=name_of(source)),
     )
     moving = RunbookStep(msg("Fail over the VMs to {name} together", name=name_of(target)), seen=STARTED, points=points)
     return failover.planned(clusters, target, checking, moving)
 
 
-def _starting(target: Design) -> Iterator[Message]:
-    yield msg("Run the product's failover, and start the VMs on {name} in their start order.", name=name_of(target))
+def _starting(clusters: Clusters, target: Design) -> Iterator[Message]:
+    if clusters.copies_volumes:
+        yield msg("If the other site still runs, take its volumes offline and demote them on its array.")
+        yield msg("Promote the copies, and mount them on {name} under their original paths.", name=name_of(target))
+        yield msg("Register each VM from its volume, connect its network, and start the VMs in their start order.")
+    else:
+        yield msg("Run the product's failover, and start the VMs on {name} in their start order.", name=name_of(target))
     if not is_single_host(target):
         yield msg("Make each VM a clustered role, unless the product has done so.")
 
@@ -124,7 +136,9 @@ def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[Runb
     time_us = clusters.settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS
     return (
         failover.data_loss_step(clusters),
-        RunbookStep(title, seen=STARTED, time_us=time_us, points=tuple(_starting(clusters.standby)), notes=notes),
+        RunbookStep(
+            title, seen=STARTED, time_us=time_us, points=tuple(_starting(clusters, clusters.standby)), notes=notes
+        ),
         *failover.address_step(clusters, clusters.primary, clusters.standby),
         RunbookStep(
             msg("Complete the failover"),

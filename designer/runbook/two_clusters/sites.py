@@ -22,6 +22,8 @@ def build_procedures(
 ) -> Iterator[RunbookProcedure]:
     """Yield the build of each cluster that has nodes. ``receiving`` prepares a cluster for the other's replicas."""
     primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
+    if clusters.copies_volumes:  # the arrays create the copies, which must not be formatted
+        standby = standby.evolve(luns=tuple(lun for lun in standby.luns if lun.id in clusters.design.by_id))
     for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
         if cluster.nodes:
             own, nodes = build(cluster, dialect, clusters.design), tuple(node.name for node in cluster.nodes)

@@ -1,10 +1,11 @@
 """Which fields the inspector, the tables and the guide show for each architecture."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import ClassVar
 
 from designer.app.panels.fields.field_spec import FieldSpec, SectionSpec
-from designer.app.panels.fields.replica_fields import HYPER_V_FIELDS, OTHER_FIELDS, VM_PATHS
+from designer.app.panels.fields.replica_fields import BY_ARRAYS, HYPER_V_FIELDS, OTHER_FIELDS, VM_PATHS
 from designer.editing.support.by_architecture import intended_architecture
 from designer.model.architecture import Architecture
 from designer.model.array import Array
@@ -67,7 +68,11 @@ class TwoClustersFields(StretchedFields):
                 return ("licences",) if isinstance(element, Array) else ()
 
     def own_settings(self, design: Design) -> tuple[SectionSpec, ...]:
-        return (_PRODUCTS[clusters_of(design).settings.product].section,)
+        clusters = clusters_of(design)
+        section = _PRODUCTS[clusters.settings.product].section
+        return (
+            replace(section, fields=tuple(it for it in section.fields if it is not BY_ARRAYS or clusters.joins_arrays)),
+        )
 
     def vm_field(self, design: Design, spec: FieldSpec) -> FieldSpec:
         own = _PRODUCTS[clusters_of(design).settings.product].of_vm

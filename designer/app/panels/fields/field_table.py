@@ -89,7 +89,8 @@ _USUAL: dict[type, str] = {
     ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths carried.rate_mbit carried.rtt_us carried.paths",
     NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
     ClusterSettings: "name quorum.mode quorum.preferred_site "
-    "replica.standby_name replica.product_name replica.authentication replica.has_recovery_rights",
+    "replica.standby_name replica.product_name replica.by_arrays replica.interval_s "
+    "replica.authentication replica.has_recovery_rights",
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
 

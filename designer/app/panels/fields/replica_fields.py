@@ -27,6 +27,12 @@ _ADDRESSES = FieldSpec(
     brief=msg("Addresses"),
     entries=((True, msg("change at failover")), (False, msg("stay the same"))),
 )
+BY_ARRAYS = FieldSpec(
+    "replica.by_arrays",
+    EditorKind.CHOICE,
+    brief=msg("Runs on"),
+    entries=((False, msg("servers, by VM")), (True, msg("arrays, by volume"))),
+)
 _RIGHTS = FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO)
 _NETWORK_TIMES = (
     FieldSpec("replica.readdress_ms", EditorKind.QUANTITY, q.DURATION),
@@ -66,6 +72,7 @@ OTHER_FIELDS = ReplicationFields(
     msg("Replication"),
     main=(
         FieldSpec("replica.product_name", EditorKind.TEXT, brief=msg("Product"), is_optional=True),
+        BY_ARRAYS,
         FieldSpec("replica.interval_s", EditorKind.QUANTITY, q.INTERVAL, brief=msg("Interval"), references=()),
         FieldSpec("replica.history_h", EditorKind.QUANTITY, q.RETENTION, brief=msg("History"), references=()),
         FieldSpec(

@@ -31,6 +31,13 @@ class OtherProductWriter(TwoClustersWriter):
             product=settings.title,
         )
         unknown = msg("The product's own servers, ports, working space and limits; see its documentation.")
+        if clusters_of(design).copies_volumes:
+            volumes = msg(
+                "The arrays replicate whole volumes. At a failover, the standby's copies are made writable and "
+                "mounted, and their VMs are registered."
+            )
+            principle = sentences(principle, volumes)
+            unknown = msg("The arrays' replication ports, journals, snapshots and limits; see their documentation.")
         history = history_text(design, lambda hours: exact_duration_text(hours * 3600 * US_PER_S))
         own = _failover_time(settings), (msg("Not modelled"), unknown)
         return Paragraph(principle), *replication_tables(design, history, own)

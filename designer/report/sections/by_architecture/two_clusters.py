@@ -51,7 +51,7 @@ class TwoClustersWriter(ArchitectureWriter):
     """What crosses the WAN."""
 
     def phrases(self, design: Design) -> DesignPhrases:
-        vms = role_counts(design.vms, spelled_out=True)
+        vms = role_counts(production_vms(design), spelled_out=True)
         return DesignPhrases(
             need=msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms),
             layout=_layout(design),
