@@ -30,7 +30,7 @@ from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.storage.arbitration import witness_mirror
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.topology.carriers import carried_links, is_between_fabrics, is_on_routes
@@ -245,12 +245,13 @@ class _StorageView:
     # Between the sites
 
     def _replica_arrow(self) -> Iterator[SceneItem]:
-        """Yield the replication between two clusters at the level of the nodes, because it is modelled by VM."""
+        """Yield the replication between two clusters at the level of the nodes, or of the arrays if they copy."""
         design, lettering = self.frame.design, self.frame.lettering
         if (link := architecture_look(design).arrow_link()) is None:
             return
         left, right, *_ = self._boxes.values()
-        points, room = (Point(left.right, _REPLICA_Y), Point(right.x, _REPLICA_Y)), self._gap - 10
+        y = self.paths.bottom + _STORE_HEAD if clusters_of(design).copies_volumes else _REPLICA_Y
+        points, room = (Point(left.right, y), Point(right.x, y)), self._gap - 10
         stroke, at = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(link.id)), point_along(points, 0.5)
         marks = (
             *directed(points, replace(stroke, width=2.2), forward=True, backward=False),

@@ -19,6 +19,7 @@ from designer.model.layout import Layout
 from designer.model.link import SanProtocol
 from designer.model.products import product_named
 from designer.model.project import Project
+from designer.model.replica import ReplicaSettings
 from designer.model.requirements import StatedNetwork
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
 from designer.planning import blueprint
@@ -99,6 +100,10 @@ def transit() -> Design:
     return with_settings(routed(), "requirements", networks=(StatedNetwork(id=TRANSIT, vlan=91, subnet="10.8.0.0/24"),))
 
 
+def third_party() -> Design:
+    return replicated(2, 2, vms=2, settings=ReplicaSettings(product="other-replication"))
+
+
 def two_clusters() -> Design:
     return replicated(2, 2, vms=2)
 
@@ -136,6 +141,7 @@ def other_site(value: str | None) -> str:
 
 
 COMMANDS: dict[str, Change] = {
+    **_on(third_party, "ReplicaSettings", by_arrays=other),
     **_on(two_clusters, "ReplicaSettings", interval_s=30, history_h=more, authentication="certificate"),
     **_on(two_clusters, "ReplicaSettings", standby_name=renamed, changes_addresses=other, product="other-replication"),
     **_on(two_clusters, "VirtualMachine", replicated=other, replica_interval_s=30, replica_history_h=4),
