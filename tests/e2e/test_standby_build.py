@@ -13,7 +13,7 @@ def project_and_runbook(tmp_path, *options, by_arrays=False):
     if by_arrays:
         path.write_text(path.read_text("utf-8").replace('"by_arrays": false', '"by_arrays": true'), "utf-8")
     in_process("runbook", path, "-o", out)
-    return decode(path.read_bytes()).designs[0], out.read_text("utf-8")
+    return decode(path.read_bytes(), path.name).designs[0], out.read_text("utf-8")
 
 
 def standby_steps(runbook):

@@ -13,7 +13,7 @@ from designer.runbook.loops import array_lines, when
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, ScriptParameter, name_of
 
-_IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { [array]::IndexOf($VMNames, $_.Name) }"
+_IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { @($VMNames).IndexOf($_.Name) }"
 LISTED_VMS = f"Get-VM -ComputerName $Hosts | {_IN_ORDER}"
 CLUSTER_HOSTS = "$Hosts = (Get-ClusterNode -Cluster $Of | Where-Object { 'Up', 'Paused' -contains $_.State }).Name"
 _SURELY = "-Confirm:$false -ErrorAction Stop"

@@ -19,7 +19,7 @@ from designer.model.layout import Layout
 from designer.model.link import SanProtocol
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.replica import ReplicaSettings
+from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.requirements import StatedNetwork
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
 from designer.planning import blueprint
@@ -101,7 +101,7 @@ def transit() -> Design:
 
 
 def third_party() -> Design:
-    return replicated(2, 2, vms=2, settings=ReplicaSettings(product="other-replication"))
+    return replicated(2, 2, vms=2, settings=ReplicaSettings(product=ReplicaProduct.OTHER))
 
 
 def two_clusters() -> Design:
