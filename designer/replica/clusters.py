@@ -125,14 +125,13 @@ class Clusters:
         for key, name in zip(keys, names, strict=True):
             needed_gib = sum(gib * factor for factor, gib in used[key].items())
             size_gib = min(max(ceil(needed_gib / 10), 1) * 10, 1 << 30)
-            if key and self.copies_volumes:
-                size_gib = self.design.lun(key).r1.size_gib
+            source = self.design.lun(key) if key and self.copies_volumes else None
             wanted = f"{key[:50] or 'lun'}-replica"
             taken.add(lun_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
             volumes[key] = LunPair(
                 id=lun_id,
-                name=name,
-                r1=LunCopy(array=stores[0].id, size_gib=size_gib),
+                name=source.name if source else name,
+                r1=LunCopy(array=stores[0].id, size_gib=source.r1.size_gib if source else size_gib),
                 csv=not is_single_host(standby),
             )
         return volumes

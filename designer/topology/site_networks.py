@@ -18,15 +18,20 @@ def networks_at(design: Design, site_id: str) -> tuple[Network, ...]:
     used = {nic.network for node in design.nodes_in(site_id) for nic in node.nics}
     used.update(key for vm in design.vms for key in vm.migration_networks)
     is_alone = len(design.nodes_in(site_id)) == 1
+    crossing = {key for link in design.network_links for key in link.networks or design.by_id}
     return tuple(
         net
         for net in design.networks
-        if net.id in used or (is_needed_at(design, net, site_id) and not (is_alone and _joins_only_local_nodes(net)))
+        if net.id in used
+        or (
+            is_needed_at(design, net, site_id)
+            and not (is_alone and net.id not in crossing and _joins_only_local_nodes(net))
+        )
     )
 
 
 def _joins_only_local_nodes(network: Network) -> bool:
     between_nodes = {NetworkRole.HEARTBEAT, NetworkRole.CSV, NetworkRole.LIVE_MIGRATION}
     return (
-        bool(network.roles) and between_nodes.issuperset(network.roles) and not (network.stretched or network.is_routed)
+        bool(network.roles) and between_nodes.issuperset(network.roles) and not (network.stretched or network.gateway)
     )

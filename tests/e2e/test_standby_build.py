@@ -24,7 +24,7 @@ def test_the_copies_of_arrays_equal_their_sources_and_are_mounted_only_at_a_fail
     design, runbook = project_and_runbook(tmp_path, "--nodes", "2+2", by_arrays=True)
 
     assert [lun.r1.size_gib for lun in clusters_of(design).standby.luns] == [500] * 3
-    assert "-Replica" not in standby_steps(runbook)
+    assert "CSV-01" not in standby_steps(runbook)
     assert "Promote the copies, and mount them on HVSTANDBY" in runbook
 
 

@@ -87,7 +87,7 @@ def _jobs(clusters: Clusters) -> Iterator[Message]:
         yield msg("{name}: {value}", name=tuple(vm.name for vm in vms), value=plan)
     places = tuple(lun.name for lun in clusters.standby.luns if lun.id not in clusters.design.by_id)
     if clusters.copies_volumes:
-        yield msg("Replicate each volume to its copy: {places}. Do not format or mount the copies.", places=places)
+        yield msg("Replicate {places} to the standby's array. Do not format or mount the copies.", places=places)
     else:
         yield msg("Store the replicas on {places}.", places=places or name_of(clusters.standby))
 
@@ -122,7 +122,7 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
 
 def _starting(clusters: Clusters, target: Design) -> Iterator[Message]:
     if clusters.copies_volumes:
-        yield msg("If the other site still runs, take its volumes offline and demote them on its array.")
+        yield msg("If a volume that is to move is still online, stop all its VMs, take it offline and demote it.")
         yield msg("Promote the copies, and mount them on {name} under their original paths.", name=name_of(target))
         yield msg("Register each VM from its volume, connect its network, and start the VMs in their start order.")
     else:
