@@ -1,7 +1,9 @@
 """What the analysis does differently for each architecture: the rules that apply, their remedies, the losses."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import wraps
+from typing import TypeVar
 
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import ids, is_stretched, site_pairs
@@ -19,8 +21,17 @@ from designer.resilience.evaluation.single_failures import failing_elements
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
 
-_ACROSS_SITES = ("CL10", "MG07", "MG08", "MG09", "QU02", "QU06", "QU18")
-"""The rules that presume nodes at several sites, which a half-drawn stretched cluster lacks too."""
+_Found = TypeVar("_Found")
+
+
+def across_sites(check: Callable[[Design], Iterator[_Found]]) -> Callable[[Design], Iterator[_Found]]:
+    """Mark a check that presumes nodes at several sites, which a half-drawn stretched cluster lacks too."""
+
+    @wraps(check)
+    def guarded(design: Design) -> Iterator[_Found]:
+        return check(design) if is_stretched(design) else iter(())
+
+    return guarded
 
 
 class OneSiteAnalysis:
@@ -38,7 +49,7 @@ class OneSiteAnalysis:
         self.design = design
 
     def applies(self, rule_id: str) -> bool:
-        return is_stretched(self.design) if rule_id in _ACROSS_SITES else not rule_id.startswith(self.foreign_rules)
+        return not rule_id.startswith(self.foreign_rules)
 
     def cited(self, finding: Finding) -> Finding:
         """Return the finding with only the sources that concern this design."""

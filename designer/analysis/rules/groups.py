@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from itertools import combinations
 
+from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import groups_with_vm, ids, owner_sites, owners
 from designer.analysis.rule import Observation, Rule
@@ -59,6 +60,7 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
         )
 
 
+@across_sites
 def no_peer_owner(design: Design) -> Iterator[Observation]:
     """CL10: a group whose possible owners are all at one site cannot leave it."""
     held = [group for group in design.groups if not _crosses(design, group)]

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
@@ -54,6 +55,7 @@ def shared_migration_network(design: Design) -> Iterator[Observation]:
         )
 
 
+@across_sites
 def subnet_not_stretched(design: Design) -> Iterator[Observation]:
     """MG07: a VM that migrates to another subnet must change its address, which disconnects its clients."""
     wrong = _routed_networks(design, NetworkRole.VM if networks_with(design, NetworkRole.VM) else NetworkRole.CLIENT)
@@ -69,6 +71,7 @@ def subnet_not_stretched(design: Design) -> Iterator[Observation]:
         )
 
 
+@across_sites
 def long_dns_ttl(design: Design) -> Iterator[Observation]:
     """MG08: after a network name changes subnets, clients use the old address until the DNS TTL expires."""
     record_s, best_s = design.cluster.access_point.host_record_ttl_s, limits.HOST_RECORD_TTL_S.value
@@ -88,6 +91,7 @@ def long_dns_ttl(design: Design) -> Iterator[Observation]:
         )
 
 
+@across_sites
 def address_registration_mismatch(design: Design) -> Iterator[Observation]:
     """MG09: RegisterAllProvidersIP helps clients that try every address; others time out on the offline ones."""
     point = design.cluster.access_point

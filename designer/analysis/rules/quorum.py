@@ -5,6 +5,7 @@ Votes are counted by :mod:`designer.resilience.cluster.votes`.
 
 from collections.abc import Iterator
 
+from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
@@ -79,6 +80,7 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
     )
 
 
+@across_sites
 def witness_at_a_site(design: Design) -> Iterator[Observation]:
     """QU02: a witness at a cluster site fails with that site, which matters if the other nodes lack a majority."""
     site = _witness_site(design) if witness_mirror(design) is None else _site_that_takes_the_mirror(design)
@@ -235,6 +237,7 @@ def equal_votes_proposed(design: Design) -> Iterator[Observation]:
     )
 
 
+@across_sites
 def disk_witness_across_sites(design: Design) -> Iterator[Observation]:
     """QU06: a disk witness must be writable from every site, which only an active-active volume is."""
     witness = _voting_witness(design, WitnessKind.DISK)

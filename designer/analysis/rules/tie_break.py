@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
@@ -61,6 +62,7 @@ def preference_without_effect(design: Design) -> Iterator[Observation]:
         )
 
 
+@across_sites
 def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     """QU18: without a preference the cluster removes the vote of a random node, so either site may be the weaker."""
     preferred = preferred_site(design)

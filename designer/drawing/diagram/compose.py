@@ -179,7 +179,7 @@ class _SceneBuilder:
             first = box.arbiters[0].id
             count = nodes.votes_text(*self._witness_votes(self._witnessed)) if first in self.votes else None
             if count and [bool(cluster.witness) for cluster in each_cluster(self.design)] == [True, True]:
-                count = msg("one for each cluster")
+                count = msg("one per cluster")
             yield from box_items(box, self.placing.cards[first], self.condition, self.lettering, votes=count)
         if witness is not None and witness.id not in self._boxed:
             yield from self._witnesses(witness)

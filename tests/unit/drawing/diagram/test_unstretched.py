@@ -71,7 +71,7 @@ def test_each_witness_votes_in_its_own_cluster_and_fails_alone():
 
     assert words(drawn(DESIGN), *keys)[1::2] == ["disk · vote in reserve", "disk · 1 vote"]
     assert words(failed, *keys)[1::2] == ["disk · vote in reserve", "disk · failed"]
-    assert "one for each cluster" in words(drawn(replicated(witness=WitnessPlace.CLOUD)))
+    assert "one per cluster" in words(drawn(replicated(witness=WitnessPlace.CLOUD)))
 
 
 def test_single_hosts_have_own_disks_and_no_cluster():
