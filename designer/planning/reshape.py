@@ -373,7 +373,7 @@ def _witness_parts(
     if place is witness_place(design) and _has_independent_witness(design):
         return {}
     quorum = design.cluster.quorum.evolve(mode=QUORUM_MODES[place])
-    sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or _is_used(design, site))
+    sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or is_site_used(design, site))
     mediates_outside = design.mediator is not None and design.mediator.site not in {site.id for site in ends}
     paths = design.witness_paths if mediates_outside else ()
     witness: Witness | None = None
@@ -415,7 +415,7 @@ def _has_independent_witness(design: Design) -> bool:
     return design.witness is None or design.witness.hosted_by is None
 
 
-def _is_used(design: Design, site: Site) -> bool:
+def is_site_used(design: Design, site: Site) -> bool:
     """Whether anything other than the witness refers to the site."""
     quorum = design.cluster.quorum
     named = site.id in {quorum.preferred_site, quorum.core_group_site, design.mediator and design.mediator.site}

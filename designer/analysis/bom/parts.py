@@ -237,7 +237,7 @@ def _licences(design: Design) -> Iterator[BomItem]:
 def product_parts(design: Design) -> Iterator[BomItem]:
     """Yield a third-party replication product. Its name is its specification, so two products have two prices."""
     for name, product in analysis_of(design).bought_products().items():
-        title = msg("{product}, with all its licences and servers", product=product)
+        title = msg("{product}, in total", product=product)
         yield BomItem(spelled_kind("replication-product", name), PartGroup.LICENCES, title, 1, (name,))
 
 

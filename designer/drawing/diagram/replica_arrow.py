@@ -94,7 +94,7 @@ def _lines(
 
 
 def _route(wiring: LinkPainter, link: NetworkLink) -> tuple[Point, ...]:
-    """Join the two sites; side by side, at the level of their nodes."""
+    """Join the two sites; side by side, at the level of the nodes or arrays that replicate."""
     first, second, cards = wiring.placing.sites[link.a], wiring.placing.sites[link.b], wiring.placing.cards
     if waypoints := wiring.waypoints(link.id):
         return through(port_towards(first, waypoints[0]), waypoints, port_towards(second, waypoints[-1]))
@@ -102,7 +102,8 @@ def _route(wiring: LinkPainter, link: NetworkLink) -> tuple[Point, ...]:
         port(first, facing_side(first, second.centre)),
         port(second, facing_side(second, first.centre)),
     )
-    y = around([cards[node.id] for node in wiring.design.nodes if node.id in cards] or [first]).centre.y
+    senders = wiring.design.arrays if clusters_of(wiring.design).copies_volumes else wiring.design.nodes
+    y = around([cards[sender.id] for sender in senders if sender.id in cards] or [first]).centre.y
     if ends[0].point.y == ends[1].point.y and all(site.y < y < site.bottom for site in (first, second)):
         ends = LinkAnchor(Point(ends[0].point.x, y), ends[0].side), LinkAnchor(Point(ends[1].point.x, y), ends[1].side)
     return wiring.router.cheapest([ends])

@@ -15,6 +15,7 @@ from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import captions, design_for_label, element_of, shortened, with_element
 from designer.editing.support.new_elements import with_mediator_paths
+from designer.editing.support.witness_type import following_witness_type
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.help.field_labels import field_error_of, field_label
 from designer.model.array import Array
@@ -62,6 +63,8 @@ class SetProperty(DesignCommand):
         if self.path == "site" and isinstance(self.value, str) and isinstance(element, Node | Array | Witness):
             return _at_site(design, element, self.value)
         after = with_element(design, _with_value(element, self.path, self.value, captions(design, (element.id,))))
+        if self.path == "kind" and isinstance(element, Witness):
+            return following_witness_type(after, element)
         if self.path == "site" and isinstance(element, Mediator) and after != design:
             return with_free_positions(with_mediator_paths(after), (element.id,))
         return _with_unique_roles(after, element) if isinstance(element, Site) and self.path == "role" else after

@@ -8,6 +8,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import Site
+from designer.model.witness import WitnessKind
 from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
 from designer.planning.storage_plans import POOL_NODES, plan_for
@@ -56,4 +57,9 @@ def array_sites(design: Design) -> tuple[Site, ...]:
 
 
 def witness(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    return () if design.witness else (AddElement(design.id, ElementKind.WITNESS, wording=words, wired=True),)
+    kind = WitnessKind.CLOUD if platform_of(design).product.pooled_sites else WitnessKind.FILE_SHARE
+    return (
+        ()
+        if design.witness
+        else (AddElement(design.id, ElementKind.WITNESS, witness_kind=kind, wording=words, wired=True),)
+    )

@@ -56,7 +56,7 @@ class ElementKind(StrEnum):
     MEDIATOR = "mediator"
 
 
-_WITNESS_NAMES = {
+WITNESS_NAMES = {
     WitnessKind.FILE_SHARE: "File share witness",
     WitnessKind.DISK: "Witness disk",
     WitnessKind.CLOUD: "Cloud witness",
@@ -267,7 +267,7 @@ def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str
     if design.witness is not None:
         message = msg("The design {design} already has a witness; a cluster can have only one.", design=design.label)
         raise refusal("witness-twice", message, design.witness.id)
-    witness = Witness(id=free_id("witness", design.by_id), name=_name(design, name or _WITNESS_NAMES[kind]), kind=kind)
+    witness = Witness(id=free_id("witness", design.by_id), name=_name(design, name or WITNESS_NAMES[kind]), kind=kind)
     if kind is WitnessKind.CLOUD:
         return witness
     if kind is WitnessKind.DISK:

@@ -39,6 +39,8 @@ def lost_text(lost_us: int | None) -> Message:
     """Say what an unplanned failover loses."""
     if lost_us is None:
         return msg("The link never kept up, so the data loss has no bound.")
+    if not lost_us:
+        return msg("No data was lost.")
     return msg("Up to {time} of changes are lost.", time=duration_text(lost_us))
 
 

@@ -33,7 +33,7 @@ from designer.replica.links import replica_mbit
 from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
-from designer.resilience.failover.replica_failover import protected_vms
+from designer.resilience.failover.replica_failover import protected_vms, sends_last_changes
 from designer.resilience.failover.replica_logs import filling_text, seconds_until_full
 from designer.resilience.network.link_quality import degraded_mbit
 
@@ -88,6 +88,8 @@ class Protection:
 
     def lost_us(self, vm: VmState) -> int | None:
         """Return the most that a failover loses of a VM that is down; None if the link never kept up."""
+        if self.is_current(vm.id) and sends_last_changes(self._run.clusters, down_of(self._run.state)):
+            return 0
         return self._lag_of(vm).most_us if self._load.keeps_up else None
 
     def spare_log(self, vm_id: str) -> None:

@@ -24,6 +24,7 @@ from designer.resilience.failover.replica_failover import (
     in_cluster,
     protected_vms,
     replica_hosts,
+    sends_last_changes,
 )
 from designer.storage.failover_table import DataLoss
 
@@ -47,7 +48,8 @@ def join_verdicts(
     )
     down = before.down.plus(newly_down(design, before.down, instant))
     local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
-    moved = _failed_over(clusters, before, primary, standby)
+    loss = DataLoss.NONE if sends_last_changes(clusters, down) else DataLoss.INTERVAL
+    moved = _failed_over(clusters, before, primary, standby, loss=loss)
     vms = tuple(local[vm.id] for vm in design.vms)
     vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
 
@@ -84,7 +86,9 @@ def join_verdicts(
     return replace(verdict, resync_due=resync_due)
 
 
-def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standby: Verdict) -> dict[str, VmVerdict]:
+def _failed_over(
+    clusters: Clusters, before: Condition, primary: Verdict, standby: Verdict, *, loss: DataLoss
+) -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
     lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id])]
@@ -98,7 +102,7 @@ def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standb
             start.vm,
             outcome,
             start.node,
-            DataLoss.SINCE_SUSPEND if start.vm in before.stale else DataLoss.INTERVAL,
+            DataLoss.SINCE_SUSPEND if start.vm in before.stale else loss,
             None if start.node is None else decided_us + start.reachable_us,
             started=start.node is not None,
             misfit=start.misfit,

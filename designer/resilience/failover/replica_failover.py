@@ -20,6 +20,7 @@ from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.failover.durations import start_ms
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 from designer.topology.carriers import management_network
+from designer.topology.down import Down
 from designer.topology.reach import partitions, reach_in
 
 
@@ -127,10 +128,13 @@ def load_after(design: Design, condition: Condition) -> ReplicaLoad:
 
 
 def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
-    """Return the VMs that run at the primary and reach a node of the standby that can write their replica."""
+    """Return the VMs that run at the primary and whose changes reach their replica."""
     design, down, (primary, standby) = clusters.design, condition.down, condition.clusters
     if not replica_mbit(design, down):
         return frozenset()
+    if clusters.copies_volumes:
+        running = (vm.id for vm in clusters.replicated if primary.node_of(vm.id))
+        return frozenset(running if _arrays_reach_each_other(design, down) else ())
     network, reach = management_network(design), reach_in(design, down)
     managed = {node.id for node in design.nodes if network is None or reach.adapter_works(node, network.id)}
     quorum = count_votes(clusters.standby, standby.votes, standby.down)
@@ -142,3 +146,22 @@ def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
         if (sender := primary.node_of(vm_id)) in partition
         and any(partition.get(node_id) == partition[sender] for node_id in receivers)
     )
+
+
+def sends_last_changes(clusters: Clusters, down: Down) -> bool:
+    """Whether replicating arrays outlive the hosts, and have sent everything before the administrator has decided."""
+    design = clusters.design
+    if not (clusters.copies_volumes and _arrays_reach_each_other(design, down)):
+        return False
+    load = evolve(replica_load(design), link_mbit=replica_mbit(design, down))
+    return load.rpo_s * 1000 <= design.cluster.timings.manual_decision_ms
+
+
+def _arrays_reach_each_other(design: Design, down: Down) -> bool:
+    """Their replication ports are not modelled, so any switch of their site will do."""
+
+    def is_online(site_id: str) -> bool:
+        switches = {switch.id for switch in design.switches_in(site_id)}
+        return site_id not in down.sites and not (switches and switches <= down.switches)
+
+    return all(array.id not in down.arrays and is_online(array.site) for array in design.arrays)

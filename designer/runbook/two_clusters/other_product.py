@@ -79,7 +79,7 @@ def _in_product(clusters: Clusters, procedure: RunbookProcedure) -> RunbookProce
 def _jobs(clusters: Clusters) -> Iterator[Message]:
     for schedule, vms in schedules(clusters.design).items():
         plan = sentences(
-            msg("Changes are sent every {time}.", time=exact_duration_text(schedule.interval_s * US_PER_S)),
+            msg("Changes are sent at least every {time}.", time=exact_duration_text(schedule.interval_s * US_PER_S)),
             msg("Recovery points are kept for {time}.", time=exact_duration_text(schedule.history_h * US_PER_H))
             if schedule.history_h
             else msg("Only the latest recovery point is kept."),
@@ -110,7 +110,7 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
     checking = RunbookStep(msg("Bring the replicas up to date"), seen=_CURRENT, points=(leave,) if names else ())
     points = (
         msg(
-            "Shut down the VMs on {name}, then replicate their last changes.",
+            "Shut down the replicated VMs on {name}, then send their last changes.",
             name=name_of(source),
         ),
         *_starting(clusters, target),
@@ -153,11 +153,12 @@ def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[Runb
 
 def _protect(clusters: Clusters) -> RunbookProcedure:
     primary, standby = name_of(clusters.primary), name_of(clusters.standby)
+    demoting = (msg("Take the old volumes offline, and demote them."),) if clusters.copies_volumes else ()
     reversing = RunbookStep(
         msg("Reverse the replication"),
         seen=_CURRENT,
         time_us=failover.first_copy_us(clusters),
-        points=(msg("Replicate from {source} to {target}.", source=standby, target=primary),),
+        points=(*demoting, msg("Replicate from {source} to {target}.", source=standby, target=primary)),
         notes=(msg("The time is that of a full copy."),),
     )
     stopping = replace(failover.turn_off_step(clusters), runs_on=msg("{node}", node=primary))

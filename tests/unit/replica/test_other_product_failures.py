@@ -87,3 +87,28 @@ def test_compare_tells_the_products_apart():
     assert [str(cell.note).split("; ")[-1] for cell in rows[OverviewTopic.HARDWARE]] == ["Hyper-V Replica", "Acme"]
     assert [cell.note and str(cell.note) for cell in rows[OverviewTopic.LINK_NEED]] == ["no latency limit", None]
     assert "Hyper-V Replica → Third-party replication" in str(altered_texts(difference(*designs), *designs)[-1])
+
+
+@pytest.mark.parametrize(
+    ("event", "outcome", "is_unprotected", "loses_data"),
+    [
+        ("node:p1+node:p2", Outcome.M_T, True, False),
+        ("fabric:site-p", Outcome.M_T, True, False),
+        ("fabric:site-s", Outcome.N, False, False),
+        ("node:s1+node:s2", Outcome.N, False, False),
+        ("array:array-s", Outcome.N, True, False),
+        ("link:link-lan", Outcome.N, True, False),
+        ("array:array-p", Outcome.M_T, True, True),
+        ("site:site-p", Outcome.M_T, True, True),
+        ("link:link-lan+node:p1+node:p2", Outcome.M_T, True, True),
+    ],
+)
+def test_arrays_replicate_without_their_hosts(event, outcome, is_unprotected, loses_data):
+    design = replicated(
+        2, 2, vms=2, settings=ReplicaSettings(product=ReplicaProduct.OTHER, by_arrays=True, interval_s=10)
+    )
+    verdict = row(design, event).verdict
+
+    assert (verdict.outcome, verdict.unprotected) == (outcome, is_unprotected)
+    assert (evaluated(design, parse_target(event, design)).rpo_s > 0) == loses_data
+    assert two_cluster_differences(design, event) == []

@@ -29,8 +29,8 @@ def test_the_product_acts_in_manual_steps():
 def test_each_schedule_names_its_vms():
     text = text_of(changed(with_product(interval_s=7200), "vms", "vm-02", replica_interval_s=10, replica_history_h=6))
 
-    assert "VM-01: Changes are sent every 2 h. Only the latest" in text
-    assert "VM-02: Changes are sent every 10 s. Recovery points are kept for 6 h." in text
+    assert "VM-01: Changes are sent at least every 2 h. Only the latest" in text
+    assert "VM-02: Changes are sent at least every 10 s. Recovery points are kept for 6 h." in text
 
 
 def test_a_subnet_that_moves_rules_out_a_partial_failover():

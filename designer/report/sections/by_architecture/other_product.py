@@ -25,7 +25,8 @@ class OtherProductWriter(TwoClustersWriter):
     def storage_principle(self, design: Design) -> tuple[Block, ...]:
         settings = clusters_of(design).settings
         principle = msg(
-            "{product} copies the VMs' changes to the standby site at intervals. The VMs do not wait for the link, and "
+            "{product} copies the VMs' changes to the standby site asynchronously, at least once an interval. "
+            "The VMs do not wait for the link, and "
             "a site loss costs the changes that have not yet arrived. The figures follow from the values below; none "
             "is the vendor's.",
             product=settings.title,

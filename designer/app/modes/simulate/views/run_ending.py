@@ -50,7 +50,7 @@ def _losses(facts: RunFacts) -> list[Message]:
     lost = sum(lost_mib(account) for account in timeline.end.writes)
     longest = max((account.lost_us for account in timeline.end.writes), default=0)
     texts, only_vms = [*protection_texts(timeline.end)], has_only_vms(facts.design)
-    if not facts.lost_us:
+    if all(lost_us == 0 for lost_us in facts.lost_us.values()):
         texts.insert(0, _lost_text(lost, longest))
     if (down := len(timeline.still_down)) > 0:
         texts.append(
