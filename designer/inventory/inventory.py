@@ -103,6 +103,7 @@ class Machine:
     is_dynamic: bool = False
     is_suspended: bool = False
     peak_write_mib_s: float | None = None
+    tier: str = ""
 
     @property
     def is_powered_off(self) -> bool:

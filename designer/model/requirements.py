@@ -1,6 +1,7 @@
-"""The client's facts that belong to no element and are no recovery target."""
+"""The client's facts that belong to no element, other than the targets of the whole design."""
 
 from enum import StrEnum
+from functools import cached_property
 
 from pydantic import Field
 
@@ -10,6 +11,7 @@ from designer.model.addresses import AddressText, DomainText, addresses_in
 
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
 MOST_GROWTH_PERCENT = 1000
+MOST_TIERS, TIER_NAME_LENGTH = 12, 40
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
 
 
@@ -30,6 +32,28 @@ class StatedNetwork(Frozen):
     gateway_address: AddressText = ""
 
 
+class TierTargets(Frozen):
+    """RTO and RPO, None where not set, and whether recovery must be automatic."""
+
+    rto_s: int | None = Field(default=None, ge=0, le=31_536_000)
+    rpo_s: int | None = Field(default=None, ge=0, le=31_536_000)
+    is_automatic: bool = False
+
+
+class Tier(Frozen):
+    """A name with targets for a failed ``component`` and a lost ``site``; None follows the design's.
+
+    With ``from_backup`` a lost site has no target. Tiers start in the order of their list, before the VMs without a
+    tier unless ``after_others``. The order is stored, so that easing a target never delays anything.
+    """
+
+    name: str = Field(min_length=1, max_length=TIER_NAME_LENGTH)
+    component: TierTargets | None = None
+    site: TierTargets | None = None
+    from_backup: bool = False
+    after_others: bool = False
+
+
 class Requirements(Frozen):
     """What is None is not checked.
 
@@ -44,6 +68,20 @@ class Requirements(Frozen):
     dns_servers: AddressText = ""
     networks: tuple[StatedNetwork, ...] = Field(default=(), max_length=100)
     confirmed: tuple[str, ...] = Field(default=(), max_length=100)
+    tiers: tuple[Tier, ...] = Field(default=(), max_length=MOST_TIERS)
+
+    @cached_property
+    def tier_by_name(self) -> dict[str, Tier]:
+        return {tier.name: tier for tier in self.tiers}
+
+    @cached_property
+    def tier_ranks(self) -> dict[str, int]:
+        """The start order by name. The empty name stands for the VMs without a tier."""
+        early, late = ([it.name for it in self.tiers if it.after_others is after] for after in (False, True))
+        return {name: rank for rank, name in enumerate((*early, "", *late))}
+
+    def tier_named(self, typed: str) -> Tier | None:
+        return next((tier for tier in self.tiers if tier.name.casefold() == typed.strip().casefold()), None)
 
     @property
     def dns_addresses(self) -> tuple[str, ...]:

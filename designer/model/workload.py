@@ -17,6 +17,7 @@ from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy
 from designer.model.replica import MOST_HISTORY_H, MOST_INTERVAL_S
+from designer.model.requirements import TIER_NAME_LENGTH
 from designer.model.site import SiteRole
 
 VOLUME_FILL_PERCENT = 80
@@ -144,6 +145,10 @@ class VirtualMachine(Frozen):
     """The same from an inventory. Different VMs reach these peaks at different times."""
     home_site: SiteRole | None = None
     """The site of a stretched cluster at which sizing places it; None for either."""
+    tier: str = Field(default="", max_length=TIER_NAME_LENGTH)
+    """The name of its tier. Without one, it has the design's targets."""
+    kept_local: bool = False
+    """Whether sizing has confined it to one site for its tier's sake, and undoes that when the tier changes."""
 
     @property
     def is_vm(self) -> bool:

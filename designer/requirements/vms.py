@@ -12,7 +12,16 @@ from designer.model.workload import ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.carried_writes import with_writes_of
 from designer.requirements.vm_placement import with_new_vms
 
-_SOLUTION = {"id", "node", "luns", "migration_networks", "replicated", "replica_interval_s", "replica_history_h"}
+_SOLUTION = {
+    "id",
+    "node",
+    "luns",
+    "migration_networks",
+    "replicated",
+    "replica_interval_s",
+    "replica_history_h",
+    "kept_local",
+}
 VM_FACTS = tuple(name for name in VirtualMachine.model_fields if name not in _SOLUTION)
 _facts_of = attrgetter(*VM_FACTS)
 

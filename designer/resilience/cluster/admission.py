@@ -11,6 +11,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
+from designer.model.tiers import start_priority, tier_rank
 from designer.model.workload import StartPriority, VirtualMachine, VmMemory
 from designer.resilience.cluster.host_fit import incompatibility, misfit
 
@@ -30,14 +31,17 @@ _AUTO_START_ORDER = {priority: int(priority is StartPriority.NONE) for priority 
 
 
 def in_start_order(design: Design, vms: Iterable[VirtualMachine]) -> list[VirtualMachine]:
-    """Sort VMs into the cluster's start order: by priority, then by id.
+    """Sort VMs into the cluster's start order: by priority, which a tier sets, then by tier and id.
 
     Before Windows Server 2012 a group only has automatic start on or off (docs/model/failover.md), so High, Medium and
     Low rank equally.
     """
     has_ranks = all(facts(era).start_priorities for era in design.eras)
     ranks = _START_ORDER if has_ranks else _AUTO_START_ORDER
-    return sorted(vms, key=lambda vm: (ranks[vm.priority], natural_key(vm.id)))
+    ordered = sorted(vms, key=lambda vm: (ranks[vm.priority], natural_key(vm.id)))
+    if has_ranks and design.cluster.requirements.tiers:
+        ordered.sort(key=lambda vm: (ranks[start_priority(design, vm)], tier_rank(design, vm)))
+    return ordered
 
 
 def floor_mib(memory: VmMemory, era: Era) -> int:
