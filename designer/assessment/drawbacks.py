@@ -8,9 +8,8 @@ from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
-from designer.assessment.outcome_words import left_out_note
 from designer.assessment.target_texts import target_name
-from designer.assessment.targets import exceeds_rto, rpo_text, rto_text
+from designer.assessment.targets import exceeds_rto, rpo_text, rto_text, tier_text
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.model.design import Design
@@ -53,12 +52,20 @@ def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
         (kind, effect)
         for kind, effect in variant.singles.by_kind
         if effect.case is case
-        and (effect.is_harmful or exceeds_rto(design, effect) or (on_site is not None and effect is on_site.effect))
+        and (
+            effect.is_harmful
+            or effect.planned_off_count
+            or exceeds_rto(design, effect)
+            or (on_site is not None and effect is on_site.effect)
+        )
     ]
     harms = [*_harms(design, WorstCase(tuple(effect for _, effect in struck)))] if struck else []
     if on_site and on_site.effect and on_site.effect.changes_site and case is FailureCase.COMPONENT:
         moved = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
         harms.append(worded_for(moved, design))
+    missed = (check.tier for check in variant.missed_targets if check.case is case)
+    if tiers := tuple(tier_text(name) for name in dict.fromkeys(missed) if name is not None):
+        harms.append(msg("targets are missed for {tiers}", tiers=tiers))
     memory = _memory(variant) if case is FailureCase.SITE else None
     if memory is not None and not any(effect.not_started for _, effect in struck):
         harms.append(memory)
@@ -80,10 +87,10 @@ def _harms(design: Design, worst: WorstCase) -> Iterator[Message]:
         yield msg("VMs are unreachable until the repair")
     elif not worst.gravest.is_automatic:
         yield msg("recovery needs an administrator (about {time})", time=rto_text(worst.slowest))
-    elif exceeds_rto(design, worst.slowest):
+    elif exceeds_rto(design, worst.slowest) and not worst.slowest.by_tier:
         yield msg("recovery takes longer than the RTO (about {time})", time=rto_text(worst.slowest))
-    if worst.gravest.left_out:
-        yield left_out_note(len(worst.gravest.left_out))
+    if worst.left_out_note:
+        yield worst.left_out_note
     if worst.rpo_s == inf:
         yield msg("data can be lost")
     elif worst.rpo_s:

@@ -3,7 +3,7 @@
 from enum import IntEnum
 from math import inf
 
-from designer.assessment.outcome_words import Impact, pause_length
+from designer.assessment.outcome_words import Impact, left_out_note, pause_length
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
@@ -34,7 +34,7 @@ class Effect:
     Of the ``stopped_count`` VMs, ``down_count`` do not recover automatically. Of those, ``left_off`` stay off whatever
     an administrator does, and of those, ``not_started`` fit nowhere. ``harmed_count`` is ``down_count``, or else the
     number that lose writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending
-    without harm. ``left_out`` are VMs without a replica that stay off too, but that the design does not mean to cover.
+    without harm. ``left_out`` stay off too, but the design does not mean to cover them.
 
     ``unreachable_count`` of the VMs that are down run without a network. Of those that recover automatically,
     ``paused_count`` wait for their storage and ``migrated_count`` are live migrated; the others restart,
@@ -76,6 +76,18 @@ class Effect:
     moved_count: int = 0
     is_path_pause: bool = False
     needs_resync: bool = False
+    planned_off_count: int = 0
+    """Those of ``left_out`` whose tier is restored from backup."""
+    by_tier: tuple[tuple[str, "Effect"], ...] = ()
+    """The effect on each tier's VMs alone, by name and in start order."""
+
+    def of_tier(self, name: str | None) -> "Effect":
+        """None stands for all VMs."""
+        return self if name is None else dict(self.by_tier)[name]
+
+    @property
+    def left_out_note(self) -> Message | None:
+        return left_out_note(len(self.left_out), self.planned_off_count) if self.left_out else None
 
     @property
     def on_site_count(self) -> int:
@@ -158,6 +170,12 @@ class WorstCase:
     def io_pause_text(self) -> Message:
         longest = max(self.effects, key=lambda effect: (effect.io_pause_s, not effect.is_path_pause))
         return pause_length(microseconds(longest.io_pause_s), is_assumed=longest.is_path_pause)
+
+    @property
+    def left_out_note(self) -> Message | None:
+        """The failure that leaves VMs off as planned need not be the gravest."""
+        planned = (effect for effect in self.effects if effect.planned_off_count)
+        return max(planned, key=lambda effect: effect.planned_off_count, default=self.gravest).left_out_note
 
     @property
     def off_count(self) -> int:

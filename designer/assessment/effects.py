@@ -1,6 +1,6 @@
 """Turn the evaluator's verdicts into effects, and evaluate every single failure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from enum import StrEnum
 from math import inf
 
@@ -12,10 +12,12 @@ from designer.assessment.outcome_words import (
     is_loss_assumed,
     is_only_migration,
     is_path_pause,
+    planned_off_count,
     protection_note,
+    replica_lag_s,
 )
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import msg, sentences
 from designer.base.units import seconds
 from designer.model.array import Array, LunPair, PairState, ReplicationMode
@@ -27,6 +29,7 @@ from designer.model.policy import FailureCase
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
+from designer.model.tiers import tier_groups
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition
@@ -40,9 +43,8 @@ from designer.resilience.evaluation.single_failures import (
     route_losses,
     worse_ending,
 )
-from designer.resilience.evaluation.summary import changes_site, is_at_other_site
+from designer.resilience.evaluation.summary import changes_site, is_at_other_site, summed_up
 from designer.resilience.evaluation.verdict import Verdict, evaluate
-from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 from designer.storage.pool_repair import lost_stores
 from designer.storage.racks import SiteText, worded_for
@@ -128,6 +130,22 @@ def evaluation_of(design: Design, instants: tuple[Instant, ...], verdict: Verdic
 
 def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
     """Describe any event from its verdict, which may be a race."""
+    by_tier = tuple(
+        (group.name, _effect(design, instants, _only_of(verdict, {vm.id for vm in group.vms})))
+        for group in tier_groups(design)
+    )
+    effect = _effect(design, instants, verdict)
+    return evolve(effect, by_tier=by_tier) if by_tier else effect
+
+
+def _only_of(verdict: Verdict, vm_ids: Container[str]) -> Verdict:
+    """Sum up the verdicts of some of the VMs, in each ending of a race."""
+    vms = tuple(vm for vm in verdict.vms if vm.vm in vm_ids)
+    part = summed_up(vms, verdict.quorum, verdict.after, reason=verdict.reason, unprotected=verdict.unprotected)
+    return evolve(part, branches=tuple((side, _only_of(branch, vm_ids)) for side, branch in verdict.branches))
+
+
+def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
     worse, endings = worse_ending(verdict), tuple(_endings(verdict))
     stopped, down = [vm for vm in affected(worse.vms) if not vm.never_ran], left_down(worse)
     moves = changes_site(design, worse)
@@ -153,6 +171,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         not_started=worse.not_started,
         misfits=worse.misfits,
         left_out=worse.left_out,
+        planned_off_count=planned_off_count(design, worse),
         protection_note=protection_note(design, worse),
         needs_resync=bool(worse.resync_due),
         is_race=bool(verdict.branches),
@@ -217,8 +236,11 @@ def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Ver
         stranded = (design.vm(vm.vm) for vm in left_down(ending) if vm.outcome is Outcome.O)
         return inf if loses_storage and any(_has_lost_disks(design, vm, ending.after) for vm in stranded) else 0.0
     if ending.data_loss is DataLoss.INTERVAL:
-        return load_after(design, ending.after).rpo_s
-    cycle_s = max((lun.cycle_s for lun in design.luns if lun.mode is ReplicationMode.ASYNC), default=0)
+        return replica_lag_s(design, ending)
+    luns = design.luns
+    if len(ending.vms) < len(design.vms):
+        luns = tuple(design.lun(key) for vm in ending.vms for key in design.vm(vm.vm).luns)
+    cycle_s = max((lun.cycle_s for lun in luns if lun.mode is ReplicationMode.ASYNC), default=0)
     return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
 
 

@@ -6,12 +6,14 @@ from math import inf
 
 from designer.analysis.caveats import has_synchronous_replica
 from designer.assessment.by_architecture import failure_words_of
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.replica.sizing import replicated_vms
+from designer.model.tiers import is_from_backup
+from designer.replica.clusters import clusters_of
+from designer.replica.sizing import replicated_vms, schedule_of
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.summary import changes_site
 from designer.resilience.evaluation.verdict import Verdict
@@ -164,8 +166,27 @@ def protection_note(design: Design, verdict: Verdict) -> Message | None:
     return failure_words_of(design).protection_note(design, verdict) if verdict.unprotected else None
 
 
-def left_out_note(count: int) -> Message:
-    return msg_n("{n} VM without a replica stays off", "{n} VMs without a replica stay off", count)
+def left_out_note(count: int, planned: int = 0) -> Message:
+    """Of ``count`` VMs that stay off, ``planned`` are restored from backup and the others have no replica."""
+    bare = msg_n("{n} VM without a replica stays off", "{n} VMs without a replica stay off", count - planned)
+    if not planned:
+        return bare
+    as_planned = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", planned)
+    return as_planned if planned == count else msg("{first}; {second}", first=bare, second=as_planned)
+
+
+def planned_off_count(design: Design, verdict: Verdict) -> int:
+    return sum(is_from_backup(design, design.vm(vm_id)) for vm_id in verdict.left_out)
+
+
+def replica_lag_s(design: Design, verdict: Verdict) -> float:
+    """Return what a failover to the replicas loses. With tiers, the intervals of the verdict's own VMs count."""
+    load = load_after(design, verdict.after)
+    losing = (design.vm(vm.vm) for vm in affected(verdict.vms) if vm.data_loss is DataLoss.INTERVAL)
+    if design.cluster.requirements.tiers:
+        intervals = (schedule_of(clusters_of(design).settings, vm).interval_s for vm in losing)
+        load = evolve(load, interval_s=max(intervals, default=load.interval_s))
+    return load.rpo_s
 
 
 def lost_data_note(rpo_s: float) -> Message:
@@ -208,9 +229,9 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         )
     stranded = affected(verdict.vms) if fails_over_in_part(design, verdict) else ()
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
-        notes.append(left_out_note(off))
+        notes.append(left_out_note(off, planned_off_count(design, verdict)))
     if verdict.data_loss is DataLoss.INTERVAL:
-        notes.append(lost_data_note(load_after(design, verdict.after).rpo_s))
+        notes.append(lost_data_note(replica_lag_s(design, verdict)))
     elif verdict.data_loss is not DataLoss.NONE:
         notes.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:

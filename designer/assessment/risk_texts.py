@@ -6,7 +6,6 @@ from math import inf
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.outcome_words import left_out_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.help.role_texts import has_only_vms
@@ -56,7 +55,7 @@ def consequence(design: Design, worst: WorstCase) -> Message:
 
 
 def left_out_text(effect: Effect) -> Message | None:
-    return msg("{title}.", title=left_out_note(len(effect.left_out))) if effect.left_out else None
+    return msg("{title}.", title=effect.left_out_note) if effect.left_out_note else None
 
 
 def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:

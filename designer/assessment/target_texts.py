@@ -4,11 +4,14 @@ from collections.abc import Iterator
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.outcome_words import joined
-from designer.assessment.targets import TargetCheck
+from designer.assessment.targets import TargetCheck, tier_text
+from designer.base.grouping import multimap
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import US_PER_MS, exact_duration_text, microseconds, percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.requirements import Tier
+from designer.model.tiers import tier_groups, tier_targets
 from designer.storage.racks import SiteText, worded_for
 
 _AFTER: dict[FailureCase, Message | SiteText] = {
@@ -46,9 +49,24 @@ _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
 
 def targets_text(design: Design) -> Message:
     """List the targets in lower case, and say if they are the defaults."""
-    line = joined(*_recovery_parts(design), *_other_parts(design))
+    by_tier = tuple(_tier_parts(design))
+    line = joined(*(by_tier or _recovery_parts(design)), *_other_parts(design))
     assert line is not None
-    return msg("{targets} (defaults)", targets=line) if design.cluster.has_default_targets else line
+    return msg("{targets} (defaults)", targets=line) if design.cluster.has_default_targets and not by_tier else line
+
+
+def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Message:
+    """Give a tier's targets for one case, in lower case."""
+    if (targets := tier_targets(design, tier, case)) is None:
+        return msg("restored from backup") if tier and tier.from_backup else msg("no target")
+    return recovery_phrase(*_limits(targets), is_automatic=targets.is_automatic, is_target=True)
+
+
+def recovery_phrase(
+    rto: Message | None, rpo: Message | None, *, is_automatic: bool, is_target: bool = False
+) -> Message:
+    manual = msg_in("requirement", "may be manual") if is_target else msg_in("recovery is", "manual")
+    return _with_times(msg_in("recovery is", "automatic") if is_automatic else manual, rto, rpo)
 
 
 def target_name(check: TargetCheck) -> Message:
@@ -63,6 +81,8 @@ def result_sentence(check: TargetCheck) -> Message:
 
 def target_claim(design: Design, check: TargetCheck) -> Message:
     """Say, without a subject, that a variant meets the target."""
+    if check.case is not None and check.tier is not None:
+        return _tier_claim(check, tier_text(check.tier), worded_for(_AFTER[check.case], design))
     if claim := _CLAIMS.get((check.id, check.case)):
         return worded_for(claim, design)
     if check.case is None:
@@ -73,6 +93,31 @@ def target_claim(design: Design, check: TargetCheck) -> Message:
             return msg("can restart the replicated VMs {after}", after=after)
         return msg("can restart all VMs {after}", after=after)
     return msg("meets the {name} of {target} {after}", name=target_name(check), target=check.target or "", after=after)
+
+
+def _tier_claim(check: TargetCheck, tier: Message, after: Message) -> Message:
+    if check.id == "automatic-recovery":
+        return msg("recovers {tier} {after} without an administrator", tier=tier, after=after)
+    if check.id == "recovery":
+        return msg("can restart {tier} {after}", tier=tier, after=after)
+    name, target = target_name(check), check.target or ""
+    return msg("meets the {name} of {target} for {tier} {after}", name=name, target=target, tier=tier, after=after)
+
+
+def _tier_parts(design: Design) -> Iterator[Message]:
+    """Name together the tiers that have the same targets."""
+    if not (groups := tier_groups(design)):
+        return
+    for case in FailureCase:
+        after = worded_for(_AFTER[case], design)
+        alike = multimap((required_text(design, group.tier, case), tier_text(group.name)) for group in groups)
+        if len(alike) == 1 and (targets := tier_targets(design, groups[0].tier, case)):
+            yield _recovery_text(targets, after)
+        else:
+            each = tuple(msg("{value} ({origin})", value=tuple(names), origin=text) for text, names in alike.items())
+            yield msg("{field}: {reason}", field=after, reason=each)
+    if design.cluster.targets.restart_on_site:
+        yield worded_for(_NODE_ON_SITE, design)
 
 
 def _recovery_parts(design: Design) -> Iterator[Message]:
@@ -101,10 +146,18 @@ def _recovery_text(targets: RecoveryTargets, after: Message) -> Message:
         if targets.is_automatic
         else msg("manual recovery accepted {after}", after=after)
     )
-    for name, time_s in (("RTO", targets.rto_s), ("RPO", targets.rpo_s)):
-        if time_s is not None:
-            limit = msg("{name} {time}", name=name, time=exact_duration_text(microseconds(time_s)))
-            text = msg("{first}, {second}", first=text, second=limit)
+    return _with_times(text, *_limits(targets))
+
+
+def _limits(targets: RecoveryTargets) -> tuple[Message | None, Message | None]:
+    rto, rpo = (None if it is None else exact_duration_text(microseconds(it)) for it in (targets.rto_s, targets.rpo_s))
+    return rto, rpo
+
+
+def _with_times(text: Message, rto: Message | None, rpo: Message | None) -> Message:
+    for name, time in (("RTO", rto), ("RPO", rpo)):
+        if time is not None:
+            text = msg("{first}, {second}", first=text, second=msg("{name} {time}", name=name, time=time))
     return text
 
 

@@ -14,16 +14,17 @@ from designer.assessment.downtime import annual_minutes
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
 from designer.assessment.site_link import worst_blackout
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
-from designer.model.policy import FailureCase, Targets
+from designer.model.policy import FailureCase, RecoveryTargets, Targets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
+from designer.model.tiers import tier_groups, tier_targets
 from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, worded_for
 from designer.storage.selection import protected_volumes
@@ -50,11 +51,13 @@ class TargetCheck:
     is_estimate: bool = False
     is_target_assumed: bool = False
     case: FailureCase | None = None
+    tier: str | None = None
+    """The tier that a recovery target is for; empty for the VMs without one, and None for all VMs."""
 
     @property
     def key(self) -> tuple[object, ...]:
         """What is equal for the same target of two variants."""
-        return self.id, self.case
+        return self.id, self.case, self.tier
 
 
 def check_targets(
@@ -78,18 +81,43 @@ def check_targets(
 
 
 def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCheck]:
-    """Check the recovery, RTO and RPO of both cases; nothing for a design without VMs."""
-    for case in design.cluster.targeted_cases if design.vms else ():
-        if worst := worst_case(singles.in_case(case)):
-            must_be_automatic = design.cluster.recovery_targets(case).is_automatic
-            yield _recovery(design, case, worst, must_be_automatic=must_be_automatic)
-            if must_be_automatic and case is FailureCase.SITE and (not design.is_stretched or worst.rto_s == inf):
-                # Not to recover at all is a second miss, and worse than needing an administrator.
-                yield _recovery(design, case, worst, must_be_automatic=False)
-            if case is FailureCase.COMPONENT:
-                yield from _restart_on_site(design, singles.of(FailureKind.NODE))
-            yield _recovery_time(design, case, worst.slowest)
-            yield _recovery_point(design, case, worst.lossiest)
+    """Check the recovery, RTO and RPO of both cases, for each tier; nothing for a design without VMs."""
+    names = [group.name for group in tier_groups(design)]
+    for case in FailureCase if design.vms else ():
+        effects = singles.in_case(case)
+        on_site = _restart_on_site(design, singles.of(FailureKind.NODE) if case is FailureCase.COMPONENT else ())
+        for name in names:
+            yield from (_of_tier(check, name) for check in _case_checks(design, case, effects, name))
+        of_all = () if names else tuple(_case_checks(design, case, effects, None))
+        yield from (*of_all[:1], *on_site, *of_all[1:])
+
+
+def _case_checks(
+    design: Design, case: FailureCase, effects: tuple[Effect, ...], tier: str | None
+) -> Iterator[TargetCheck]:
+    targets = _targets(design, tier, case)
+    if targets is None or not (worst := worst_case(tuple(effect.of_tier(tier) for effect in effects))):
+        return
+    yield _recovery(design, case, worst, targets, must_be_automatic=targets.is_automatic)
+    if targets.is_automatic and case is FailureCase.SITE and (not design.is_stretched or worst.rto_s == inf):
+        # Not to recover at all is a second miss, and worse than needing an administrator.
+        yield _recovery(design, case, worst, targets, must_be_automatic=False)
+    yield _recovery_time(design, case, worst.slowest, targets.rto_s)
+    yield _recovery_point(design, case, worst.lossiest, targets.rpo_s)
+
+
+def _of_tier(check: TargetCheck, name: str) -> TargetCheck:
+    title = msg("Recovery") if check.id == "recovery" else check.title
+    return evolve(check, tier=name, title=msg("{first}, {second}", first=title, second=tier_text(name)))
+
+
+def tier_text(name: str) -> Message:
+    """Name a tier within a sentence."""
+    return msg("{name}", name=name) if name else msg("other VMs")
+
+
+def _targets(design: Design, tier: str | None, case: FailureCase) -> RecoveryTargets | None:
+    return tier_targets(design, design.cluster.requirements.tier_by_name.get(tier or ""), case)
 
 
 def capacity_checks(design: Design) -> tuple[TargetCheck, ...]:
@@ -98,13 +126,18 @@ def capacity_checks(design: Design) -> tuple[TargetCheck, ...]:
 
 
 def exceeds_rto(design: Design, effect: Effect) -> bool:
-    target = None if effect.case is None else design.cluster.recovery_targets(effect.case).rto_s
-    return target is not None and effect.rto_s > target
+    return any(targets.rto_s is not None and own.rto_s > targets.rto_s for own, targets in _targeted(design, effect))
 
 
 def exceeds_rpo(design: Design, effect: Effect) -> bool:
-    target = None if effect.case is None else design.cluster.recovery_targets(effect.case).rpo_s
-    return target is not None and effect.rpo_s > target
+    return any(targets.rpo_s is not None and own.rpo_s > targets.rpo_s for own, targets in _targeted(design, effect))
+
+
+def _targeted(design: Design, effect: Effect) -> Iterator[tuple[Effect, RecoveryTargets]]:
+    """Yield the effect on each tier that has targets for it."""
+    for name, own in effect.by_tier or (("", effect),):
+        if effect.case is not None and (targets := _targets(design, name, effect.case)):
+            yield own, targets
 
 
 def rto_text(effect: Effect) -> Message:
@@ -125,16 +158,17 @@ def _covered(design: Design, case: FailureCase) -> Message:
     )
 
 
-def _recovery(design: Design, case: FailureCase, worst: WorstCase, *, must_be_automatic: bool) -> TargetCheck:
+def _recovery(
+    design: Design, case: FailureCase, worst: WorstCase, targets: RecoveryTargets, *, must_be_automatic: bool
+) -> TargetCheck:
     """Where manual recovery is accepted, an administrator must still be able to start every VM."""
-    is_manual_accepted = not design.cluster.recovery_targets(case).is_automatic
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
     is_partial = any(each.left_out for each in worst.effects)
     recovery = msg("Recovery of the replicated VMs") if is_partial else msg("Recovery of all VMs")
     return TargetCheck(
         "automatic-recovery" if must_be_automatic else "recovery",
         msg("Automatic recovery") if must_be_automatic else recovery,
-        msg_in("requirement", "may be manual") if is_manual_accepted else msg_in("requirement", "required"),
+        msg_in("requirement", "required") if targets.is_automatic else msg_in("requirement", "may be manual"),
         msg("no administrator needed") if effect.is_automatic else effect.impact.text,
         effect.is_automatic if must_be_automatic else effect.rto_s < inf,
         _covered(design, case),
@@ -159,14 +193,13 @@ def _restart_on_site(design: Design, nodes: tuple[Effect, ...]) -> Iterator[Targ
         )
 
 
-def _recovery_time(design: Design, case: FailureCase, slowest: Effect) -> TargetCheck:
-    target = design.cluster.recovery_targets(case).rto_s
+def _recovery_time(design: Design, case: FailureCase, slowest: Effect, target: int | None) -> TargetCheck:
     return TargetCheck(
         "rto",
         msg("Recovery time (RTO)"),
         None if target is None else exact_duration_text(microseconds(target)),
         rto_text(slowest),
-        None if target is None else not exceeds_rto(design, slowest),
+        None if target is None else slowest.rto_s <= target,
         _covered(design, case),
         slowest,
         is_estimate=0 < slowest.rto_s < inf,
@@ -174,14 +207,13 @@ def _recovery_time(design: Design, case: FailureCase, slowest: Effect) -> Target
     )
 
 
-def _recovery_point(design: Design, case: FailureCase, lossiest: Effect) -> TargetCheck:
-    target = design.cluster.recovery_targets(case).rpo_s
+def _recovery_point(design: Design, case: FailureCase, lossiest: Effect, target: int | None) -> TargetCheck:
     return TargetCheck(
         "rpo",
         msg("Data loss (RPO)"),
         None if target is None else exact_duration_text(microseconds(target)),
         rpo_text(lossiest),
-        None if target is None else not exceeds_rpo(design, lossiest),
+        None if target is None else lossiest.rpo_s <= target,
         _covered(design, case),
         lossiest,
         case=case,

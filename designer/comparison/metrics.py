@@ -68,6 +68,8 @@ def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) ->
     if short.not_started:
         reason = sentences(without_memory(design, short).reason, cell.reason)
         cell = replace(cell, reason=reason, judged=Judgement.BAD, met=False)
+    if slowest.by_tier:  # no one target applies to the longest outage
+        return replace(cell, met=False) if any(exceeds_rto(design, effect) for effect in effects) else cell
     target = None if slowest.case is None else design.cluster.recovery_targets(slowest.case).rto_s
     if target is None:
         return cell

@@ -118,7 +118,7 @@ class _FailureRow:
 
     def off(self) -> Measure:
         return self._measure(
-            lambda worst: worst.off_count + len(worst.gravest.left_out),
+            lambda worst: worst.off_count + len(worst.gravest.left_out) - worst.gravest.planned_off_count,
             lambda when, _: msg("leaves fewer VMs off {when}", when=when),
             _number,
         )

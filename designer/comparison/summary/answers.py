@@ -15,7 +15,8 @@ from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import result_sentence, target_name
-from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
+from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, tier_text
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text
@@ -79,7 +80,7 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         text, time = msg("No restart"), msg("I/O pauses for {time}", time=worst.io_pause_text)
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
     loss = _loss_note(design, worst)
-    left_out = left_out_note(len(effect.left_out)) if effect.left_out else None
+    left_out = worst.left_out_note
     note = joined(
         None if left_out and not worst.off_count else count,
         time,
@@ -125,7 +126,8 @@ def targets(variant: Assessment) -> OverviewAnswer:
     reason = sentences(*map(result_sentence, missed or checks))
     if not missed:
         return OverviewAnswer(msg("All met"), reason, None, Judgement.GOOD)
-    note = joined(*dict.fromkeys(_missed_name(variant, check) for check in missed))
+    by_name = multimap((_missed_name(variant, check), check.tier) for check in missed)
+    note = joined(*(_with_tiers(name, tiers) for name, tiers in by_name.items()))
     event = next((check.effect.event for check in missed if check.effect is not None), "")
     return OverviewAnswer(msg_n("{n} missed", "{n} missed", len(missed)), reason, note, Judgement.BAD, event)
 
@@ -158,9 +160,14 @@ def site_then_node(variant: Assessment) -> OverviewAnswer:
     if effect is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
     if off := len(effect.left_off) + len(effect.left_out):
+        planned = effect.planned_off_count
+        as_planned = msg("{count} of them as planned", count=planned) if planned else None
         waiting = effect.waiting_count
         by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None
-        return OverviewAnswer(_off_text(off), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
+        if off == planned:
+            return OverviewAnswer(left_out_note(off, off), effect.explanation, by_hand, None, effect.event)
+        note = joined(as_planned, by_hand)
+        return OverviewAnswer(_off_text(off), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
     return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
 
@@ -238,9 +245,15 @@ def _missed_name(variant: Assessment, check: TargetCheck) -> Message:
     design = variant.design
     if check.case is None or check.effect is None:
         return target_name(check)
-    if check.effect in variant.singles.of(FailureKind.NODE, FailureKind.SITE, FailureKind.LINK):
+    shown = variant.singles.of(FailureKind.NODE, FailureKind.SITE, FailureKind.LINK)
+    if any(effect.event == check.effect.event for effect in shown):
         return worded_for(_CASES[check.case], design)
     return msg("if {cause}", cause=happening(design, [parse_target(check.effect.event, design)]))
+
+
+def _with_tiers(text: Message, tiers: Sequence[str | None]) -> Message:
+    names = tuple(tier_text(name) for name in dict.fromkeys(tiers) if name is not None)
+    return msg("{first}, {second}", first=names, second=text) if names else text
 
 
 def _off_text(count: int) -> Message:

@@ -1,0 +1,55 @@
+"""What each tier requires and achieves, from the checks of its targets."""
+
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import WorstCase, worst_case
+from designer.assessment.target_texts import recovery_phrase, required_text
+from designer.assessment.targets import rpo_text, rto_text
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.model.policy import FailureCase
+from designer.model.tiers import TierGroup, tier_groups
+
+
+@record
+class TierCaseResult:
+    """The texts are in lower case. ``is_met`` is None where the tier has no target."""
+
+    case: FailureCase
+    required: Message
+    achieved: Message
+    is_met: bool | None
+
+
+@record
+class TierResult:
+    group: TierGroup
+    cases: tuple[TierCaseResult, ...]
+
+
+def tier_results(variant: Assessment) -> tuple[TierResult, ...]:
+    """Return the results in start order; none for a design without tiers."""
+    return tuple(
+        TierResult(group, tuple(_result(variant, group, case) for case in FailureCase))
+        for group in tier_groups(variant.design)
+    )
+
+
+def _result(variant: Assessment, group: TierGroup, case: FailureCase) -> TierCaseResult:
+    met = [check.is_met for check in variant.stated_targets if (check.tier, check.case) == (group.name, case)]
+    worst = worst_case(tuple(effect.of_tier(group.name) for effect in variant.singles.in_case(case)))
+    required = required_text(variant.design, group.tier, case)
+    return TierCaseResult(case, required, _achieved(worst), all(met) if met else None)
+
+
+def _achieved(worst: WorstCase | None) -> Message:
+    if worst and (off := worst.off_count):
+        return msg_n("{n} VM stays off until the repair", "{n} VMs stay off until the repair", off)
+    if worst and worst.left_out_note:
+        return worst.left_out_note
+    if worst is None or not (worst.rto_s or worst.rpo_s):
+        return msg("no impact")
+    if worst.rto_s == inf:
+        return msg("outage until repair")
+    return recovery_phrase(rto_text(worst.slowest), rpo_text(worst.lossiest), is_automatic=worst.gravest.is_automatic)
