@@ -2,13 +2,21 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from copy import copy
+from dataclasses import asdict
+from itertools import islice
+from math import inf
 from operator import attrgetter
 from typing import TypeVar
 
 from designer.assessment.assess import Assessment
+from designer.base.grouping import multimap
 from designer.model.design import Design
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets, Targets
+from designer.model.requirements import MOST_TIERS, Tier, TierTargets
+from designer.model.tiers import tier_of, tier_targets
+from designer.requirements.vms import VmKey, by_name
 
+_Members = tuple[tuple[VmKey, str], ...]
 _Limit = TypeVar("_Limit", int, float)
 _demands = attrgetter(
     "targets", "quorum.automatic_failover_wanted", "requirements.workload_growth_percent", "requirements.vcpus_per_core"
@@ -16,25 +24,62 @@ _demands = attrgetter(
 
 
 def have_different_targets(designs: Iterable[Design]) -> bool:
-    clusters = (design.cluster for design in designs if design.vms)
-    return len({*map(_demands, clusters)}) > 1
+    designs = [design for design in designs if design.vms]
+    return len({_demands(design.cluster) for design in designs}) > 1 or _have_different_tiers(designs)
 
 
 def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
     """Return the variants with the checks and errors that they have under the strictest value of each target."""
     if not have_different_targets(variant.design for variant in variants):
         return tuple(variants)
-    clusters = [variant.design.cluster for variant in variants if variant.design.vms]
+    designs = [variant.design for variant in variants if variant.design.vms]
     held = tuple(map(copy, variants))
+    tiers, members = _strictest_tiers(designs) if _have_different_tiers(designs) else (None, ())
     for variant in held:
-        if (strictest := _with_strictest(variant.design.cluster, clusters)) != variant.design.cluster:
-            judged = variant.derived(_with_cluster, strictest)
+        strictest = _with_strictest(variant.design.cluster, [design.cluster for design in designs])
+        if tiers is not None:
+            strictest = strictest.evolve(requirements=strictest.requirements.evolve(tiers=tiers))
+        if members or strictest != variant.design.cluster:
+            judged = variant.derived(_with_cluster, strictest, members)
             variant.stated_targets, variant.errors = judged.stated_targets, judged.errors
     return held
 
 
-def _with_cluster(variant: Assessment, cluster: ClusterSettings) -> Assessment:
-    return Assessment(variant.design.evolve(cluster=cluster), variant.reliability)
+def _with_cluster(variant: Assessment, cluster: ClusterSettings, members: _Members) -> Assessment:
+    design, tiers = variant.design.evolve(cluster=cluster), dict(members)
+    if tiers:
+        design = design.evolve(vms=tuple(vm.evolve(tier=tiers[key]) for key, vm in by_name(design.vms).items()))
+    return Assessment(design, variant.reliability)
+
+
+def _have_different_tiers(designs: Sequence[Design]) -> bool:
+    if not any(design.cluster.requirements.tiers for design in designs):
+        return False
+    held = {(key, tier_of(design, vm)) for design in designs for key, vm in by_name(design.vms).items()}
+    return len(held) > len(dict(held))
+
+
+def _strictest_tiers(designs: Sequence[Design]) -> tuple[tuple[Tier, ...], _Members]:
+    """Give each tier its strictest targets, and each VM that of its tiers which asks most after a lost site."""
+    stated = multimap((tier.name, (design, tier)) for design in designs for tier in design.cluster.requirements.tiers)
+    tiers = {name: _strictest_tier(versions) for name, versions in islice(stated.items(), MOST_TIERS)}
+
+    def leniency(name: str) -> tuple[float, ...]:
+        if (targets := tier_targets(designs[0], tiers.get(name), FailureCase.SITE)) is None:
+            return (inf,)
+        return not targets.is_automatic, *(inf if it is None else it for it in (targets.rpo_s, targets.rto_s))
+
+    held = multimap((key, vm.tier) for design in designs for key, vm in by_name(design.vms).items())
+    return tuple(tiers.values()), tuple((key, min(names, key=leniency)) for key, names in held.items())
+
+
+def _strictest_tier(versions: Sequence[tuple[Design, Tier]]) -> Tier:
+    def strictest(case: FailureCase) -> TierTargets | None:
+        stated = [targets for design, tier in versions if (targets := tier_targets(design, tier, case))]
+        return TierTargets(**asdict(_recovery(stated))) if stated else None
+
+    component, site = map(strictest, FailureCase)
+    return versions[0][1].evolve(component=component, site=site, from_backup=all(it.from_backup for _, it in versions))
 
 
 def _with_strictest(own: ClusterSettings, clusters: Sequence[ClusterSettings]) -> ClusterSettings:
