@@ -11,7 +11,7 @@ from itertools import chain
 from math import ceil
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled
+from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, not_counted_text, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
 from designer.base.record import record
@@ -145,7 +145,7 @@ def _after_losses(design: Design) -> tuple[Headroom, ...]:
 
 def _loads(design: Design, placement: Placement) -> tuple[tuple[VirtualMachine, ...], ...]:
     """The VMs that stay off need memory too, even those that never started."""
-    off = {vm.id: vm for vm in (*settled(design).left_out, *placement.left_out)}
+    off = {vm.id: vm for vm in (*settled(design).left_out, *placement.left_out) if vm.id not in placement.from_backup}
     return (*(load for _, load in placement.loads), tuple(off.values()))
 
 
@@ -212,6 +212,7 @@ def headroom_text(design: Design, room: Headroom) -> Message:
     off = len(room.not_started)
     return sentences(
         figures,
+        not_counted_text(design, room.lost),
         msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off) if off else None,
         both if room.growth_percent and room.today.percent > 0 else None,
     )

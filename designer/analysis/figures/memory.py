@@ -9,11 +9,11 @@ from enum import StrEnum
 from functools import cache
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.survivors import Placement, after_losses, settled
+from designer.analysis.figures.survivors import Placement, after_losses, not_counted_text, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.model.design import Design
 from designer.model.node import Node
@@ -144,11 +144,12 @@ def node_memory(node: Node, vms: Sequence[VirtualMachine]) -> NodeMemory:
 
 def _after(design: Design, placement: Placement) -> MemoryAfter:
     off, memory_of = ids(placement.left_out), node_memories(design)
+    reason = _not_started_text(design, off) if off else msg("All VMs are placed.")
     return MemoryAfter(
         lost=placement.lost,
         nodes=tuple(memory_of(node.id, ids(load)) for node, load in placement.loads),
         not_started=off,
-        reason=_not_started_text(design, off) if off else msg("All VMs are placed."),
+        reason=sentences(reason, not_counted_text(design, placement.lost)),
     )
 
 

@@ -15,9 +15,12 @@ from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.memoize import memoize
 from designer.base.record import record
+from designer.base.texts import Message, msg_n
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import (
     Loads,
     held_mib,
@@ -39,11 +42,15 @@ from designer.topology.down import Down
 
 @record
 class Placement:
-    """The VMs by surviving node, in order, and the unplaced VMs. ``lost`` is None in normal operation."""
+    """The VMs by surviving node, in order, and the unplaced VMs. ``lost`` is None in normal operation.
+
+    ``from_backup`` are the VMs of a lost site that need not survive it. They are in neither list, even if they restart.
+    """
 
     lost: str | None
     loads: tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]
     left_out: tuple[VirtualMachine, ...]
+    from_backup: frozenset[str] = frozenset()
 
     @property
     def survivors(self) -> tuple[Node, ...]:
@@ -61,6 +68,24 @@ def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:
         rest = tuple(node for node in design.nodes if node.site != site.id)
         if rest and len(rest) < len(design.nodes) - 1:
             yield site.id, rest, (Loss(LossKind.SITE, site.id),)
+
+
+def backup_vms_of(design: Design, lost: str) -> frozenset[str]:
+    """Return the VMs that need not survive this loss: of a site, or of the production cluster's only node."""
+    if not design.cluster.requirements.tiers:
+        return frozenset()
+    nodes = (lost,) if each_cluster(design)[0].node_ids == {lost} else ids(design.nodes_in(lost))
+    return frozenset(vm.id for node_id in nodes for vm in design.vms_on(node_id) if is_from_backup(design, vm))
+
+
+def not_counted_text(design: Design, lost: str | None) -> Message | None:
+    if not (count := len(backup_vms_of(design, lost or ""))):
+        return None
+    return msg_n(
+        "This excludes {n} VM that is restored from backup.",
+        "This excludes {n} VMs that are restored from backup.",
+        count,
+    )
 
 
 @memoize(same=is_same_to_rules)
@@ -168,6 +193,7 @@ def _placements(design: Design, by_ids: tuple[_PlacementIds, ...]) -> tuple[Plac
             placement.lost,
             tuple((nodes[node], loads[vms]) for node, vms in placement.loads),
             design.vms_by_id(placement.left_out),
+            backup_vms_of(design, placement.lost),
         )
         for placement in by_ids
     )
@@ -186,13 +212,13 @@ def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
 
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
     if design.replica is not None:
-        return _of_places(lost, rest, _evaluated(design, instant))
+        return _of_places(design, lost, rest, _evaluated(design, instant))
     known = _placement_cache(design)
     if lost not in known:
         ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
         running, off = _placed(design, ahead, has_quorum=has_quorum)
         unfit = ids(vm for vm in settled(design).left_out if rest and vm.node not in ids(rest))
-        known[lost] = _of_places(lost, rest, (running, (*unfit, *off)))
+        known[lost] = _of_places(design, lost, rest, (running, (*unfit, *off)))
     return known[lost]
 
 
@@ -230,8 +256,11 @@ def _in_order(design: Design, running: Mapping[str, Sequence[str]]) -> dict[str,
     return {node_id: tuple(sorted(vm_ids, key=rank)) for node_id, vm_ids in running.items()}
 
 
-def _of_places(lost: str, rest: tuple[Node, ...], places: _Places) -> _PlacementIds:
+def _of_places(design: Design, lost: str, rest: tuple[Node, ...], places: _Places) -> _PlacementIds:
     running, off = places
+    if spared := backup_vms_of(design, lost):
+        running = {node_id: tuple(key for key in vm_ids if key not in spared) for node_id, vm_ids in running.items()}
+        off = tuple(key for key in off if key not in spared)
     return _PlacementIds(lost, tuple((node.id, running.get(node.id, ())) for node in rest), off)
 
 
@@ -305,7 +334,8 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
         running = None
         if all(away.values()) and not settled(design).left_out:
             running = choices.granted(homes | {first: open_ways[0].node for first, open_ways in away.items()})
-        placements.append(_of_places(lost, rest, _drained(design, away, brought) if running is None else (running, ())))
+        places = _drained(design, away, brought) if running is None else (running, ())
+        placements.append(_of_places(design, lost, rest, places))
     return tuple(placements)
 
 
