@@ -479,6 +479,15 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Msvm_ReplicationSettingData class",
         "learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata",
     ),
+    "S450": Source(
+        "Microsoft: Supported Windows guest operating systems for Hyper-V",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/"
+        "supported-windows-guest-operating-systems-for-hyper-v-on-windows",
+    ),
+    "S451": Source(
+        "Microsoft: Create Hyper-V VHD Set files",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/manage/create-vhdset-file",
+    ),
 }
 
 

@@ -228,6 +228,24 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("S51",),
         JUDGEMENT,
     ),
+    "VirtualMachine.generation": Meaning(
+        msg("Generation 1 boots by BIOS, and generation 2 by UEFI. Automatic: 2 if the guest supports it.")
+    ),
+    "VirtualMachine.networks": Meaning(
+        msg(
+            "The network and VLAN of each adapter, such as Servers=10, DMZ=50; 0 is untagged. A VLAN need only be "
+            "entered at one VM. Empty: the design's VM network."
+        )
+    ),
+    "VirtualMachine.shared_disks": Meaning(
+        msg(
+            "The disks that it shares with other VMs. One of these VMs includes the disk in its disk size and gives "
+            "the GiB, as in Data=500. The others give only the name."
+        )
+    ),
+    "VirtualMachine.has_raw_disk": Meaning(
+        msg("Whether it uses a LUN directly today, as an RDM or pass-through disk.")
+    ),
     "VirtualMachine.address": Meaning(
         msg("The VM's client-facing IP addresses, separated by commas. They are listed in the address plan.")
     ),

@@ -11,6 +11,7 @@ from designer.base.texts import Message
 from designer.inventory.questions import Question
 from designer.model.era import Era
 from designer.model.node import CpuVendor
+from designer.model.vm_devices import Device
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 
@@ -104,6 +105,12 @@ class Machine:
     is_suspended: bool = False
     peak_write_mib_s: float | None = None
     tier: str = ""
+    generation: int | None = None
+    networks: tuple[Device, ...] = ()
+    shared_disks: tuple[tuple[str, float], ...] = ()
+    """What identifies each, and its share of ``disk_mib``."""
+    has_raw_disk: bool | None = None
+    """None if the source does not describe the disks."""
 
     @property
     def is_powered_off(self) -> bool:

@@ -8,6 +8,7 @@ from math import ceil
 
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
+from designer.inventory.devices import counted_once
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Skipped, Subject
 from designer.inventory.names import sanitize_name
@@ -53,7 +54,7 @@ def _summary(name: str, hosts: int, machines: Sequence[Machine]) -> ClusterSumma
         powered_off=sum(machine.is_powered_off for machine in machines),
         vcpus=sum(max(machine.processors or 0, 0) for machine in running),
         memory_mib=sum(max(machine.memory_mib or 0, 0) for machine in running),
-        disk_gib=ceil(sum(max(machine.disk_mib or 0, 0) for machine in running) / 1024),
+        disk_gib=ceil(sum(max(machine.disk_mib or 0, 0) for machine in counted_once(running)) / 1024),
     )
 
 

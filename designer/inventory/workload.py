@@ -9,6 +9,7 @@ from math import ceil
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.help.role_texts import unknown_guests_text
+from designer.inventory.devices import counted_once, with_device_names
 from designer.inventory.draft import ImportOptions, Line
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, is_dynamic, memory_of
@@ -19,6 +20,7 @@ from designer.model.addresses import addresses_in, extract_addresses
 from designer.model.array import LunCopy, LunPair
 from designer.model.era import Era
 from designer.model.site import SiteRole
+from designer.model.vm_devices import devices_text
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.planning.arithmetic.packing import local_owners
 from designer.planning.blueprint import ARRAY_P, ARRAY_S, MAX_VMS
@@ -97,6 +99,7 @@ def build_workload(
         is_lost = bool(machine.host) and crew.placement.roles.get(machine.host) is None
         fates.append(_skip_reason(machine, wishes, len(taken), is_lost=is_lost))
         taken += [machine] if fates[-1] is None else []
+    taken = with_device_names(list(counted_once(taken)), pseudonyms=wishes.pseudonyms)
     housed = _with_repeated_addresses(_place_vms(taken, estate, wishes, crew), crew)
     rest = iter(housed)
     lines = [
@@ -201,6 +204,12 @@ def _vm(placed: _PlacedVm, era: Era) -> VirtualMachine:
         luns=(f"lun-{placed.number}",),
         disk_gib=None if machine.disk_mib is None else min(ceil(machine.disk_mib / 1024), _MAX_GIB),
         memory=memory_of(machine, era),
+        generation=machine.generation,
+        networks=devices_text(machine.networks),
+        shared_disks=devices_text(
+            (name, min(ceil(mib / 1024), _MAX_GIB) or None) for name, mib in machine.shared_disks
+        ),
+        has_raw_disk=bool(machine.has_raw_disk),
         guest_os=sanitize_name(machine.system, _MAX_DETAIL),
         address=", ".join(address for address in placed.addresses if address not in placed.repeated),
         priority=machine.priority or StartPriority.MEDIUM,

@@ -29,6 +29,7 @@ from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.switch import NetworkLayout, Switch
+from designer.model.vm_devices import Device, devices_in
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine
 
@@ -187,6 +188,11 @@ class Design(Frozen):
     def eras(self) -> frozenset[Era]:
         """The Windows versions that the nodes run."""
         return frozenset(node.os for node in self.nodes)
+
+    @cached_property
+    def vm_networks(self) -> frozenset[Device]:
+        """The networks that the VMs name themselves."""
+        return frozenset(net for vm in self.vms if vm.networks and vm.is_vm for net in devices_in(vm.networks))
 
     @cached_property
     def classes(self) -> Classes:

@@ -12,6 +12,7 @@ from pydantic import Field
 
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import INDIVIDUAL, Frozen
+from designer.base.grouping import multimap
 from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.addresses import AddressText
@@ -19,6 +20,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.replica import MOST_HISTORY_H, MOST_INTERVAL_S
 from designer.model.requirements import TIER_NAME_LENGTH
 from designer.model.site import SiteRole
+from designer.model.vm_devices import NetworksText, SharedDisksText, devices_in
 
 VOLUME_FILL_PERCENT = 80
 """How full a new volume is."""
@@ -149,6 +151,13 @@ class VirtualMachine(Frozen):
     """The name of its tier. Without one, it has the design's targets."""
     kept_local: bool = False
     """Whether sizing has confined it to one site for its tier's sake, and undoes that when the tier changes."""
+    generation: int | None = Field(default=None, ge=1, le=2)
+    """1 boots by BIOS and 2 by UEFI; None follows the guest."""
+    networks: NetworksText = ""
+    """The network of each adapter. Without any, it has one adapter on the design's VM network."""
+    shared_disks: SharedDisksText = ""
+    """One of the VMs that share a disk gives its size, which is part of that VM's ``disk_gib`` alone."""
+    has_raw_disk: bool = False
 
     @property
     def is_vm(self) -> bool:
@@ -171,9 +180,16 @@ class VirtualMachine(Frozen):
         load = {"disk_gib", "vcpus", "memory", "dirty_mib_s", "hot_set_mib"}
         load |= {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
         guest = {"guest_os", "address", "service", "service_role", "time_sensitive", "home_site"}
+        guest |= {"generation", "networks", "shared_disks", "has_raw_disk"}
         names = {"id", "name", "network_name", "service_name"}
         addresses = "" if self.is_vm else str(len(self.addresses))
         return intern(self.model_dump_json(exclude={"luns", *names, *load, *guest}) + addresses)
+
+
+def disk_sharers(vms: Iterable[VirtualMachine]) -> dict[str, list[tuple[VirtualMachine, int]]]:
+    """Return the VMs of each shared disk, with the GiB that each counts for it."""
+    sharing = (vm for vm in vms if vm.shared_disks and vm.is_vm)
+    return multimap((name, (vm, gib or 0)) for vm in sharing for name, gib in devices_in(vm.shared_disks))
 
 
 class RestartAction(StrEnum):

@@ -35,6 +35,7 @@ from designer.report.sections.findings import findings_section
 from designer.report.sections.glossary import glossary_section
 from designer.report.sections.hld import networks, operations, scope
 from designer.report.sections.hld.chapters import HLD_WRITERS, OPENS_PAGE
+from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.inventory import infrastructure
 from designer.report.sections.inventory.addresses import addresses_section
@@ -247,7 +248,7 @@ _ABRIDGED_WRITERS: dict[Chapter, Callable[[Evidence, bool], Block | None]] = {
 
 _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.SCOPE: scope.scope_chapter,
-    Chapter.CURRENT_STATE: lambda evidence: scope.current_state_section(evidence.project.estate),
+    Chapter.CURRENT_STATE: current_state_chapter,
     Chapter.ARCHITECTURE: HLD_WRITERS[Chapter.ARCHITECTURE],
     Chapter.CRITERIA: _criteria,
     Chapter.OUTAGES: outages_chapter,

@@ -7,6 +7,7 @@ from designer.editing.support.naming import next_node_name
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteLoad
+from designer.planning.network.vm_networks import with_vlans_avoiding
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
@@ -28,6 +29,8 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     alone states. Otherwise it is sized for what it inherits, except for servers that the user chose.
     """
     made = design
+    if others and not design.vm_networks:
+        design = with_vlans_avoiding(design, others[0].vms)
     for fact in FACTS:
         own = fact.settled(design)
         kept = set(_stated(fact, design) if keeps_stated else ())

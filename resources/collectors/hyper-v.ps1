@@ -302,6 +302,7 @@ $vms = @(foreach ($computer in $ComputerName) {
                 CompatibilityForMigrationEnabled = $processor.CompatibilityForMigrationEnabled
                 DiskSize = ($files | Measure-Object -Property Size -Sum).Sum
                 VlanId = Get-Answer { @(Get-VMNetworkAdapterVlan -VM $vm)[0].AccessVlanId }
+                VlanIds = @(Get-Answer { Get-VMNetworkAdapterVlan -VM $vm } | ForEach-Object { $_.AccessVlanId }) -join ', '
                 IPAddresses = @($vm.NetworkAdapters | ForEach-Object { $_.IPAddresses }) -join ', '
             }
         }

@@ -84,3 +84,14 @@ def test_build_ends_in_the_designed_network(name: str, tmp_path: Path) -> None:
         assert {it["Role"] for it in found["Networks"] if it["Name"].startswith("Replication")} == {0}
         constraints = {event.partition(" to ")[2] for event in results["build"].events if "constrained" in event}
         assert constraints == {"10.0.40.0 10.1.40.0 10.0.41.0 10.1.41.0"}
+
+
+def test_build_gives_each_vm_its_generation_and_networks(tmp_path: Path) -> None:
+    design = changed_all(with_two_vms("activecluster", "converged"), "vms", generation=1, networks="A=7, B=8, C")
+
+    results = perform(design, {"build": {"Run": "Build", "IsResumed": True}, "built": {}}, tmp_path)
+
+    assert not results["build"].error
+    built = Contents("built", (tmp_path / "built.json").read_bytes())
+    assert unequal(design, built) == []
+    assert [(vm["Generation"], vm["VlanIds"]) for vm in built.json["VMs"]] == [(1, "7, 8, 0")] * 2

@@ -135,7 +135,8 @@ def _planned_at(plan: AddressPlan, networks: Sequence[Network], site_id: str) ->
 def _vm_addresses(design: Design, subnets: Sequence[Subnet], node_ids: Sequence[str]) -> int:
     """Count the VMs that run on these nodes or can fail over to them."""
     homes = (*subnets, *(subnet for network in guest_networks(design) for subnet in network.subnets))
-    entered = (addresses_in(vm.address) for vm in design.vms if vm.replicated or vm.node in node_ids)
+    members = (vm for vm in design.vms if vm.address or not vm.networks)
+    entered = (addresses_in(vm.address) for vm in members if vm.replicated or vm.node in node_ids)
     inside = (not own or any(address in subnet for address in own for subnet in homes) for own in entered)
     return guest_addresses(design, sum(inside))
 

@@ -13,6 +13,7 @@ from designer.planning.network.cables import networks_by_switch, ports_used
 from designer.planning.network.host_ports import usual_teaming
 from designer.planning.network.layouts import suitable_layout
 from designer.planning.network.routing import planned_networks
+from designer.planning.network.vm_networks import guest_vlans
 
 _PORT_COUNTS = (24, 48, 64, 96, 128)
 _VLANS = range(2, 4095)
@@ -118,7 +119,7 @@ def _carry_networks(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 def _give_free_vlan(steps: FixBuilder, network: Network) -> None:
     """Take the first free VLAN after the network's own."""
-    taken = {other.vlan for other in steps.design.networks}
+    taken = {other.vlan for other in steps.design.networks} | guest_vlans(steps.design)
     free = (vlan for vlan in _VLANS if vlan not in taken)
     steps.set(network.id, "vlan", min(free, key=lambda vlan: vlan < (network.vlan or 0)))
 
@@ -140,6 +141,7 @@ NETWORK_FIXES: dict[str, MakeFix] = {
     "NE16": _raise_mtu,
     "NE17": _one_gateway,
     "NE18": _separate_vlans,
+    "NE30": _tag_networks,
     "NE19": _carry_networks,
     "NE21": _cable_alternately,
     "NE24": set_all(Network, "rdma", "none", lambda what: msg("Turn RDMA off on {what}", what=what)),

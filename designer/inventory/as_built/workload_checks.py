@@ -13,6 +13,7 @@ from designer.inventory.as_built.host_checks import show_vlan
 from designer.inventory.readers.host_names import short_name
 from designer.inventory.readers.hyperv import PRIORITIES
 from designer.model.design import Design
+from designer.model.vm_devices import devices_in
 from designer.model.workload import ResourceGroup, RestartAction, VirtualMachine
 from designer.planning.network.hosts import vm_vlans
 
@@ -52,7 +53,9 @@ def _machine(design: Design, vm: VirtualMachine, of: ElementChecker, seen: Colle
     memory, node, host = vm.memory, design.node(vm.node), seen.text("ComputerName")
     yield of.judged(msg("Node"), node.name, host, is_equal=short_name(host or "") == short_name(node.name))
     yield of.value(field_label("vcpus"), vm.vcpus, seen.number("ProcessorCount"))
-    if vlans := vm_vlans(design):
+    names = {name for name, vlan in devices_in(vm.networks) if vlan is None}
+    own = (*devices_in(vm.networks), *(network for network in design.vm_networks if network[0] in names))
+    if vlans := [vlan for _, vlan in own if vlan is not None] if own else vm_vlans(design):
         vlan = seen.number("VlanId")
         yield of.value("VLAN", vlan if vlan and vlan in vlans else vlans[0], vlan, show_vlan)
     compatible = seen.flag("CompatibilityForMigrationEnabled")

@@ -1,6 +1,7 @@
 """Reader for the Azure Migrate import template: VMs and their measured load, without hosts."""
 
 from designer.base.texts import Message, msg
+from designer.inventory.devices import generation_of
 from designer.inventory.inventory import Inventory, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
@@ -62,6 +63,7 @@ def _machine(row: InventoryRow, name: str) -> Machine:
         write_mib_s=sum(known) if known else total,
         system=row.text("OS name"),
         address=row.text("IP addresses", "IP address"),
+        generation=generation_of(row.text("Boot type")),
         notes=_notes(row),
     )
 

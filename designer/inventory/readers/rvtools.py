@@ -7,7 +7,9 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
+from designer.base.grouping import multimap
 from designer.base.texts import Message, msg
+from designer.inventory.devices import generation_of, vlan_of
 from designer.inventory.inventory import Host, Inventory, InventoryArray, Machine, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
@@ -16,6 +18,7 @@ from designer.inventory.parsing.text_lists import LooseSheets, Sheets
 from designer.inventory.parsing.units import memory_unit
 from designer.inventory.processors import cpu_vendor_of
 from designer.inventory.readers import vsphere
+from designer.model.vm_devices import Device
 from designer.model.workload import StartPriority
 
 PRODUCT = "RVTools"
@@ -73,6 +76,7 @@ def read(contents: Contents) -> Inventory:
     skipped: list[Skipped] = []
     disks = _Disks(book.table("vDisk", *_VM))
     active = _active_mib(book.table("vMemory", *_VM))
+    networks = _Networks(book)
     machines = []
     for row in table:
         name = row.text(*_VM)
@@ -80,7 +84,7 @@ def read(contents: Contents) -> Inventory:
         if reason is not None:
             skipped.append(Skipped(Subject.VM, name or "–", reason))
         else:
-            machines.append(_machine(row, disks, active))
+            machines.append(_machine(row, disks, networks, active))
     return Inventory(
         origin=_origin(book),
         hosts=_hosts(book),
@@ -90,7 +94,7 @@ def read(contents: Contents) -> Inventory:
     )
 
 
-def _machine(row: InventoryRow, disks: "_Disks", active: dict[tuple[str, str], int]) -> Machine:
+def _machine(row: InventoryRow, disks: "_Disks", networks: "_Networks", active: dict[tuple[str, str], int]) -> Machine:
     key = _key(row)
     memory_mib = row.size_mib("Memory")
     disk_mib = row.size_mib("Total disk capacity") or disks.size_mib.get(key) or row.size_mib("Provisioned")
@@ -106,12 +110,16 @@ def _machine(row: InventoryRow, disks: "_Disks", active: dict[tuple[str, str], i
         processors=row.whole("CPUs", "# CPUs"),
         memory_mib=None if memory_mib is None else round(memory_mib),
         active_mib=active.get(key) if used_mib is None else round(used_mib),
-        disk_mib=disk_mib,
+        disk_mib=disks.size_mib[key] if key in disks.shared else disk_mib,
         system=row.text("OS according to the VMware Tools", "OSTools")
         or row.text("OS according to the configuration file", "OS"),
         address=row.text("Primary IP Address"),
         priority=_PRIORITIES.get(row.text("HA Restart Priority").casefold()),
         notes=disks.notes.get(key, ()),
+        generation=generation_of(row.text("Firmware")),
+        networks=networks.of(row),
+        shared_disks=tuple(disks.shared.get(key, ())),
+        has_raw_disk=key in disks.raw if key in disks.size_mib else None,
         apart=_anti_affinity_rules(row),
     )
 
@@ -129,18 +137,59 @@ def _key(row: InventoryRow) -> tuple[str, str]:
 
 
 class _Disks:
-    """Total disk size per VM, and notes on shared and raw disks."""
+    """Total disk size per VM, and its shared and raw disks."""
 
     def __init__(self, table: InventoryTable | None) -> None:
         self.size_mib: dict[tuple[str, str], float] = defaultdict(float)
         self.notes: dict[tuple[str, str], tuple[Message, ...]] = {}
-        for row in () if table is None else table:
-            key = _key(row)
-            self.size_mib[key] += row.size_mib("Capacity") or 0.0
-            if row.text("Shared Bus").casefold() not in {"", "nosharing", "none"}:
-                self.notes[key] = (msg("shares a disk with other VMs, which the design does not model"),)
-            elif row.flag("Raw"):
-                self.notes.setdefault(key, (msg("has a raw device mapping (RDM), whose LUN must also be replicated"),))
+        self.shared: dict[tuple[str, str], list[tuple[str, float]]] = defaultdict(list)
+        self.raw: set[tuple[str, str]] = set()
+        # Each VM may have its own mapping file for one raw LUN. Datastore names repeat between datacenters.
+        alike = multimap((row.text("Raw LUN ID") or _path(row) or row.number, row) for row in table or ())
+        for rows in alike.values():
+            name = _path(rows[0]) or f"{rows[0].text(*_VM)} {rows[0].text('Disk') or rows[0].number}"
+            for row in rows:
+                key, size_mib = _key(row), row.size_mib("Capacity") or 0.0
+                self.size_mib[key] += size_mib
+                if row.flag("Raw"):
+                    self.raw.add(key)
+                    self.notes.setdefault(key, (msg("has a raw device mapping (RDM)"),))
+                if _allows_sharing(row) or (row.flag("Raw") and len(rows) > 1):
+                    self.shared[key].append((name, size_mib))
+                    self.notes[key] = (msg("shares a disk with other VMs"),)
+
+
+def _path(disk: InventoryRow) -> str:
+    path, datacenter = disk.text("Disk Path", "Path"), disk.text(*_DATACENTER)
+    return f"{path} ({datacenter})" if path and datacenter else path
+
+
+def _allows_sharing(disk: InventoryRow) -> bool:
+    modes = disk.text("Shared Bus") + disk.text("Sharing mode", "Sharing")
+    return re.search("physical|virtual|multi", modes.casefold()) is not None
+
+
+class _Networks:
+    """The port groups of each VM, with their VLANs on its host or on a distributed switch."""
+
+    def __init__(self, book: Sheets) -> None:
+        adapters = book.table("vNetwork", *_VM) or ()
+        self._names = multimap((_key(row), row.text("Network", "Name")) for row in adapters)
+        self._vlans: dict[str, dict[str, set[int | None]]] = defaultdict(lambda: defaultdict(set))
+        for row in (*(book.table("vPort", "VLAN") or ()), *(book.table("dvPort", "VLAN") or ())):
+            self._vlans[row.text("Port Group", "Port", "Name")][row.text("Host")].add(vlan_of(row.text("VLAN")))
+
+    def of(self, vm: InventoryRow) -> tuple[Device, ...]:
+        names = self._names.get(_key(vm)) or [vm.text(f"Network #{number}") for number in range(1, 11)]
+        return tuple(self._network(name, vm.text("Host")) for name in names if name)
+
+    def _network(self, name: str, host: str) -> Device:
+        """Without a VLAN, a port group is told from those of its name that have one on other hosts."""
+        by_host = self._vlans[name]
+        anywhere = set().union(*by_host.values())
+        vlans = by_host.get(host) or by_host.get("") or anywhere
+        vlan = next(iter(vlans)) if len(vlans) == 1 else None
+        return f"{name} ({host})" if vlan is None and any(anywhere) and host else name, vlan
 
 
 def _active_mib(table: InventoryTable | None) -> dict[tuple[str, str], int]:

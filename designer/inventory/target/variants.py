@@ -15,6 +15,7 @@ from designer.planning.blueprint import PRIMARY, SECONDARY, build
 from designer.planning.labels import distinguished
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.san import fitted_to_san
+from designer.planning.network.vm_networks import with_vlans_avoiding
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.nodes import with_size
 from designer.planning.sizing.sized import SizedPart, sized
@@ -78,4 +79,4 @@ def _with_vms(empty: Design, plan: TargetPlan) -> Design:
         for group in plan.demand.groups
         if len(empty.nodes) > 1
     )
-    return empty.evolve(vms=tuple(vms), luns=luns, groups=groups)
+    return with_vlans_avoiding(empty, vms).evolve(vms=tuple(vms), luns=luns, groups=groups)

@@ -4,6 +4,8 @@ import re
 from enum import Enum, auto
 from functools import lru_cache
 
+from designer.model.era import Era
+
 
 class GuestFamily(Enum):
     """``OTHER`` is recognised as not being Windows; ``UNKNOWN`` is not named, or not recognised."""
@@ -35,6 +37,16 @@ _FAMILIES = {
         r"|mac ?os|esxi?|vmkernel|fortios|pan os|junos|routeros|vyos)(?![a-z])"
     ),
 }
+_BIOS_GUESTS = re.compile(
+    r"windows\W+(server\W+)?(200[038]|xp|vista|7)\b|32.bit|(red hat|rhel|centos)\D*5\b|suse\D*11\b|debian\D*7\b"
+    r"|oracle linux\D*[56]\b|ubuntu\D*12\b|freebsd\D*(8|9|10)\b",
+)
+_ERAS = list(Era)
+_UNSUPPORTED_ON = {
+    r"windows (server 200[03]|xp|vista|nt [34]|9[58])\b(?! (or|and|20\d\d)\b)": _ERAS[_ERAS.index(Era.W2016) :],
+    r"windows (server 2022|11)\b": _ERAS[: _ERAS.index(Era.W2019)],
+    r"windows server 2025\b": _ERAS[: _ERAS.index(Era.W2022)],
+}
 
 
 @lru_cache(maxsize=256)
@@ -50,3 +62,14 @@ def normalised_guest(guest_os: str) -> str:
 def guest_family(guest_os: str) -> GuestFamily:
     name = normalised_guest(guest_os)
     return next((family for family, pattern in _FAMILIES.items() if re.search(pattern, name)), GuestFamily.UNKNOWN)
+
+
+@lru_cache(maxsize=256)
+def needs_bios(guest_os: str) -> bool:
+    """Whether the guest runs only in generation 1 (S142)."""
+    return _BIOS_GUESTS.search(normalised_guest(guest_os)) is not None
+
+
+def is_unsupported_guest(guest_os: str, host: Era) -> bool:
+    """Whether Microsoft's list of Windows guests (S450) rules the guest out. False where the name does not tell."""
+    return any(host in eras and re.search(name, normalised_guest(guest_os)) for name, eras in _UNSUPPORTED_ON.items())

@@ -213,7 +213,8 @@ def _entered_subnet(design: Design, network: Network, site: str) -> Subnet | Non
 def _propose_subnet(design: Design, network: Network, known: Subnet | None, used: list[Subnet]) -> Subnet:
     """Widen the ``known`` subnet for its VMs where there is room, or else take the first free one for the VLAN."""
     guests = guest_networks(design)
-    vms = ceil(guest_addresses(design, len(design.vms)) / len(guests)) if network in guests else 0
+    members = sum(not vm.networks for vm in design.vms) if network in guests else 0
+    vms = members and ceil(guest_addresses(design, members) / len(guests))
     hosts = 0 if network.is_for_vms else len(design.nodes) + _DEVICES
     prefix = min(24, 32 - (_FIRST_HOST + hosts + vms).bit_length())
     if known is None:

@@ -22,6 +22,7 @@ from designer.planning.network.traffic import (
     networks_for,
     with_vlans,
 )
+from designer.planning.network.vm_networks import guest_vlans
 from designer.storage.lookup import kind_for
 
 _CABLED = ("sites", "nodes", "arrays", "network_links", "replication_links", "san_links")
@@ -146,7 +147,7 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
     gone = {key for key, network in had.items() if key not in wanted and is_generated(network)}
     kept = [wanted.get(network.id, network) for network in design.networks if network.id not in gone]
     new = [network for key, network in wanted.items() if key not in design.by_id and key not in had]
-    networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new))
+    networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new), guest_vlans(design))
     storage = [network for network in networks if OF_STORAGE.intersection(network.roles)]
     carried = networking_of(design).carried((*new, *storage))
     dropped = gone | {network.id for network in storage if not (network.stretched or network.is_routed)}

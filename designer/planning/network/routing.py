@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
 from designer.model.replica import ReplicaProduct
 from designer.planning.network.traffic import take_vlan
+from designer.planning.network.vm_networks import guest_vlans, vlan_avoiding
 from designer.replica.links import replica_links
 from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
 from designer.topology.site_networks import networks_at
@@ -75,7 +76,7 @@ def planned_networks(design: Design) -> tuple[Network, ...]:
 
     def planned(key: str, name: str, role: NetworkRole, usual_vlan: int, *, mtu: int) -> Network:
         stated = design.cluster.requirements.network(key)
-        vlan = take_vlan(stated.vlan or usual_vlan, vlans)
+        vlan = take_vlan(stated.vlan or vlan_avoiding(usual_vlan, guest_vlans(design)), vlans)
         return Network(**stated.model_dump(exclude={"vlan"}), name=name, roles=(role,), vlan=vlan, mtu=mtu)
 
     derived = []

@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, Rdma, SanProtocol
 from designer.model.note import remaining_waivers
 from designer.model.switch import NetworkLayout
+from designer.planning.network.vm_networks import guest_vlans, vlan_avoiding
 from designer.storage.lookup import kind_for, kinds_of
 from designer.topology.site_networks import is_needed_at
 
@@ -112,7 +113,8 @@ def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
     usual = _usual_networks(needs_of(design), layout)
     matches = _matches(design, usual.by_id.values())
     names = {getattr(element, "name", "") for element in (*design.networks, *design.network_links)}
-    vlans = {network.vlan for network in design.networks}
+    guests = guest_vlans(design)
+    vlans = {network.vlan for network in design.networks} | guests
 
     def settled(network: Network) -> Network:
         known = matches.get(network.id)
@@ -121,7 +123,7 @@ def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
         if known is not None and (design.network_layout is not None or known.vlan is not None):
             return known
         (name,) = unique_names([network.name], names)
-        vlan = take_vlan(network.vlan or _FIRST_OTHER_VLAN, vlans)
+        vlan = take_vlan(vlan_avoiding(network.vlan or _FIRST_OTHER_VLAN, guests), vlans)
         if known is None:
             new_id = next_id(f"{network.id}-", design.by_id) if network.id in design.by_id else network.id
             return network.evolve(id=new_id, name=name, vlan=vlan)
@@ -148,9 +150,9 @@ def is_addressed(design: Design, network: Network) -> bool:
     return bool(network.subnet or network.secondary_subnet) or any(nic.address for nic in nics)
 
 
-def with_vlans(networks: Collection[Network]) -> tuple[Network, ...]:
+def with_vlans(networks: Collection[Network], taken: Collection[int] = ()) -> tuple[Network, ...]:
     """Give each untagged network a free VLAN, since they all share the team."""
-    vlans = {network.vlan for network in networks}
+    vlans = {network.vlan for network in networks}.union(taken)
     return tuple(
         network if network.vlan else network.evolve(vlan=take_vlan(_FIRST_OTHER_VLAN, vlans)) for network in networks
     )

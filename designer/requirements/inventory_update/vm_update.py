@@ -16,6 +16,7 @@ from designer.inventory.target.demand import WorkloadDemand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.last_import import LastImport, ListedVm
+from designer.model.vm_devices import devices_in, devices_text
 from designer.model.workload import VirtualMachine, VmMemory
 from designer.requirements.table import HOST_PEAK
 from designer.requirements.update import counts_text
@@ -95,13 +96,21 @@ class VmUpdate:
         read, machine = self._read[key], self._machines[key]
         held = {
             "vcpus": machine.processors or None,
-            "disk_gib": machine.disk_mib or None,
+            # A list that does not describe the disks would count a shared one with each VM.
+            "disk_gib": None if vm.shared_disks and machine.has_raw_disk is None else machine.disk_mib or None,
+            "generation": read.generation,
+            "has_raw_disk": machine.has_raw_disk,
+            "shared_disks": machine.has_raw_disk,
             "guest_os": read.guest_os or None,
             "address": read.address or None,
             "measured_write_mib_s": machine.write_mib_s,
             "measured_peak_mib_s": machine.peak_write_mib_s,
         }
         vm = vm.with_fields_of(read, [name for name, value in held.items() if value is not None])
+        if read.networks:
+            entered = dict(devices_in(vm.networks))
+            networks = ((name, vlan or entered.get(name)) for name, vlan in devices_in(read.networks))
+            vm = vm.evolve(networks=devices_text(networks))
         return vm.evolve(memory=_memory(vm.memory, read.memory, self._last.get(key))) if machine.memory_mib else vm
 
 
@@ -161,6 +170,8 @@ def _change(before: VirtualMachine, after: VirtualMachine) -> Message:
     old, new = (
         _sizes([vm])
         | {msg("Operating system"): vm.guest_os, msg("IP address"): vm.address}
+        | {msg("Generation"): vm.generation or "", msg("Networks"): vm.networks}
+        | {msg("Shared disks"): vm.shared_disks or "–", msg("Raw disks"): msg("yes") if vm.has_raw_disk else msg("no")}
         | {msg("Startup memory"): memory_text(vm.memory.startup_mib) if vm.memory.is_dynamic else ""}
         for vm in (before, after)
     )

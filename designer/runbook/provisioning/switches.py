@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import percent_text, rate_text
+from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.switch import Switch
 from designer.planning.network.cables import CableUse, cables_of, device_names
@@ -37,6 +38,7 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
             *merged((switch.name, _switch(design, switch)) for switch in cluster.switches),
             *_loop_prevention(design, cluster),
             *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in own),
+            *vm_network_texts(design),
             *_traffic_classes(cluster),
         ),
         notes=(

@@ -8,8 +8,8 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.planning.network.hosts import vm_vlans
+from designer.model.vm_devices import devices_in
+from designer.model.workload import ResourceGroup, VirtualMachine, disk_sharers
 from designer.resilience.cluster.host_fit import configuration_version, lowered_version
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated, unless_found, when
@@ -23,12 +23,12 @@ from designer.runbook.provisioning.disks import (
 )
 from designer.runbook.provisioning.encryption import encryption_step
 from designer.runbook.provisioning.generations import generation_notes, has_generations, vm_generation
+from designer.runbook.provisioning.vm_adapters import OWN_NODE, adapter_steps
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _Member = tuple[VirtualMachine, ResourceGroup]
 _SOURCES = ("S60", "S13")
-_OWN_NODE = msg("the node of each VM")
 _DISK_PATH = "$Path = (Get-Volume -CimSession $Node -FileSystemLabel {label}).Path"
 _NEW_VHD = (
     "$File = $Path.TrimEnd('\\') + '\\' + $Name + '\\disk.vhdx'",
@@ -68,18 +68,19 @@ def configuration_steps(
 ) -> Iterator[RunbookStep]:
     """Yield the steps between the creation of the VMs and their start."""
     yield _hardware(design, dialect, vms)
-    yield from _vlan_step(design, dialect, vms)
+    yield from adapter_steps(design, dialect, vms, whole)
     yield from encryption_step(design, dialect, vms)
     yield RunbookStep(
         msg("Install the guests, or copy in the disks of existing VMs"),
         seen=msg("Every VM has been started once on its assigned node and shut down again."),
         points=(
             *merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")),
+            *_disk_points(design, vms),
             *_addresses(vms),
             *_version_points(whole, vms),
         ),
         notes=(msg("Existing VMs are shut down before the final copy; notify their users of the downtime."),),
-        runs_on=_OWN_NODE,
+        runs_on=OWN_NODE,
     )
 
 
@@ -138,7 +139,7 @@ def vm_row(design: Design, vm: VirtualMachine, place: Row, **role: str) -> Row:
         "Name": quoted(vm.name),
         "Node": quoted(node.name),
         **place,
-        "Size": f"{vm.disk_gib}GB" if _has_known_disk(vm) else "0",
+        "Size": f"{_unshared_gib(vm)}GB" if _has_known_disk(vm) else "0",
         "VSwitch": quoted(node.virtual_switch),
         **role,
         "Generation": str(vm_generation(vm)),
@@ -169,7 +170,25 @@ def _add_roles(rows: Sequence[Row], *creation: str) -> str:
 
 def _has_known_disk(vm: VirtualMachine) -> bool:
     """Whether the design fixes the virtual disk; it does not say how the size is split among several LUNs."""
-    return bool(vm.disk_gib) and len(vm.luns) == 1
+    return bool(_unshared_gib(vm)) and len(vm.luns) == 1
+
+
+def _unshared_gib(vm: VirtualMachine) -> int:
+    return max((vm.disk_gib or 0) - sum(gib or 0 for _, gib in devices_in(vm.shared_disks)), 0)
+
+
+def _disk_points(design: Design, vms: Sequence[VirtualMachine]) -> Iterator[Message]:
+    if raw := tuple(vm.name for vm in vms if vm.has_raw_disk):
+        yield msg("Copy the data on the raw disks of {vms} to virtual disks.", vms=raw)
+    for name, users in disk_sharers(vms).items():
+        holder, gib = max(users, key=lambda user: user[1])
+        yield msg(
+            "Create the shared disk {disk} ({size}) once, and attach it to {vms}. Its space is counted on {luns}.",
+            disk=name,
+            size=memory_text(gib * 1024) if gib else msg("to be confirmed"),
+            vms=tuple(vm.name for vm, _ in users),
+            luns=tuple(map(design.name_of, holder.luns if gib else ())) or "–",
+        )
 
 
 def _own_disks(design: Design, vm: VirtualMachine) -> list[str]:
@@ -239,7 +258,7 @@ def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -
             title,
             points=tuple(merged(((vm.name, _hardware_text(design, vm)) for vm in vms), msg("Every VM"))),
             notes=(off, msg("Windows Server 2008 R2 has no cmdlet for this; use Hyper-V Manager.")),
-            runs_on=_OWN_NODE,
+            runs_on=OWN_NODE,
         )
     on = "-ComputerName $Node -VMName $Name"
     common = [f"Set-VMProcessor {on} -Count $Cpus -CompatibilityForMigrationEnabled $Compatible"]
@@ -257,22 +276,6 @@ def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -
         for is_dynamic, line in memory.items()
     )
     return RunbookStep(title, tuple(RunbookCommand(text, _SOURCES) for text in texts if text), notes=(off,))
-
-
-def _vlan_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
-    vlans = vm_vlans(design)
-    if not vlans:
-        return
-    title, others = msg("Connect the VMs to VLAN {vlan}", vlan=str(vlans[0])), tuple(map(str, vlans[1:]))
-    unknown = msg("The design does not say which VMs use VLAN {vlans}; change those afterwards.", vlans=others)
-    notes = (unknown,) if others else ()
-    if not dialect.knows_hyper_v_cmdlets:
-        point = msg("In Hyper-V Manager, set the VLAN ID of each VM's network adapter.")
-        yield RunbookStep(title, points=(point,), notes=notes, runs_on=_OWN_NODE)
-        return
-    rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in vms]
-    line = f"Set-VMNetworkAdapterVlan -ComputerName $Node -VMName $Name -Access -VlanId {vlans[0]}"
-    yield RunbookStep(title, (RunbookCommand(repeated(rows, line)),), notes=notes)
 
 
 def _hardware_row(design: Design, vm: VirtualMachine) -> Row:
@@ -318,7 +321,7 @@ def _guest(design: Design, dialect: Dialect, vm: VirtualMachine) -> Message:
             msg("Attach virtual disks on {luns}.", luns=tuple(map(design.name_of, vm.luns)))
             if len(vm.luns) > 1
             else msg("Attach a virtual disk in the VM's folder."),
-            msg("Total size: {size}.", size=memory_text(vm.disk_gib * 1024)) if vm.disk_gib else None,
+            msg("Total size: {size}.", size=memory_text(_unshared_gib(vm) * 1024)) if _unshared_gib(vm) else None,
         )
     return sentences(msg("install {system}.", system=vm.guest_os or msg("the operating system")), disks)
 

@@ -8,6 +8,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
+from designer.model.vm_devices import devices_in
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.hosts import vm_vlans
 from designer.replica.clusters import Clusters, is_single_host
@@ -18,6 +19,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.provisioning.disks import CSV_PATH, resource_name
 from designer.runbook.provisioning.single_host import FOLDER, host_path
+from designer.runbook.provisioning.vm_adapters import adapter_rows, connections
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import EVERY_NODE, RunbookProcedure, RunbookStep, Wait, name_of
 from designer.runbook.two_clusters import commands
@@ -279,13 +281,19 @@ def _network_steps(clusters: Clusters) -> Iterator[RunbookStep]:
         f"Get-VMNetworkAdapter -VM $VM | Connect-VMNetworkAdapter -SwitchName {quoted(switch)}",
         *(f"Set-VMNetworkAdapterVlan -VM $VM -Access -VlanId {vlan}" for vlan in vlans[:1]),
     )
-    yield replace(step, commands=(command(*find_vms(standby), *for_vms("", *lines)),)) if switch else step
+    usual = () if all(vm.networks for vm in clusters.replicated) else for_vms("", *lines)
+    rows = [{**row, "VSwitch": quoted(switch)} for row in adapter_rows(clusters.design, clusters.replicated)]
+    own = (repeated(alike, *for_vms("$_.Name -eq $Name", *body)) for alike, body in connections(rows, "-VM $VM"))
+    yield replace(step, commands=(command(*find_vms(standby), *usual, *filter(None, own)),)) if switch else step
     if clusters.settings.changes_addresses:
+        several = tuple(vm.name for vm in clusters.replicated if len(devices_in(vm.networks)) > 1)
+        by_hand = msg("Leave out {vms}, and set the address of each of their adapters in Hyper-V Manager.", vms=several)
         yield RunbookStep(
             msg("Set the failover addresses"),
             tuple(commands.failover_addresses(clusters, cluster) for cluster in (standby, clusters.primary)),
             points=(
                 msg("Write a CSV file for each site, with the columns Name, Address, Mask, Gateway and Dns."),
+                *((by_hand,) if several else ()),
                 msg("The Data Exchange integration service runs in every guest that is listed."),
             ),
             notes=(msg("The primary's addresses are for failback. Leave out the guests that use DHCP."),),

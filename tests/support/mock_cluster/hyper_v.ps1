@@ -59,7 +59,7 @@ function New-VM {
         Name = $Name; VMId = "$([guid]::NewGuid())"; ComputerName = $ComputerName; Disk = diskAt $ComputerName $Path
         Switch = $SwitchName; State = 'Off'; IsClustered = $false; Generation = $Generation; ProcessorCount = 1; Files = @()
         DynamicMemoryEnabled = $false; MemoryStartup = 1GB; MemoryMinimum = 512MB; MemoryMaximum = 1TB; Buffer = 20
-        CompatibilityForMigrationEnabled = $false; AccessVlanId = 0; Protector = [byte[]] (0, 0, 0, 4)
+        CompatibilityForMigrationEnabled = $false; Nics = @(@{ Name = 'Network Adapter'; AccessVlanId = 0 }); Protector = [byte[]] (0, 0, 0, 4)
     }
 }
 function New-MockSwitch([string[]] $Computers, [string] $Name) { feature Hyper-V; foreach ($one in $Computers) { (server $one).Switches += $Name } }

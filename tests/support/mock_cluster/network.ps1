@@ -68,11 +68,15 @@ function Set-VMSwitchTeam { [CmdletBinding()] param([string] $Name, [ValidateSet
     if (-not (here).Embedded[$Name]) { throw "$Name has no embedded team." }
 }
 
-function Add-VMNetworkAdapter { [CmdletBinding()] param([Parameter(Mandatory)] [switch] $ManagementOS, [string] $Name, [string] $SwitchName)
+function Add-VMNetworkAdapter { [CmdletBinding()] param([switch] $ManagementOS, [string] $Name, [string] $SwitchName, [string] $ComputerName, [string] $VMName)
+    if (-not $ManagementOS) { (stopped (vmOn $ComputerName $VMName)).Nics += @{ Name = $Name; AccessVlanId = 0 }; return }
     $null = Get-VMSwitch -Name $SwitchName
     (here).Adapters += [Adapter] @{ Name = "vEthernet ($Name)"; Vnic = $Name }
 }
-function Get-VMNetworkAdapter { [CmdletBinding()] param([Parameter(Mandatory)] [switch] $ManagementOS, [string] $Name, [string] $ComputerName)
+function Rename-VMNetworkAdapter { [CmdletBinding()] param([Parameter(ValueFromPipeline)] $VMNetworkAdapter, [string] $NewName) process { $VMNetworkAdapter.Name = $NewName } }
+function Disconnect-VMNetworkAdapter { [CmdletBinding()] param([Parameter(ValueFromPipeline)] $VMNetworkAdapter) process { $VMNetworkAdapter.Switch = '' } }
+function Get-VMNetworkAdapter { [CmdletBinding()] param([switch] $ManagementOS, [string] $Name, [string] $ComputerName, [string] $VMName)
+    if (-not $ManagementOS) { return answer $PSCmdlet (vmOn $ComputerName $VMName).Nics.Where({ $Name -in '', $_.Name }) }
     $all = (here $ComputerName).Adapters.Where({ $_.Vnic }).ForEach({ [pscustomobject] @{ Name = $_.Vnic; Adapter = $_ } })
     $Name ? (answer $PSCmdlet $all.Where({ $_.Name -eq $Name })) : $all
 }
@@ -86,9 +90,9 @@ function Set-VMNetworkAdapter { [CmdletBinding()]
 function Set-VMNetworkAdapterVlan {
     [CmdletBinding()]
     param([switch] $ManagementOS, [string] $VMNetworkAdapterName, [string] $ComputerName, [string] $VMName, [Parameter(Mandatory)] [switch] $Access, [ValidateRange(1, 4094)] [int] $VlanId)
-    ($ManagementOS ? (vnic $VMNetworkAdapterName) : (vmOn $ComputerName $VMName)).AccessVlanId = $VlanId
+    ($ManagementOS ? (vnic $VMNetworkAdapterName) : (Get-VMNetworkAdapter -ComputerName $ComputerName -VMName $VMName -Name $VMNetworkAdapterName)).AccessVlanId = $VlanId
 }
-function Get-VMNetworkAdapterVlan { [CmdletBinding()] param($VMNetworkAdapter, $VM) [pscustomobject] @{ AccessVlanId = ($VM ?? $VMNetworkAdapter.Adapter).AccessVlanId } }
+function Get-VMNetworkAdapterVlan { [CmdletBinding()] param($VMNetworkAdapter, $VM) @($VM ? $VM.Nics : $VMNetworkAdapter.Adapter).ForEach({ [pscustomobject] @{ AccessVlanId = $_.AccessVlanId } }) }
 function Set-VMNetworkAdapterTeamMapping { [CmdletBinding()] param([switch] $ManagementOS, [string] $VMNetworkAdapterName, [string] $PhysicalNetAdapterName)
     if (-not (here).Embedded[(adapters $PhysicalNetAdapterName).Team]) { throw "$PhysicalNetAdapterName is in no embedded team." }
     (vnic $VMNetworkAdapterName).MappedTo = $PhysicalNetAdapterName

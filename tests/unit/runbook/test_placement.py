@@ -68,4 +68,4 @@ def test_generations_and_balancing_appear_with_their_windows_versions() -> None:
 def test_a_vm_that_is_too_large_for_generation_1_is_named() -> None:
     design = changed(on(), "vms", "vm-01", vcpus=65, guest_os="Windows Server 2008 R2")
 
-    assert "The guest OS of VM-01 needs generation 1" in markdown(assemble(design), ENGLISH)
+    assert "The guest OS or firmware of VM-01 needs generation 1" in markdown(assemble(design), ENGLISH)

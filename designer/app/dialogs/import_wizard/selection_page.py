@@ -17,6 +17,7 @@ from designer.app.widgets.parts import PADDING, filter_field, plain_label, secon
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
+from designer.inventory.devices import counted_once
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Origin
 from designer.inventory.remembered import selection_in
@@ -189,7 +190,7 @@ def size_text(mib: float) -> Message:
 def totals_text(taken: Sequence[Machine], of: int) -> Message:
     """Count the VMs and sum up those of their sizes that the inventory has."""
     vcpus = sum(vm.processors or 0 for vm in taken)
-    memory_mib, disk_mib = sum(vm.memory_mib or 0 for vm in taken), sum(vm.disk_mib or 0 for vm in taken)
+    memory_mib, disk_mib = sum(vm.memory_mib or 0 for vm in taken), sum(vm.disk_mib or 0 for vm in counted_once(taken))
     sums = (
         (vcpus, msg_n("{n} vCPU", "{n} vCPUs", vcpus)),
         (memory_mib, msg("{size} of memory", size=size_text(memory_mib))),

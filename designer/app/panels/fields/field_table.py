@@ -572,6 +572,21 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE, *replica_fields.VM_FIELDS)),
         _WRITES,
         SectionSpec(
+            msg("Virtual hardware"),
+            (
+                FieldSpec(
+                    "generation",
+                    EditorKind.CHOICE,
+                    entries=((1, "1 (BIOS)"), (2, "2 (UEFI)")),
+                    is_optional=True,
+                    unset=msg("Automatic"),
+                ),
+                _text("networks"),
+                _text("shared_disks"),
+                _flag("has_raw_disk"),
+            ),
+        ),
+        SectionSpec(
             msg("Migration"),
             (
                 _amount("dirty_mib_s", q.COPY_RATE),

@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
+from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of, used_witness_paths
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -114,7 +115,10 @@ def _gateways(design: Design) -> Iterator[_Row]:
     ):
         if networks:
             held_by = msg("the core routers") if design.is_single_site else holder
-            yield msg("Gateway"), msg("{networks}: {holder}.", networks=networks_text(networks), holder=held_by)
+            yield (
+                msg("Gateway"),
+                msg("{networks}: {holder}.", networks=networks_text(networks, guest_vlans(design)), holder=held_by),
+            )
 
 
 def _loop_prevention(design: Design) -> Iterator[Message]:
@@ -140,7 +144,7 @@ def _uplinks(design: Design) -> Iterator[_Row]:
             "A {rate} port of the core network for each of {switches}, with {networks}.",
             rate=rate_text(uplinks[0].rate_mbit),
             switches=tuple(design.name_of(cable.a.element) for cable in uplinks),
-            networks=networks_text(_networks_on(design, uplinks[0])),
+            networks=networks_text(_networks_on(design, uplinks[0]), guest_vlans(design)),
         ),
         msg("The ports of a switch pair are one LACP bundle.") if _all_paired(design) else None,
         _no_bridging(design),
@@ -159,7 +163,7 @@ def _networks_on(design: Design, cable: Cable) -> list[Network]:
 
 def _routing(design: Design) -> Iterator[_Row]:
     if networks := routed_by(design, Router.CORE):
-        names = networks_text(networks)
+        names = networks_text(networks, guest_vlans(design))
         at_each = msg("A router at each site for {networks}.", networks=names)
         yield msg("Gateways"), msg("A router for {networks}.", networks=names) if design.is_single_site else at_each
     if behind := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, sentences
+from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.products import products_of
 from designer.report.by_kind import texts_for
@@ -47,6 +48,8 @@ def short_networks_section(design: Design, view: tuple[Block, ...] = ()) -> Sect
 def _teams(design: Design) -> Iterator[Topic]:
     if design.switches:
         yield msg("Nodes"), sentences(*_teaming(design))
+    if design.vm_networks:
+        yield msg("Networks of the VMs"), sentences(*vm_network_texts(design))
 
 
 def _switching(design: Design) -> Iterator[Message]:

@@ -1,16 +1,20 @@
 """The list of VMs, in which equal VMs share a row."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import memory_text
+from designer.help.network_names import adapters_text
 from designer.model.design import Design
+from designer.model.vm_devices import devices_in
 from designer.model.workload import VirtualMachine
+from designer.planning.network.vm_networks import vm_adapters
 from designer.report.content import Align, Column, Row, Table, Text
 from designer.report.row_grouping import MOST_ROWS, rows_of_equals
 from designer.report.sections.inventory.storage import volume_heading
 from designer.report.terms import PRIORITY
+from designer.runbook.provisioning.generations import has_generations, vm_generation
 
 _Cells = tuple[Text, ...]
 _SIZE = (
@@ -38,10 +42,11 @@ def vm_tables(design: Design) -> tuple[Table, ...]:
     where = (Column(msg("Runs on")), Column(volume_heading(design)))
     names = Column(msg("VM"), share=3)
     if len(whole) < 2 * (len(sizes) + len(places)):
-        return (Table(msg("Virtual machines"), (names, *_SIZE, *where), whole),)
+        return (Table(msg("Virtual machines"), (names, *_SIZE, *where), whole), *_device_tables(design, vms))
     return (
         Table(msg("Virtual machines"), (names, *_SIZE), sizes),
         Table(msg("Placement of the VMs"), (names, *where), places),
+        *_device_tables(design, vms),
     )
 
 
@@ -49,6 +54,19 @@ def memory_cells(vm: VirtualMachine) -> tuple[Text, Text]:
     """Return the startup memory and the maximum."""
     memory = vm.memory
     return memory_text(memory.startup_mib), memory_text(memory.largest_mib) if memory.is_dynamic else msg("static")
+
+
+def _device_tables(design: Design, vms: Sequence[VirtualMachine]) -> Iterator[Table]:
+    adapters, has_choice, shares = vm_adapters(design), has_generations(design), any(vm.shared_disks for vm in vms)
+
+    def cells(vm: VirtualMachine) -> _Cells:
+        disks = (", ".join(name for name, _ in devices_in(vm.shared_disks)) or "–",) * shares
+        return str(vm_generation(vm) if has_choice else 1), adapters_text(adapters.get(vm.id, ())), *disks
+
+    if adapters or shares or any(vm.generation for vm in vms):
+        columns = [Column(msg("VM"), share=3), Column(msg("Generation")), Column(msg("Networks"), share=3)]
+        columns += [Column(msg("Shared disks"), share=2)] * shares
+        yield Table(msg("Generations and networks of the VMs"), tuple(columns), _rows(vms, cells))
 
 
 def _size(vm: VirtualMachine) -> _Cells:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text, rate_text
+from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.link import Network, Rdma
 from designer.model.switch import Teaming
@@ -96,6 +97,9 @@ def _guests(design: Design) -> Text:
         for network in design.networks
         if network.is_for_vms
     )
+    if design.vm_networks:
+        others = msg("A VM without a network of its own uses VLAN {vlans}.", vlans=vlans) if vlans else None
+        return sentences(*vm_network_texts(design), others)
     return msg("The VMs' adapters connect to the virtual switch, with VLAN {vlans}.", vlans=vlans) if vlans else ""
 
 

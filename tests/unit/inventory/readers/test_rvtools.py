@@ -97,9 +97,7 @@ def test_disks_adapters_and_arrays_come_from_their_own_sheets():
     )
 
     assert found.machines[0].disk_mib == 51_200
-    assert [str(note) for note in found.machines[0].notes] == [
-        "shares a disk with other VMs, which the design does not model"
-    ]
+    assert [str(note) for note in found.machines[0].notes] == ["shares a disk with other VMs"]
     assert (found.hosts[0].adapter_mbit, found.hosts[0].storage_adapters) == (25_000, 1)
     assert [one.name for one in found.storage] == ["DGC VRAID"]
     assert (found.origin.version, found.origin.made, found.origin.server) == ("4.4.3", "2024-05-02", "vc01")

@@ -1,0 +1,22 @@
+"""The current state chapter, with what needs attention when its VMs move to the new hosts."""
+
+from designer.analysis.rules.guests import MOVE_RULES
+from designer.base.texts import msg
+from designer.inventory.readers import hyperv
+from designer.report.content import Block, Column, Paragraph, Section, Table
+from designer.report.evidence import Evidence
+from designer.report.sections.hld.scope import current_state_section
+
+
+def current_state_chapter(evidence: Evidence) -> Section | None:
+    """A finding is listed even if it is accepted, since its work remains."""
+    estate, design = evidence.project.estate, evidence.chosen.design
+    inventory = current_state_section(estate)
+    blocks: list[Block] = list(inventory.blocks) if inventory else []
+    if inventory and estate and estate.source != hyperv.PRODUCT:
+        text = msg("Converting VMs from VMware or another platform to Hyper-V is a separate job, outside this design.")
+        blocks.append(Paragraph(text))
+    if rows := tuple((finding.message, finding.remedy) for rule in MOVE_RULES for finding in rule.findings(design)):
+        columns = (Column(msg("Finding"), share=2), Column(msg("Remedy"), share=2))
+        blocks.append(Table(msg("What needs attention before the move"), columns, rows))
+    return Section(msg("Current state"), tuple(blocks)) if blocks else None
