@@ -1,9 +1,13 @@
 """How the sheets and columns of a list are read, and the user's corrections to that."""
 
+from dataclasses import replace
 from enum import StrEnum
+from itertools import starmap
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.inventory.parsing.table import plain_head
+from designer.model.project_data.last_import import ImportAnswers
 
 UNITS = ("bytes", "KiB", "MiB", "GiB", "TiB")
 
@@ -40,6 +44,11 @@ class Field(StrEnum):
     THREADS = "threads-per-core"
     QUANTITY = "quantity"
     UNIT = "unit"
+    TIER = "tier"
+
+    @property
+    def is_grouping(self) -> bool:
+        return self in {Field.SITE, Field.CLUSTER, Field.ROLE, Field.TIER}
 
     @property
     def is_size(self) -> bool:
@@ -81,6 +90,7 @@ _LABELS = {
     Field.THREADS: msg("Threads per core"),
     Field.QUANTITY: msg("Quantity"),
     Field.UNIT: msg("Unit"),
+    Field.TIER: msg("Tier"),
 }
 
 
@@ -104,12 +114,31 @@ class RowChoice(StrEnum):
 
 
 @record
+class RowCondition:
+    """Take the rows with one of these values or patterns. Unless ``is_strict``, the file may lack what it names."""
+
+    heading: str
+    values: tuple[str, ...]
+    is_strict: bool = False
+
+
+@record
+class ScopeColumn:
+    """A column's values, each with its number of VMs."""
+
+    heading: str
+    counts: tuple[tuple[str, int], ...]
+    left_out: frozenset[str] = frozenset()
+
+
+@record
 class ColumnChoices:
     """The user's corrections.
 
     ``columns`` gives headings a field, or None to ignore them. ``units`` gives size fields one of :data:`UNITS`, for
     cells that name none. ``sheets`` are the sheets to read; empty for all. ``rows`` are named by number, as “5” or
-    “Sheet:5”, or by their :class:`Concern`. ``states`` say whether a VM in that state is running.
+    “Sheet:5”, or by their :class:`Concern`. ``states`` say whether a VM in that state is running. A row must meet
+    all of ``where``. ``clusters`` and ``excluded`` repeat the import's options, so that a long list is narrowed early.
     """
 
     columns: tuple[tuple[str, Field | None], ...] = ()
@@ -117,6 +146,17 @@ class ColumnChoices:
     sheets: tuple[str, ...] = ()
     rows: tuple[tuple[str, RowChoice], ...] = ()
     states: tuple[tuple[str, bool], ...] = ()
+    where: tuple[RowCondition, ...] = ()
+    clusters: tuple[str, ...] = ()
+    excluded: tuple[str, ...] = ()
+
+    @classmethod
+    def remembered(cls, answers: ImportAnswers) -> "ColumnChoices":
+        """Return the answers that mean the same in any file."""
+        fields = {str(field): field for field in Field}
+        columns = tuple((heading, fields.get(field)) for heading, field in answers.columns)
+        where = tuple(starmap(RowCondition, answers.where))
+        return cls(columns, states=answers.states, where=where, clusters=answers.clusters, excluded=answers.excluded)
 
     def updated(self, later: "ColumnChoices") -> "ColumnChoices":
         """Add the later choices, which replace those about the same thing."""
@@ -126,6 +166,9 @@ class ColumnChoices:
             later.sheets or self.sheets,
             tuple(dict((*self.rows, *later.rows)).items()),
             tuple(dict((*self.states, *later.states)).items()),
+            tuple({plain_head(it.heading): it for it in (*self.where, *later.where)}.values()),
+            later.clusters or self.clusters,
+            (*self.excluded, *later.excluded),
         )
 
 
@@ -166,6 +209,13 @@ class TableMapping:
 
     sheets: tuple[SheetMapping, ...] = ()
     is_adjustable: bool = False
+    scope: tuple[ScopeColumn, ...] = ()
+
+    def with_field(self, heading: str | None, field: Field) -> "TableMapping":
+        def marked(column: MappedColumn) -> MappedColumn:
+            return replace(column, field=field, is_used=True) if column.heading == heading else column
+
+        return replace(self, sheets=tuple(replace(it, columns=tuple(map(marked, it.columns))) for it in self.sheets))
 
     @property
     def unused_columns(self) -> tuple[str, ...]:

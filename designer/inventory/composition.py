@@ -16,6 +16,7 @@ from designer.inventory.inventory import Host, Inventory
 from designer.inventory.names import sanitize_name
 from designer.inventory.node_mapping import MappedHost, NodeMapping, map_nodes
 from designer.inventory.parsing import errors
+from designer.inventory.scope.tier_column import with_declared_tiers, with_numbered_tiers
 from designer.inventory.selection import chosen, with_guests
 from designer.inventory.target.variants import sized_draft
 from designer.inventory.workload import build_workload
@@ -41,8 +42,11 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
         raise errors.empty(name)
     whole = with_guests(estate, wishes)
     part = chosen(whole, wishes)
+    if wishes.pseudonyms:
+        part = replace(part, machines=with_numbered_tiers(part.machines))
     draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
-    draft = with_warnings(draft, part, wishes)
+    first, *others = map(with_declared_tiers, draft.designs)
+    draft = with_warnings(replace(draft, design=first, others=tuple(others)), part, wishes)
     origin = replace(estate.origin, server="") if wishes.pseudonyms else estate.origin
     last = None if wishes.pseudonyms else record_of(part, draft, wishes, answers or ImportAnswers())
     summary = summarise(whole, part, draft, wishes, file=name).evolve(last_import=last)

@@ -8,10 +8,9 @@ from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.node_mapping import NO_SITE
-from designer.inventory.selection import clusters_of, hosts_of
+from designer.inventory.selection import OUT_OF_SCOPE, clusters_of, hosts_of
 from designer.model.project_data.estate import Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
-from designer.planning.blueprint import MAX_VMS
 
 _MAX_NAME, _MAX_FILE = 120, 255
 
@@ -65,6 +64,7 @@ def listed_in(part: Inventory, draft: Draft) -> Iterator[ListedVm]:
                 vcpus=machine.processors,
                 memory_mib=machine.memory_mib,
                 disk_mib=machine.disk_mib,
+                tier=machine.tier,
             )
 
 
@@ -76,15 +76,16 @@ def _left_out(whole: Inventory, part: Inventory, draft: Draft, options: ImportOp
     lines = (line for line in draft.lines if line.subject is Subject.VM)
     skipped = [machine for machine, line in zip(part.machines, lines, strict=False) if line.element_id is None]
     off = [machine for machine in skipped if machine.is_powered_off and not options.switched_off]
-    others = LeftOutReason.LIMIT if len(draft.design.vms) >= MAX_VMS else LeftOutReason.HOST_SKIPPED
     yield LeftOut(reason=LeftOutReason.POWERED_OFF, vms=len(off), memory_mib=_mib(off))
-    yield LeftOut(reason=others, vms=len(skipped) - len(off), memory_mib=_mib(skipped) - _mib(off))
+    yield LeftOut(reason=LeftOutReason.HOST_SKIPPED, vms=len(skipped) - len(off), memory_mib=_mib(skipped) - _mib(off))
     yield LeftOut(
         reason=LeftOutReason.NOT_CHOSEN,
         vms=len(whole.machines) - len(part.machines),
         memory_mib=_mib(whole.machines) - _mib(part.machines),
     )
-    yield LeftOut(reason=LeftOutReason.UNREAD, vms=sum(entry.subject is Subject.VM for entry in whole.skipped))
+    by_scope = Counter(entry.reason == OUT_OF_SCOPE for entry in whole.skipped if entry.subject is Subject.VM)
+    yield LeftOut(reason=LeftOutReason.UNREAD, vms=by_scope[False])
+    yield LeftOut(reason=LeftOutReason.OUT_OF_SCOPE, vms=by_scope[True])
 
 
 def _mib(machines: Sequence[Machine]) -> int:

@@ -33,9 +33,8 @@ def with_warnings(draft: Draft, estate: Inventory, options: ImportOptions) -> Dr
     if Field.MEMORY in mostly_unknown(estate, options):
         first, *others = map(_without_headroom_target, draft.designs)
         draft = replace(draft, design=first, others=tuple(others))
-    return replace(
-        draft, warnings=warnings, questions=estate.open_questions, assumptions=(*warnings, *draft.assumptions)
-    )
+    stated = warnings[len(estate.open_questions) :]  # questions are for the architect, not for the client
+    return replace(draft, warnings=warnings, questions=estate.open_questions, assumptions=(*stated, *draft.assumptions))
 
 
 def _wanted(estate: Inventory, options: ImportOptions) -> list[Machine]:

@@ -18,6 +18,8 @@ from designer.inventory.readers.accounting import account_for_export
 from designer.inventory.readers.host_names import with_matched_hosts
 from designer.inventory.readers.plain_lists import PlainList
 from designer.inventory.readers.size_columns import field_named_by
+from designer.inventory.scope.conditions import CellRows, heading_in, headings_of
+from designer.inventory.scope.narrowing import scoped, with_export_cells
 from designer.model.project_data.last_import import ImportAnswers
 
 
@@ -38,6 +40,7 @@ def _tables(read: Callable[[Contents], Inventory]) -> Callable[[Contents], Readi
     def reading(contents: Contents) -> Reading:
         estate = with_matched_hosts(read(contents))
         mapping, skipped = account_for_export(contents)
+        estate = with_export_cells(estate, contents)
         return EstateReading(contents.name, replace(estate, skipped=(*estate.skipped, *skipped)), mapping)
 
     return reading
@@ -83,7 +86,12 @@ def read(
             reading = _read_as(candidate, part, choices, is_named=kind is not None)
             if isinstance(reading, EstateReading):
                 answers = reading.answers.evolve(kind=str(kind or ""), encoding=contents.chosen_encoding or "")
-                reading = replace(reading, answers=answers)
+                estate, mapping = scoped(reading.estate, reading.mapping, choices)
+                rows = _cells(reading)
+                where = tuple((it.heading, it.values) for it in choices.where if heading_in(rows, it.heading))
+                reading = EstateReading(reading.name, estate, mapping, answers.evolve(where=where))
+            elif reading is not None and any(it.is_strict for it in choices.where):
+                raise errors.fixed_columns(part.name, candidate.product)
             if reading is not None:
                 is_list = mapping_of(reading).is_adjustable
                 return (replace(candidate, product=_list_source(part)) if is_list else candidate), reading
@@ -112,11 +120,11 @@ def _list_source(contents: Contents) -> str:
 
 
 def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_named: bool) -> Reading | None:
-    has_choices = choices != NO_CHOICES
+    corrections = replace(choices, where=(), clusters=(), excluded=())
     if (
         candidate.kind is InventoryKind.HYPER_V
         and part.sheet_names
-        and (has_choices or not hyperv.is_cmdlet_output(part))
+        and (corrections != NO_CHOICES or not hyperv.is_cmdlet_output(part))
     ):
         listing = PlainList(part, choices)
         listing.check_choices()
@@ -127,9 +135,28 @@ def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_na
     check = candidate.accepts if is_named and candidate.accepts else candidate.recognises
     if not check(part):
         return None
-    if has_choices:
+    reading = candidate.read(part)
+    if corrections == NO_CHOICES:
+        return reading
+    if not isinstance(reading, EstateReading) or corrections != ColumnChoices(export_columns(reading, choices)):
+        rows = _cells(reading)
+        for heading in (it for it, field in choices.columns if field is Field.TIER and not heading_in(rows, it)):
+            raise errors.no_such_heading(heading, headings_of(rows))
         raise errors.fixed_columns(part.name, candidate.product)
-    return candidate.read(part)
+    return replace(
+        reading, answers=ImportAnswers(columns=tuple((it, str(field or "")) for it, field in choices.columns))
+    )
+
+
+def export_columns(reading: Reading, choices: ColumnChoices) -> tuple[tuple[str, Field | None], ...]:
+    """Return the choices that an export allows: a column of its VMs gives tiers, or an unread one is ignored."""
+    rows = _cells(reading)
+    allowed = {Field.TIER: headings_of(rows), None: mapping_of(reading).unused_columns}
+    return tuple((it, field) for it, field in choices.columns if heading_in(rows, it) in allowed.get(field, ()))
+
+
+def _cells(reading: Reading) -> CellRows:
+    return [vm.cells for vm in reading.estate.machines] if isinstance(reading, EstateReading) else []
 
 
 def preview(contents: Contents, choices: ColumnChoices = NO_CHOICES) -> TableMapping:

@@ -3,6 +3,8 @@
 Any value that a source may omit can be None or empty; the code that builds the design records its assumptions.
 """
 
+from collections.abc import Mapping
+from dataclasses import field
 from enum import StrEnum
 from typing import Literal
 
@@ -111,6 +113,8 @@ class Machine:
     """What identifies each, and its share of ``disk_mib``."""
     has_raw_disk: bool | None = None
     """None if the source does not describe the disks."""
+    cells: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False)
+    """Its row, by heading."""
 
     @property
     def is_powered_off(self) -> bool:

@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
+from designer.inventory.column_mapping import ColumnChoices
 from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import FORMATS
+from designer.inventory.formats import FORMATS, export_columns
 from designer.inventory.inventory import Inventory
 from designer.inventory.kinds import InventoryKind
 from designer.inventory.parsing.contents import Contents
@@ -16,21 +16,23 @@ from designer.model.project_data.last_import import SELECTION, ImportAnswers
 
 def recalled(contents: Contents, answers: ImportAnswers) -> tuple[Contents, InventoryKind | None, ColumnChoices]:
     """Return the arguments for ``formats.read``. Raises ``InventoryUnreadable``."""
+    choices = ColumnChoices.remembered(answers)
+    scope = replace(choices, columns=(), states=())
     if answers == ImportAnswers().with_fields_of(answers, SELECTION):
-        return contents, None, NO_CHOICES
+        return contents, None, scope
     if answers.encoding and not contents.chosen_encoding and is_legacy(contents.encoding or "utf-8"):
         contents = replace(contents, chosen_encoding=answers.encoding)
     contents.refuse_closed()
     part = next((part for part in (contents, *contents.documents()) if part.sheet_names), None)
     if part is None:
-        return contents, None, NO_CHOICES
+        return contents, None, scope
     exports = [known for known in FORMATS if known.kind is not InventoryKind.HYPER_V]
-    if any(known.kind == answers.kind and (known.accepts or known.recognises)(part) for known in exports):
-        return contents, InventoryKind(answers.kind), NO_CHOICES
-    is_export = any(known.recognises(part) for known in exports)
-    if is_export and answers.kind != InventoryKind.HYPER_V:
-        return contents, None, NO_CHOICES
-    return contents, InventoryKind.HYPER_V if is_export else None, PlainList.recall(part, answers)
+    named = next((it for it in exports if it.kind == answers.kind and (it.accepts or it.recognises)(part)), None)
+    export = named or next((known for known in exports if known.recognises(part)), None)
+    if export and answers.kind != InventoryKind.HYPER_V:
+        columns = export_columns(export.read(part), choices) if choices.columns else ()
+        return contents, named.kind if named else None, replace(scope, columns=columns)
+    return contents, InventoryKind.HYPER_V if export else None, PlainList.recall(part, answers)
 
 
 def selection_in(estate: Inventory, answers: ImportAnswers) -> ImportOptions:

@@ -16,6 +16,7 @@ from designer.inventory.placement import matches
 from designer.model.project_data.estate import ClusterSummary
 
 OTHER_CLUSTER, EXCLUDED = msg("its cluster was not chosen"), msg("excluded by name")
+OUT_OF_SCOPE = msg("out of scope")
 _MAX_NAME, _MAX_LISTED = 120, 12
 
 
@@ -105,7 +106,11 @@ def matching(names: Iterable[str], patterns: Sequence[str]) -> tuple[set[str], s
     known, matched, unmatched = set(names), set[str](), None
     for pattern in patterns:
         folded = pattern.casefold()
-        hits = {pattern} if pattern in known else {name for name in known if fnmatchcase(name.casefold(), folded)}
+        hits = (
+            {pattern}
+            if pattern in known and pattern != "*"
+            else {name for name in known if folded == name.casefold() or fnmatchcase(name.casefold(), folded)}
+        )
         if not hits and unmatched is None:
             unmatched = pattern
         matched |= hits

@@ -15,6 +15,7 @@ from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, is_dynamic, memory_of
 from designer.inventory.names import sanitize_name
 from designer.inventory.node_mapping import MappedHost, NodeMapping
+from designer.inventory.parsing.errors import too_many_vms
 from designer.inventory.reimport import numbers_of
 from designer.model.addresses import addresses_in, extract_addresses
 from designer.model.array import LunCopy, LunPair
@@ -97,8 +98,10 @@ def build_workload(
     taken: list[Machine] = []
     for machine in estate.machines:
         is_lost = bool(machine.host) and crew.placement.roles.get(machine.host) is None
-        fates.append(_skip_reason(machine, wishes, len(taken), is_lost=is_lost))
+        fates.append(_skip_reason(machine, wishes, is_lost=is_lost))
         taken += [machine] if fates[-1] is None else []
+    if len(taken) > MAX_VMS:
+        raise too_many_vms(len(taken), MAX_VMS)
     taken = with_device_names(list(counted_once(taken)), pseudonyms=wishes.pseudonyms)
     housed = _with_repeated_addresses(_place_vms(taken, estate, wishes, crew), crew)
     rest = iter(housed)
@@ -172,13 +175,11 @@ def _rules(estate: Inventory, options: ImportOptions) -> dict[str, str]:
     }
 
 
-def _skip_reason(machine: Machine, options: ImportOptions, taken: int, *, is_lost: bool) -> Message | None:
+def _skip_reason(machine: Machine, options: ImportOptions, *, is_lost: bool) -> Message | None:
     if machine.is_powered_off and not options.switched_off:
         return msg("powered off")
     if is_lost:
         return msg("its host was skipped")
-    if taken >= MAX_VMS:
-        return msg("exceeds the limit of {most} VMs per design", most=MAX_VMS)
     return None
 
 
@@ -212,6 +213,7 @@ def _vm(placed: _PlacedVm, era: Era) -> VirtualMachine:
         has_raw_disk=bool(machine.has_raw_disk),
         guest_os=sanitize_name(machine.system, _MAX_DETAIL),
         address=", ".join(address for address in placed.addresses if address not in placed.repeated),
+        tier=machine.tier,
         priority=machine.priority or StartPriority.MEDIUM,
         vcpus=min(machine.processors or _DEFAULT_VCPUS, _MAX_VCPUS),
         measured_write_mib_s=average and min(average, _MAX_WRITE_MIB_S),

@@ -1,5 +1,6 @@
 """The assumptions that a document states: today's facts with their origins, and the stored entries that still hold."""
 
+import re
 from collections.abc import Iterator
 from contextlib import suppress
 
@@ -28,6 +29,8 @@ _ORIGINS = {
     FactOrigin.DEFAULT: msg_in("origin of a fact", "default"),
 }
 _OF_WRITES = {WriteOrigin.MEASURED: FactOrigin.MEASURED, WriteOrigin.ASSUMED: FactOrigin.DEFAULT}
+_QUESTION = re.compile(r"Warning: (Rows? \d|Column “|Sheet “|Workbook:)")
+"""An import's open question, as 0.4.0 stored it."""
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
@@ -49,8 +52,10 @@ def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ..
     """Leave out the sizing sentences that the facts replace, and an import's repetitions and name."""
     hidden = sizing_entries(project).keys() - {key for key, holds in _only_records(project, design).items() if holds}
     printed: dict[object, RegisterEntry] = {}
+    english = project.document.own_words("en")
     for entry in project.registers:
-        if entry.id not in hidden:
+        is_question = entry.reason and is_source(entry.reason) and _QUESTION.match(english.get(entry.text, entry.text))
+        if entry.id not in hidden and not is_question:
             is_imported = entry.reason and is_source(entry.reason)
             key = (entry.text, entry.owner, entry.status) if is_imported else entry.id
             printed.setdefault(key, entry.evolve(reason="") if is_imported else entry)

@@ -3,11 +3,22 @@
 import re
 import shlex
 from argparse import Namespace
+from itertools import zip_longest
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, one_of, shortened
-from designer.inventory.column_mapping import UNITS, ColumnChoices, Field, MappedColumn, RowChoice, TableMapping
+from designer.inventory.column_mapping import (
+    UNITS,
+    ColumnChoices,
+    Field,
+    MappedColumn,
+    RowChoice,
+    RowCondition,
+    TableMapping,
+)
+from designer.inventory.parsing.table import plain_head, text_of
 from designer.inventory.questions import Question
 
 _IGNORE = "ignore"
@@ -26,6 +37,8 @@ def add_column_options(options: Options) -> None:
     options.repeatable("--row", metavar="ROW=take|skip|expand", about=about)
     about = msg("what a state in a list means, as in “Stored=off”; repeatable")
     options.repeatable("--state", metavar="TEXT=on|off", about=about)
+    about = msg("take only the rows with this value, as in “Type=Virtual”; repeatable")
+    options.repeatable("--where", metavar="HEADING=VALUE", about=about)
 
 
 def column_choices(arguments: Namespace) -> ColumnChoices:
@@ -36,6 +49,9 @@ def column_choices(arguments: Namespace) -> ColumnChoices:
         tuple(arguments.sheet),
         tuple(map(_row, arguments.row)),
         tuple(map(_state, arguments.state)),
+        _conditions(arguments.where),
+        tuple(arguments.cluster),
+        tuple(arguments.exclude_vm),
     )
 
 
@@ -47,7 +63,15 @@ def _options(choices: ColumnChoices) -> list[tuple[str, str]]:
         *(("--sheet", sheet) for sheet in choices.sheets),
         *(("--row", f"{row}={choice}") for row, choice in choices.rows),
         *(("--state", f"{state}={'on' if is_running else 'off'}") for state, is_running in choices.states),
+        *(("--where", f"{it.heading}={value}") for it in choices.where for value in it.values),
     ]
+
+
+def _conditions(texts: list[str]) -> tuple[RowCondition, ...]:
+    """An empty value stands for empty cells."""
+    pairs = (text.split("=", 1) if "=" in text[1:] else _pair("--where", "HEADING=VALUE", text) for text in texts)
+    groups = group_by(pairs, lambda pair: plain_head(pair[0])).values()
+    return tuple(RowCondition(own[0][0].strip(), tuple(text_of(it) for _, it in own), is_strict=True) for own in groups)
 
 
 def _column(text: str) -> tuple[str, Field | None]:
@@ -117,6 +141,13 @@ def question_document(question: Question, console: Console) -> dict[str, object]
     }
 
 
+def print_warnings(warnings: tuple[Message, ...], questions: tuple[Question, ...], console: Console) -> None:
+    for warning, question in zip_longest(warnings, questions):
+        console.say(warning)
+        if question is not None:
+            print_answers(question, console)
+
+
 def print_answers(question: Question, console: Console) -> None:
     """Name the options that settle a question, quoted so that they can be pasted into a shell."""
     for answer in question.answers:
@@ -138,6 +169,9 @@ def print_mapping(mapping: TableMapping, console: Console) -> None:
     if rows:
         console.table((msg("column"), msg("read as")), rows)
         console.line("")
+    sheets = tuple(f"{sheet.name} ({sheet.rows})" for sheet in mapping.sheets if sheet.name and not sheet.reason)
+    if mapping.is_adjustable and len(sheets) > 1:
+        console.say(msg("Sheets read, with their rows: {names}.", names=_few(sheets)))
     if mapping.unused_columns:
         console.say(msg("Columns not read: {names}.", names=_few(mapping.unused_columns)))
     if mapping.unused_sheets:

@@ -1,7 +1,6 @@
 """``geocluster import``: create a project from an inventory of hosts and VMs."""
 
 from argparse import Namespace
-from itertools import zip_longest
 from pathlib import Path
 
 from designer.assets.loader import COLLECTOR, resource_bytes
@@ -11,8 +10,8 @@ from designer.cli.commands.import_columns import (
     add_column_options,
     column_choices,
     mapping_document,
-    print_answers,
     print_mapping,
+    print_warnings,
     question_document,
 )
 from designer.cli.commands.import_target import add_target_options, print_sizing, sizing_document, target_of
@@ -169,14 +168,11 @@ def _print_summary(draft: Draft, file: str, console: Console) -> None:
         console.say(msg("To take a skipped shape, name it with --as-host or --as-vm."))
         console.line("")
     console.say(msg("Assumptions (added to the assumptions register):"))
-    for assumption in draft.assumptions[len(draft.warnings) :]:
+    for assumption in draft.assumptions[len(draft.warnings) - len(draft.questions) :]:
         console.item(assumption)
     console.line("")
     print_sizing(draft, console)
-    for warning, question in zip_longest(draft.warnings, draft.questions):
-        console.say(warning)
-        if question is not None:
-            print_answers(question, console)
+    print_warnings(draft.warnings, draft.questions, console)
     console.say(describe(draft))
     for design in draft.designs:
         console.say(

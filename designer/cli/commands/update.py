@@ -6,7 +6,7 @@ from pathlib import Path
 from designer.assets.translations import others_than
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
-from designer.cli.commands.import_columns import add_column_options, column_choices
+from designer.cli.commands.import_columns import add_column_options, column_choices, print_warnings
 from designer.cli.commands.import_target import add_selection_options
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
@@ -129,6 +129,7 @@ def _print_update(update: InventoryUpdate, console: Console) -> None:
     if rows := update.changes.rows:
         console.table(HEADINGS, rows)
         console.line("")
-    for line in (update.changes.summary, update.changes.totals, *update.warnings):
+    for line in (update.changes.summary, update.changes.totals):
         console.say(line)
+    print_warnings(update.warnings, update.questions, console)
     console.line("")

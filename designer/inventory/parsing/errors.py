@@ -1,5 +1,7 @@
 """Import errors: one factory per message, each with a remedy."""
 
+from difflib import get_close_matches
+
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, sentences
 
@@ -9,6 +11,7 @@ MOST_ROWS, MOST_COLUMNS, MOST_CELLS = 100_000, 1000, 10_000_000
 MOST_LEVELS = 100
 """The deepest nesting of shapes in a drawing, or of values in JSON."""
 
+NOTHING_IN_SCOPE = "inventory-scope-empty"
 MOST_COPIES = 10_000
 """The most VMs that the quantities of a file may add up to."""
 
@@ -132,6 +135,34 @@ def no_such_column(name: str, column: str, heads: tuple[str, ...]) -> InventoryU
         headings=tuple(dict.fromkeys(heads))[:_MOST_LISTED] or "–",
     )
     return InventoryUnreadable("inventory-choice", message)
+
+
+def no_such_heading(heading: str, heads: tuple[str, ...]) -> InventoryUnreadable:
+    nearest = tuple(get_close_matches(heading, heads, _MOST_LISTED, 0)) or "–"
+    message = msg("The VMs have no column “{column}”. The nearest headings: {known}.", column=heading, known=nearest)
+    return InventoryUnreadable("inventory-choice", message)
+
+
+def no_such_value(heading: str, value: str, values: list[str]) -> InventoryUnreadable:
+    known = tuple(dict.fromkeys(filter(None, values)))[:_MOST_LISTED] or "–"
+    message = msg(
+        "No VM has “{value}” under “{column}”. Its values include {known}.", value=value, column=heading, known=known
+    )
+    return InventoryUnreadable("inventory-choice", message)
+
+
+def nothing_in_scope() -> InventoryUnreadable:
+    return InventoryUnreadable(NOTHING_IN_SCOPE, msg("No VM has the chosen values; choose more of them."))
+
+
+def too_many_vms(count: int, most: int) -> InventoryUnreadable:
+    message = msg(
+        "{count} VMs are in scope, and a design takes at most {most}. Choose a cluster or another part of them "
+        "(--cluster, --where).",
+        count=count,
+        most=most,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
 
 
 def no_such_row(name: str, row: str) -> InventoryUnreadable:

@@ -84,6 +84,7 @@ class HeadingWords:
         named = (word for word in self.words if word not in {"v", "m", "g", "t"} or self.is_drive_letter)
         return (
             is_disk
+            and self.words[-1:] != ("tier",)
             and any(re.fullmatch(which, word) for word in named)
             and self._has_only(ColumnResource.DISK.value, which, _NEUTRAL, _ALLOCATED)
         )

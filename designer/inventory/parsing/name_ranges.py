@@ -20,6 +20,7 @@ _MULTIPLES = tuple(
 )
 _BETWEEN = re.compile(r"\s*[/,;+&]\s*|(?<=\d)\s+(?:[^\W\d]{1,3}\s+)?(?=[^\W\d][\w-]*\d(?:\s|$))")
 _NUMBERED = re.compile(r"([^\W\d][\w.-]*? ?|)(\d+|(?<=\d)[a-z])", re.IGNORECASE)
+_SERVICE = re.compile(r"files?|print|scan|fax|ad|dc|dns|dhcp|ca|nps|wsus|ftp|soubory|tisk", re.IGNORECASE)
 _YEARS = range(2000, 2100)
 _LONGEST, _MOST_IN_RANGE = 200, 1000
 
@@ -68,5 +69,5 @@ def _listed(name: str) -> Several | None:
     has_separator = re.search("[/,;+&]", name) is not None
     if len(matches) == len(parts) and matches[0][1] and (has_separator or len({match[1] for match in matches}) == 1):
         return Several(len(parts), tuple((match[1] or matches[0][1]) + match[2] for match in matches))
-    are_words = all(re.fullmatch(r"[^\W\d][\w.-]*", part) for part in parts)
+    are_words = all(re.fullmatch(r"[^\W\d][\w.-]*", part) for part in parts) and not all(map(_SERVICE.fullmatch, parts))
     return Several(len(parts), tuple(parts)) if are_words and re.search(r"[,;+&]|\s/", name) else None

@@ -13,6 +13,8 @@ class Power(Enum):
     ON = (
         r"(power(ed)?|turned|switched)?on(line)?|(vm)?running|2|1|true|y(es)?|up|started|active|ok|operatingnormally"
         r"|(zapnut|spusten)[aoy]?|bezi(ci)?|aktivni|ano|an|ein(geschaltet)?|gestartet|lauft|wirdausgefuhrt|aktiv|ja"
+        r"|(in|pre|non)?prod(uction)?|test(ing|ovaci)?|dev(elopment)?|staging|uat|qa|live|operational|in(use|service)"
+        r"|produk(ce|cni)|vyvoj(ov[aey])?|v?provozu?"
     )
     OFF = (
         r"(power(ed)?|shut|turned|switched)?off(line|critical)?|3|0|false|no?|ne|stopped|shutdown|down|halted|inactive"

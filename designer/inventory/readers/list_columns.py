@@ -46,7 +46,17 @@ _SHARED: _Vocabulary = {
     Field.SITE: HOST["site"],
     Field.CLUSTER: ("Cluster", "Cluster name", "Klastr", "Název clusteru"),
     Field.ADDRESS: GUEST["address"],
-    Field.ROLE: ("Role", "Device role", "Type", "Typ", "Machine type", "Rolle"),
+    Field.ROLE: (
+        "Role",
+        "Device role",
+        "Type",
+        "Typ",
+        "Machine type",
+        "Rolle",
+        "Server role",
+        "VM role",
+        "Role serveru",
+    ),
 }
 _OF_VMS: _Vocabulary = {
     Field.NAME: GUEST["name"],
@@ -134,6 +144,9 @@ class MappedTable:
 
     def name(self, row: InventoryRow) -> str:
         return self.text(row, Field.HOST if self.has_hosts else Field.NAME)
+
+    def cells(self, row: InventoryRow) -> dict[str, object]:
+        return dict(zip(self.table.labels, row.cells, strict=False))
 
     def vcpus(self, row: InventoryRow) -> int | None:
         """Return the VM's vCPUs, or else its sockets times their cores and threads."""

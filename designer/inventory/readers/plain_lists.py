@@ -33,7 +33,11 @@ from designer.inventory.readers.checks.row_questions import TableLocation, check
 from designer.inventory.readers.list_columns import MappedTable, chosen_fields, is_same_heading, map_table, tables_in
 from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
+from designer.inventory.scope.conditions import in_scope
+from designer.inventory.scope.long_lists import SAMPLE_ROWS, LongList
+from designer.inventory.selection import OUT_OF_SCOPE
 from designer.model.project_data.last_import import ImportAnswers
+from designer.planning.blueprint import MAX_VMS
 
 _MOST_PREVIEWED = 50
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
@@ -47,6 +51,8 @@ class _Part:
     mapped: MappedTable | None = None
     reason: Message | None = None
     questions: tuple[Question, ...] = ()
+    whole: InventoryTable | None = None
+    """The table, while only its first rows are mapped."""
 
 
 class PlainList:
@@ -54,8 +60,13 @@ class PlainList:
 
     def __init__(self, contents: Contents, choices: ColumnChoices = NO_CHOICES) -> None:
         self._contents, self._choices = contents, choices
-        parts = _without_unrelated([part for name in contents.sheet_names for part in self._parts_of(name)])
-        self._parts = list(map(self._checked, parts))
+        is_long = sum(len(contents.sheet(name).rows) for name in contents.sheet_names) > MAX_VMS
+        parts = [part for name in contents.sheet_names for part in self._parts_of(name, is_sampled=is_long)]
+        lists = [
+            (it.whole, it.mapped) for it in parts if it.whole and it.mapped and it.mapped.has_vms and not it.reason
+        ]
+        self._long = LongList(lists, choices) if sum(len(table.rows) for table, _ in lists) > MAX_VMS else None
+        self._parts = list(map(self._checked, _without_unrelated(list(map(self._completed, parts)))))
         self._read = [part.mapped for part in self._parts if part.mapped is not None and part.reason is None]
 
     @property
@@ -64,7 +75,9 @@ class PlainList:
 
     @property
     def mapping(self) -> TableMapping:
-        return TableMapping(tuple(map(_described, self._parts)), is_adjustable=True)
+        return TableMapping(
+            tuple(map(_described, self._parts)), is_adjustable=True, scope=self._long.columns if self._long else ()
+        )
 
     def check_choices(self) -> None:
         """Raise ``InventoryUnreadable`` if the user names a sheet, heading or row that the file does not have."""
@@ -104,12 +117,10 @@ class PlainList:
     @classmethod
     def recall(cls, contents: Contents, answers: ImportAnswers) -> ColumnChoices:
         """Undo :meth:`answers` for what this file has. Among several sheets, one of the chosen ones must remain."""
-        names, fields = contents.sheet_names, {str(field): field for field in Field}
+        names = contents.sheet_names
         sheets = tuple(sheet for sheet in answers.sheets if any(_is_same_sheet(sheet, name) for name in names))
-        choices = ColumnChoices(
-            tuple((heading, fields.get(field)) for heading, field in answers.columns),
-            sheets=sheets or (answers.sheets if len(names) > 1 else ()),
-            states=answers.states,
+        choices = replace(
+            ColumnChoices.remembered(answers), sheets=sheets or (answers.sheets if len(names) > 1 else ())
         )
         listing, units, rows = cls(contents, choices), dict(answers.units), dict(answers.rows)
         heads = [head for part in listing._parts if part.mapped is not None for head in part.mapped.table.labels]
@@ -144,6 +155,8 @@ class PlainList:
 
     def inventory(self, product: str) -> Inventory:
         """Read the hosts and VMs. Raises ``InventoryUnreadable`` if there are none or a unit is unclear."""
+        if self._long and (self._long.is_too_long or self._long.is_empty):
+            raise errors.nothing_in_scope() if self._long.is_empty else errors.too_many_vms(self._long.count, MAX_VMS)
         for mapped in self._read:
             for place in mapped.mixed:
                 raise errors.mixed_units(self._contents.name, mapped.table.heads[place])
@@ -157,6 +170,7 @@ class PlainList:
             raise errors.empty(self._contents.name)
         for mapped in self._read:
             skipped += skipped_rows(mapped.table, Subject.HOST if mapped.has_hosts else Subject.VM)
+        skipped += (Skipped(Subject.VM, name, OUT_OF_SCOPE) for name in (self._long.left_out if self._long else ()))
         sheets = [(part.sheet, part.mapped) for part in self._parts if part.mapped is not None and part.reason is None]
         questions = (question for part in self._parts for question in part.questions)
         return Inventory(
@@ -168,6 +182,12 @@ class PlainList:
             questions=tuple(dict.fromkeys((*sheet_questions(sheets, self._choices), *questions))),
         )
 
+    def _completed(self, part: _Part) -> _Part:
+        if part.whole is None or part.mapped is None:
+            return part
+        table = self._long.narrowed(part.whole, part.mapped) if self._long and part.mapped.has_vms else part.whole
+        return replace(part, mapped=self._mapped(part.sheet, table), whole=None)
+
     def _checked(self, part: _Part) -> _Part:
         """Check the reading of a table, and apply the user's choices of rows."""
         if part.mapped is None or part.reason is not None:
@@ -175,12 +195,16 @@ class PlainList:
         lines = self._contents.sheet(part.sheet)
         place = TableLocation(part.sheet, lines.hidden, lines.struck)
         mapped, questions = checked_rows(part.mapped, place, self._choices, partial(self._mapped, part.sheet))
-        return _Part(part.sheet, mapped, None, (*column_questions(mapped, part.sheet, self._choices), *questions))
+        rows = list(filter(mapped.name, mapped.table)) if self._choices.where and mapped.has_vms else []
+        passed = in_scope(list(map(mapped.cells, rows)), (replace(it, is_strict=False) for it in self._choices.where))
+        out = {row.number for row, is_taken in zip(rows, passed, strict=True) if not is_taken}
+        asked = (*column_questions(mapped, part.sheet, self._choices), *questions)
+        return _Part(part.sheet, mapped, None, tuple(it for it in asked if not (it.rows and out.issuperset(it.rows))))
 
     def _mapped(self, sheet: str, table: InventoryTable) -> MappedTable:
         return map_table(table, self._choices, sheet or PurePath(self._contents.name).stem)
 
-    def _parts_of(self, name: str) -> Iterator[_Part]:
+    def _parts_of(self, name: str, *, is_sampled: bool) -> Iterator[_Part]:
         book, chosen = self._contents.workbook, self._choices.sheets
         reason = None
         if chosen and not any(_is_same_sheet(sheet, name) for sheet in chosen):
@@ -191,9 +215,14 @@ class PlainList:
         if not tables and book is not None:
             yield _Part(name, reason=msg("empty sheet"))
         for table in tables:
-            mapped = self._mapped(name, table)
+            mapped = self._mapped(name, replace(table, rows=table.rows[:SAMPLE_ROWS]) if is_sampled else table)
             is_list = _is_list(mapped) or (mapped.has_vms and bool(chosen or self._choices.columns))
-            yield _Part(name, mapped, reason or (None if is_list else msg("no list of VMs or hosts")))
+            yield _Part(
+                name,
+                mapped,
+                reason or (None if is_list else msg("no list of VMs or hosts")),
+                whole=table if is_sampled else None,
+            )
 
 
 def _copies(mapped: MappedTable, row: InventoryRow) -> int:

@@ -297,7 +297,11 @@ def _merge(known: Machine, other: Machine) -> Machine:
     if known is other:
         return known
     fields = ("key", "host", "datacenter", "cluster", "processors", "memory_mib", "disk_mib", "system", "address")
-    return replace(known, **{name: getattr(known, name) or getattr(other, name) for name in fields})
+    return replace(
+        known,
+        cells={**other.cells, **known.cells},
+        **{name: getattr(known, name) or getattr(other, name) for name in fields},
+    )
 
 
 def _machine(mapped: MappedTable, row: InventoryRow) -> Machine:
@@ -316,6 +320,7 @@ def _machine(mapped: MappedTable, row: InventoryRow) -> Machine:
         disk_mib=mapped.size_mib(row, Field.DISK),
         system=mapped.text(row, Field.SYSTEM),
         address=mapped.text(row, Field.ADDRESS),
+        cells=mapped.cells(row),
         priority=_PRIORITIES.get(plain_head(mapped.text(row, Field.PRIORITY))[0]),
     )
     notes = [

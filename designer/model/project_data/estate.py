@@ -15,6 +15,7 @@ class LeftOutReason(StrEnum):
     NOT_CHOSEN = "not-chosen"
     HOST_SKIPPED = "host-skipped"
     LIMIT = "limit"
+    OUT_OF_SCOPE = "out-of-scope"
     UNREAD = "unread"
 
 

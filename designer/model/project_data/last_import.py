@@ -27,16 +27,18 @@ class ImportAnswers(Frozen):
     guests: tuple[str, ...] = ()
     skipped_hosts: tuple[str, ...] = ()
     switched_off: bool = False
+    where: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
 class ListedVm(Frozen):
-    """A VM's name in the inventory, and the sizes last read. ``vm`` is its id in the designs; empty once deleted."""
+    """A VM's name in the inventory, and the values last read. ``vm`` is its id in the designs; empty once deleted."""
 
     name: str
     vm: str = ""
     vcpus: int | None = None
     memory_mib: int | None = None
     disk_mib: float | None = None
+    tier: str = ""
 
 
 class LastImport(Frozen):

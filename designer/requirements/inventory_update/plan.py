@@ -13,6 +13,7 @@ from designer.inventory.default_sizes import warnings_for
 from designer.inventory.draft import Draft, ImportOptions, Reading
 from designer.inventory.formats import EstateReading
 from designer.inventory.inventory import Subject
+from designer.inventory.questions import Question
 from designer.inventory.remembered import selection_in
 from designer.inventory.selection import chosen, with_guests
 from designer.inventory.target.demand import demand_of
@@ -39,6 +40,7 @@ class InventoryUpdate:
     estate: EstateSummary | None
     notes: tuple[Message, ...]
     warnings: tuple[Message, ...]
+    questions: tuple[Question, ...] = ()
 
 
 @record
@@ -89,13 +91,23 @@ def plan_update(project: Project, reading: Reading, answers: ImportAnswers) -> I
     is_same = changed is project and answers == last.answers and _is_same_inventory(estate, project.estate)
     listed = tuple(vm.evolve(vm=vms.ids[vm.vm]) for vm in listed_in(part, draft))
     estate = estate.evolve(last_import=LastImport(answers=answers, vms=listed, counts=changes.counts))
-    notes = (*warnings, *read.assumptions, *demand.assumptions)
-    warnings += tuple(_doubts(project, changes, last))
-    return InventoryUpdate(changed.designs, changes, None if is_same else estate, notes, warnings)
+    notes = (*warnings[len(part.open_questions) :], *read.assumptions, *demand.assumptions)
+    warnings += (*_doubts(project, changes, last), *_scope_doubts(project.estate, estate))
+    return InventoryUpdate(changed.designs, changes, None if is_same else estate, notes, warnings, part.open_questions)
 
 
 def _is_same_inventory(estate: EstateSummary, old: EstateSummary | None) -> bool:
     return old is not None and estate.with_fields_of(old, ("left_out", "last_import")) == old
+
+
+def _scope_doubts(before: EstateSummary | None, after: EstateSummary) -> Iterator[Message]:
+    """A remembered scope leaves out the VMs with a new value, and lapses with its column."""
+    old, new = (
+        sum(it.vms for it in (estate.left_out if estate else ()) if it.reason is LeftOutReason.OUT_OF_SCOPE)
+        for estate in (before, after)
+    )
+    if 0 < old != new:
+        yield msg("Rows out of scope: {new}; in the last import: {old}.", new=new, old=old)
 
 
 def _doubts(project: Project, changes: VmChanges, last: LastImport) -> Iterator[Message]:

@@ -1,9 +1,10 @@
 """Match an inventory's VMs with a design's, and overwrite only the values that the inventory holds."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import reduce
 from itertools import count
+from statistics import mode
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -12,6 +13,7 @@ from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
 from designer.inventory.inventory import Inventory, Machine
 from designer.inventory.parsing.table import GROUP_ROW
+from designer.inventory.scope.tier_column import with_declared_tiers
 from designer.inventory.target.demand import WorkloadDemand
 from designer.model.design import Design
 from designer.model.project import Project
@@ -65,9 +67,12 @@ class VmUpdate:
 
     def applied_to(self, design: Design) -> Design:
         own, ids = self._matched(design), self.ids
-        new = {key: vm.evolve(id=ids[vm.id]) for key, vm in self._read.items() if key not in own}
+        tiers = {name: self._tier_now(design, own, name) for name in {vm.tier for vm in self._read.values()}}
+        new = {key: vm.evolve(id=ids[vm.id], tier=tiers[vm.tier]) for key, vm in self._read.items() if key not in own}
         gone = {key: vm for key, vm in own.items() if key not in self._read}
-        changed = {key: vm for key in own if key in self._read and (vm := self._updated(own[key], key)) != own[key]}
+        changed = {
+            key: vm for key in own if key in self._read and (vm := self._updated(own[key], key, tiers)) != own[key]
+        }
         for listing, vms in zip(self._changes, (new, gone, changed), strict=True):
             for key, vm in vms.items():
                 listing.setdefault(key, (vm.name, _change(own[key], vm) if key in changed else _text(_sizes([vm]))))
@@ -75,7 +80,7 @@ class VmUpdate:
         design = with_element(design, *changed.values()) if changed else design
         # Added first, because new VMs take the remaining volumes and groups as their models.
         design = without(with_new_vms(design, list(new.values()), groups, None), tuple(vm.id for vm in gone.values()))
-        peak = self._demand.host_peak_mib_s
+        design, peak = with_declared_tiers(design), self._demand.host_peak_mib_s
         return design if peak is None else HOST_PEAK.write(design, {"": peak})
 
     def changes(self, before: Design, after: Design) -> VmChanges:
@@ -92,8 +97,18 @@ class VmUpdate:
         lost = {listed.vm: key for key, listed in self._last.items() if key not in matched}
         return matched | {lost[vm.id]: vm for key, vm in own.items() if key not in matched and vm.id in lost}
 
-    def _updated(self, vm: VirtualMachine, key: VmKey) -> VirtualMachine:
+    def _tier_now(self, design: Design, own: Mapping[VmKey, VirtualMachine], name: str) -> str:
+        """Find the inventory's tier in the design. One that was renamed or removed is where most of its VMs are."""
+        if tier := design.cluster.requirements.tier_named(name):
+            return tier.name
+        return name and mode(
+            [own[key].tier for key, vm in self._last.items() if vm.tier == name and key in own] or [name]
+        )
+
+    def _updated(self, vm: VirtualMachine, key: VmKey, tiers: Mapping[str, str]) -> VirtualMachine:
         read, machine = self._read[key], self._machines[key]
+        if read.tier.casefold() != (self._last[key].tier if key in self._last else "").casefold():
+            vm = vm.evolve(tier=tiers[read.tier])
         held = {
             "vcpus": machine.processors or None,
             # A list that does not describe the disks would count a shared one with each VM.
@@ -124,7 +139,7 @@ def with_bare_names(estate: Inventory, last: LastImport) -> Inventory:
 
 def with_last_sizes(estate: Inventory, last: LastImport) -> Inventory:
     """Fill the inventory's gaps from the last one, so that no note calls a size that is kept a default."""
-    known = by_name(last.vms)
+    known, has_tiers = by_name(last.vms), any(vm.tier for vm in estate.machines)
     pairs = ((vm, known.get(key) or ListedVm(name="")) for key, vm in by_name(estate.machines).items())
     machines = (
         replace(
@@ -132,6 +147,7 @@ def with_last_sizes(estate: Inventory, last: LastImport) -> Inventory:
             processors=vm.processors or old.vcpus,
             memory_mib=vm.memory_mib or old.memory_mib,
             disk_mib=old.disk_mib if vm.disk_mib is None else vm.disk_mib,
+            tier=vm.tier if has_tiers else old.tier,
         )
         for vm, old in pairs
     )
@@ -169,7 +185,7 @@ def _sizes(vms: Sequence[VirtualMachine]) -> _Values:
 def _change(before: VirtualMachine, after: VirtualMachine) -> Message:
     old, new = (
         _sizes([vm])
-        | {msg("Operating system"): vm.guest_os, msg("IP address"): vm.address}
+        | {msg("Operating system"): vm.guest_os, msg("IP address"): vm.address, msg("Tier"): vm.tier or "–"}
         | {msg("Generation"): vm.generation or "", msg("Networks"): vm.networks}
         | {msg("Shared disks"): vm.shared_disks or "–", msg("Raw disks"): msg("yes") if vm.has_raw_disk else msg("no")}
         | {msg("Startup memory"): memory_text(vm.memory.startup_mib) if vm.memory.is_dynamic else ""}

@@ -108,6 +108,22 @@ def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
     assert sorted(vm.name for vm in wizard.command().design.vms) == ["file-008", "sql-004", "web-005"]
 
 
+def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_wizard, tmp_path):
+    (tmp_path / "list.csv").write_text("Name,RAM,Kind,Plan\na,8,Virtual,Silver\nb,16,Virtual,Gold\nc,64,Physical,Gold")
+    wizard = open_wizard(tmp_path / "list.csv")
+    page = wizard.columns
+    kind = page.scope.topLevelItem(0)
+    assert [(kind.child(at).text(0), kind.child(at).text(1)) for at in (0, 1)] == [("Physical", "1"), ("Virtual", "2")]
+
+    kind.setCheckState(0, Qt.CheckState.Unchecked)
+    assert not wizard.next.isEnabled()
+    kind.child(1).setCheckState(0, Qt.CheckState.Checked)
+    pick(page.tiers, "Plan")
+
+    assert page.totals.text() == "2 of 3 VMs: 24\u00a0GiB of memory"
+    assert [(vm.name, vm.tier) for vm in wizard.selection.taken] == [("a", "Silver"), ("b", "Gold")]
+
+
 def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
     wizard = open_wizard(inventory(tmp_path, 5))
     for _ in range(2):

@@ -123,14 +123,16 @@ def test_dynamic_memory_and_the_windows_of_the_hosts_are_kept():
     assert not any(text.startswith("Nodes run Windows") for text in said(found))
 
 
-def test_more_machines_and_hosts_than_a_design_takes_are_left_out_with_the_reason(monkeypatch):
+def test_surplus_hosts_are_left_out_and_surplus_vms_refused(monkeypatch):
     monkeypatch.setattr("designer.inventory.workload.MAX_VMS", 10)
     hosts = tuple(Host(f"{site}{n:03d}", datacenter=site) for site in "xy" for n in range(70))
-    found = draft(*(Machine(f"vm{n}") for n in range(12)), hosts=hosts)
+    found = draft(*(Machine(f"vm{n}") for n in range(10)), hosts=hosts)
 
     assert (len(found.design.nodes), len(found.design.vms)) == (128, 10)
     reasons = {str(line.reason) for line in found.skipped}
-    assert reasons == {"exceeds the limit of 64 nodes per site", "exceeds the limit of 10 VMs per design"}
+    assert reasons == {"exceeds the limit of 64 nodes per site"}
+    with pytest.raises(InventoryUnreadable, match="11 VMs are in scope"):
+        draft(*(Machine(f"vm{n}") for n in range(11)))
 
 
 def test_wild_values_are_brought_into_what_the_model_takes():

@@ -12,6 +12,7 @@ from designer.app import layouts
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.dialogs.import_wizard.jobs import ImportSource
 from designer.app.dialogs.import_wizard.question_list import QuestionList
+from designer.app.dialogs.import_wizard.scope_tree import ScopeTree
 from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.layouts import grows
 from designer.app.services.context import AppContext
@@ -30,9 +31,12 @@ from designer.inventory.column_mapping import (
     SheetMapping,
     TableMapping,
 )
-from designer.inventory.inventory import Inventory
+from designer.inventory.inventory import Inventory, Subject
 from designer.inventory.parsing.text_encoding import COMMON_ENCODINGS
 from designer.inventory.questions import Question
+from designer.inventory.scope.tier_column import names_tiers
+from designer.inventory.selection import OUT_OF_SCOPE
+from designer.model.requirements import MOST_TIERS
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2
 """The rows of the grid: two of choices, then the values."""
@@ -79,6 +83,10 @@ class ColumnsPage(QWidget):
         self._encoding_field = layouts.container(
             layouts.column(section_head(context, msg("Encoding")), self.encoding, spacing=4)
         )
+        self.scope, self.tiers = ScopeTree(context), ChoiceBox()
+        self.scope.chosen.connect(self._add_choices)
+        self.tiers.setAccessibleName(context.text(msg("Tiers from column")))
+        self.tiers.activated.connect(self._choose_tiers)
         self._lay_out()
 
     def _lay_out(self) -> None:
@@ -86,18 +94,25 @@ class ColumnsPage(QWidget):
             section_head(self._context, msg("Sheets")), self.sheets, self._encoding_field, spacing=4
         )
         unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
-        below = layouts.row(grows(sheets), grows(unused, 3), spacing=2 * PADDING)
+        tiers = layouts.row(plain_label(self._context, msg("Tiers from column")), grows(self.tiers), spacing=8)
+        self._scope_field = layouts.container(
+            layouts.column(section_head(self._context, msg("Rows to take")), self.scope, tiers, spacing=4)
+        )
+        below = layouts.row(grows(sheets, 2), grows(self._scope_field, 3), grows(unused, 4), spacing=2 * PADDING)
         layout = layouts.column(grows(self.grid, 3), self.questions, self.totals, spacing=PADDING)
         self.setLayout(layout)
-        layout.insertLayout(1, below, 2)  # afterwards, so that Tab reaches the warnings before the lists
+        layout.insertLayout(1, below, 3)  # afterwards, so that Tab reaches the warnings before the lists
 
     def choices(self) -> ColumnChoices:
         return self._choices
 
     def show_source(self, source: ImportSource) -> None:
-        mapping = self._mapping = source.mapping
+        is_new, mapping = source.mapping is not self._mapping, source.mapping
+        self._mapping = mapping
         self._choices = source.choices
         self._show_questions(source.estate)
+        if is_new:  # else the ticks were refused, and stay to be corrected
+            self._show_scope()
         if source.encoding is not None and not self.encoding.count():
             detected = msg("{encoding} (detected)", encoding=source.encoding)
             chosen = source.chosen_encoding
@@ -117,14 +132,35 @@ class ColumnsPage(QWidget):
         self.grid.setVisible(bool(rows))
         headings = [self._cell(text) for text in (msg("Type"), msg("Name"), msg("Reason skipped"))]
         self.unused.facts.show(headings, [FactRow(tuple(map(self._cell, texts))) for texts in _unused(source)])
-        self.unused.set_widths((90, 220, 0), stretch=2)
+        self.unused.set_widths((80, 140, 0), stretch=2)
+
+    def _show_scope(self) -> None:
+        columns, read = self._mapping.scope, self._tier_headings()
+        self.scope.show_columns(columns, {question.column for question in self._open})
+        few = (it.heading for it in columns if sum(bool(value) for value, _ in it.counts) <= MOST_TIERS)
+        offered = {"": msg("not used")} | {heading: heading for heading in (*few, *read)}
+        self.tiers.clear()
+        set_choices(self.tiers, self._context, offered, next(iter(read), ""))
+        self._scope_field.setVisible(bool(columns or read))
+
+    def _tier_headings(self) -> list[str]:
+        return [it.heading for sheet in self._mapping.sheets for it in sheet.columns if it.field is Field.TIER]
+
+    def _choose_tiers(self) -> None:
+        """The former column returns to its own meaning, unless that is tiers."""
+        kept = [pair for pair in self._choices.columns if pair[1] is not Field.TIER]
+        known = (column.heading for sheet in self._mapping.sheets for column in sheet.columns)
+        heading, self._choices = self.tiers.currentData(), replace(self._choices, columns=tuple(kept))
+        columns = ((heading, Field.TIER),) if heading else tuple((it, None) for it in known if names_tiers(it))
+        self._add_choices(ColumnChoices(columns))
 
     def _show_questions(self, estate: Inventory | None) -> None:
         self._open = () if estate is None else estate.open_questions
         self.questions.show_questions(() if estate is None else estate.questions, self._choices)
         machines = () if estate is None else estate.machines
         taken = [vm for vm in machines if not vm.is_powered_off]
-        self.totals.setText(self._context.text(totals_text(taken, len(machines))))
+        out = sum(it.subject is Subject.VM and it.reason == OUT_OF_SCOPE for it in (estate.skipped if estate else ()))
+        self.totals.setText(self._context.text(totals_text(taken, len(machines) + out)))
         self.totals.setVisible(bool(machines))
 
     def _show_place(self, question: Question) -> None:
@@ -133,7 +169,7 @@ class ColumnsPage(QWidget):
             row = next((_PREVIEW + at for at, number in enumerate(sheet.numbers) if number in question.rows[:1]), None)
             column = next((at for at, own in enumerate(sheet.columns) if own.heading == question.column), None)
             is_here = row is not None if question.rows else column is not None or not question.column
-            if sheet.name == question.sheet and is_here:
+            if question.sheet in {"", sheet.name} and is_here:
                 self.sheets.setCurrentIndex(self.sheets.model().index(position, 0))
                 self.grid.scrollTo(self.grid.model().index(row or _FIELD, column or 0))
                 return
@@ -143,7 +179,7 @@ class ColumnsPage(QWidget):
         context, grid = self._context, self.grid
         icon = context.icon("alert-triangle", Role.PENDING)
         row_at = {number: row for row, number in enumerate(sheet.numbers, _PREVIEW)}
-        for question in (question for question in self._open if question.sheet == sheet.name):
+        for question in (question for question in self._open if question.sheet in {"", sheet.name}):
             rows = [row_at[number] for number in question.rows if number in row_at]
             columns = [at for at, column in enumerate(sheet.columns) if column.heading == question.column]
             heads = map(grid.verticalHeaderItem, rows) if question.rows else map(grid.horizontalHeaderItem, columns)
@@ -257,7 +293,8 @@ def _name(sheet: SheetMapping) -> Message | str:
 def _unused(source: ImportSource) -> Iterable[tuple[Message | str, ...]]:
     """List the rows, sheets and columns that are not used, each with its reason."""
     for entry in () if source.estate is None else source.estate.skipped:
-        yield msg("Row"), entry.name, entry.reason
+        if entry.reason != OUT_OF_SCOPE:  # which the ticks count
+            yield msg("Row"), entry.name, entry.reason
     for sheet in source.mapping.sheets:
         if sheet.reason is not None:
             yield msg("Sheet"), _name(sheet), sheet.reason

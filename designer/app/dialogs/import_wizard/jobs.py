@@ -1,6 +1,7 @@
 """Background jobs of the import wizard: read an inventory and draft its designs. They take and return plain values."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
 
@@ -16,7 +17,7 @@ from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Readin
 from designer.inventory.formats import EstateReading, mapping_of, preview, read
 from designer.inventory.inventory import Inventory
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.parsing.errors import too_large
+from designer.inventory.parsing.errors import NOTHING_IN_SCOPE, too_large
 from designer.inventory.remembered import recalled
 from designer.model.project_data.last_import import ImportAnswers
 from designer.persistence.files import read_bytes, shortened_name
@@ -73,6 +74,7 @@ def read_source(
     name = shortened_name(path.name)
     contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding)
     contents, kind, remembered = recalled(contents, answers if choices is None else ImportAnswers(kind=answers.kind))
+    is_first = choices is None
     choices = remembered if choices is None else choices
     source = partial(
         ImportSource, encoding=contents.encoding, choices=choices, chosen_encoding=contents.chosen_encoding
@@ -80,6 +82,10 @@ def read_source(
     try:
         file_format, reading = read(contents, kind, choices)
     except DesignerError as refusal:
+        if refusal.code == NOTHING_IN_SCOPE:
+            if is_first:
+                return read_source(path, replace(choices, where=(), clusters=()), contents.chosen_encoding, answers)
+            raise
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise

@@ -23,11 +23,17 @@ from designer.inventory.readers.size_columns import (
     is_usage,
     row_totals,
 )
+from designer.inventory.scope.doubts import says, sheet_name_questions
 
 _SAMPLE, _MOST_STATES = 200, 8
 _FIGURE = re.compile(r"[~≈x×]?\s*\d[\d\s'’]*(?:[.,]\d+){0,2}\s*(?![mg]hz)[^\W\d]{0,6}", re.IGNORECASE)
 _SIZE_IN_TEXT = re.compile(r"\d\s*(?:[MGT]i?B|v?CPUs?)\b(?![/p])", re.IGNORECASE)
 _NO_SIZES = frozenset({"id", "vmid", "pid", "vlan", "version", "generation", "uptime", "port", "nics"})
+_ATTRIBUTE = (
+    r"tier|rpo|rto|sla|criticality|importance|class|level|priorit[ya]|retention|owner|cost|price|phone|year|date|wave"
+    r"|phase|rack|days|hours|env|environment|prostredi"
+    r"|kriticnost|kritikalita|dulezitost|trida|retence|vlastnik|stredisko|cena|telefon|rok|datum|vlna"
+)
 _OFFERED = (Field.DISK, Field.MEMORY, Field.VCPUS, Field.QUANTITY)
 
 
@@ -66,7 +72,10 @@ def column_questions(mapped: MappedTable, sheet: str, choices: ColumnChoices) ->
 
 
 def sheet_questions(tables: Sequence[tuple[str, MappedTable]], choices: ColumnChoices) -> Iterator[Question]:
-    """Question each sheet that gives sizes for VMs which an earlier sheet gives too."""
+    """Question each sheet that gives sizes for VMs which an earlier sheet gives too, or whose name excludes it."""
+    sheets = tuple(dict.fromkeys(sheet for sheet, _ in tables))
+    if not choices.sheets:
+        yield from sheet_name_questions(sheets, [sheet for sheet, mapped in tables if mapped.has_vms])
     if (Concern.REPEATED, RowChoice.TAKE) in choices.rows:
         return
     first_sheet: dict[tuple[str, Field], str] = {}
@@ -77,7 +86,6 @@ def sheet_questions(tables: Sequence[tuple[str, MappedTable]], choices: ColumnCh
         for name, field in ((name, field) for name in names for field in fields):
             if (earlier := first_sheet.setdefault((name, field), sheet)) != sheet:
                 repeated[earlier, sheet].add(name)
-    sheets = tuple(dict.fromkeys(sheet for sheet, _ in tables))
     for pair, shared in repeated.items():
         problem = msg_n(
             "{n} of its VMs is on an earlier sheet too. Where the rows differ, both are read.",
@@ -98,6 +106,12 @@ def sheet_questions(tables: Sequence[tuple[str, MappedTable]], choices: ColumnCh
 def _unread_problem(mapped: MappedTable, rows: Sequence[InventoryRow], place: int) -> Message | None:
     table = mapped.table
     if is_usage(table, place) or not _NO_SIZES.isdisjoint(words_of(table.labels[place]).words):
+        return None
+    heading, named = table.labels[place], field_named_by(table.labels[place])
+    is_attribute = says(heading, _ATTRIBUTE) and (says(heading, "(tier|class)$") or not (named or table.unit_at(place)))
+    if is_attribute or (
+        says(heading, "^host") and named in {Field.MEMORY, Field.VCPUS}
+    ):  # vCenter's “Host Mem” is usage
         return None
     if holds_units(rows, place):
         return msg("It holds units, but is not read.")

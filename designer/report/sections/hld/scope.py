@@ -87,6 +87,8 @@ def _left_out(reason: LeftOutReason, count: int) -> Message:
         LeftOutReason.NOT_CHOSEN: msg("Not selected for the new cluster"),
         LeftOutReason.HOST_SKIPPED: msg("On hosts that are not part of the design"),
         LeftOutReason.LIMIT: msg("Beyond the import limit"),
+        LeftOutReason.OUT_OF_SCOPE: msg("Servers out of scope, which are not counted above"),
         LeftOutReason.UNREAD: msg("Templates, placeholders and incomplete records"),
     }
-    return msg("{title}: {value}.", title=why[reason], value=msg_n("{n} VM", "{n} VMs", count))
+    value = count if reason is LeftOutReason.OUT_OF_SCOPE else msg_n("{n} VM", "{n} VMs", count)
+    return msg("{title}: {value}.", title=why[reason], value=value)

@@ -167,7 +167,7 @@ def test_an_unread_column_that_could_be_a_size_is_a_warning_until_it_is_ignored(
 
     (warning,) = draft.warnings
     assert f"Column “{label}”: It holds numbers" in str(warning)
-    assert warning in draft.assumptions
+    assert warning not in draft.assumptions
     assert warnings(text, ColumnChoices(((label, None),))) == ()
 
 

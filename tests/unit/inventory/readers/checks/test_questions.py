@@ -167,10 +167,10 @@ def test_the_command_names_the_options_that_settle_each_warning(tmp_path):
     assert (len(settled["vms"]), settled["warnings"]) == (4, [])
 
 
-def test_an_anonymised_project_has_no_names_in_its_warnings(tmp_path):
+def test_an_anonymised_project_has_neither_names_nor_questions(tmp_path):
     (tmp_path / "list.xlsx").write_bytes(workbook({"Contoso": [COLUMNS, ["payroll1..3", 4, 16]]}))
     in_process("import", "list.xlsx", "-o", "out.geocluster", "--anonymise", cwd=tmp_path)
     saved = (tmp_path / "out.geocluster").read_text()
 
-    assert "Row 2: The name looks like several VMs" in saved
+    assert "Row 2: The name looks like several VMs" not in saved
     assert ("payroll" in saved, "Contoso" in saved) == (False, False)

@@ -1,0 +1,1 @@
+"""Which rows of an inventory count, and the tiers that one of its columns gives them."""

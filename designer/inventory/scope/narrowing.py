@@ -1,0 +1,68 @@
+"""Apply the chosen scope and the column of tiers to what a reader has found."""
+
+from dataclasses import replace
+from itertools import compress
+
+from designer.base.grouping import multimap
+from designer.inventory.column_mapping import ColumnChoices, Field, TableMapping
+from designer.inventory.inventory import Inventory, Skipped, Subject
+from designer.inventory.parsing import errors
+from designer.inventory.parsing.contents import Contents
+from designer.inventory.readers.vsphere import why_left_out
+from designer.inventory.scope.conditions import heading_in, in_scope, scope_columns
+from designer.inventory.scope.doubts import scope_questions
+from designer.inventory.scope.tier_column import tier_heading, with_column_tiers
+from designer.inventory.selection import OUT_OF_SCOPE, cluster_of
+
+_NAMES = (("VM", "VM Name"), ("Server name",), ("Name",))
+
+
+def with_export_cells(estate: Inventory, contents: Contents) -> Inventory:
+    """Give each VM its row of the table of VMs from which the reader has taken the most columns."""
+    tables = [it for part in (contents, *contents.documents()) for it in map(part.table_read, part.sheet_names) if it]
+    for heads in _NAMES:
+        if table := max((it for it in tables if it.has(*heads)), key=lambda it: len(it.used), default=None):
+            named = ((row.text(*heads), row) for row in table)
+            by_name = multimap((name, row.cells) for name, row in named if not why_left_out(row, name))
+            rows = {name: iter(own) for name, own in by_name.items()}
+            machines = (
+                replace(vm, cells=dict(zip(table.labels, next(rows.get(vm.name, iter(())), ()), strict=False)))
+                for vm in estate.machines
+            )
+            return replace(estate, machines=tuple(machines))
+    return estate
+
+
+def scoped(estate: Inventory, mapping: TableMapping, choices: ColumnChoices) -> tuple[Inventory, TableMapping]:
+    """Raises ``InventoryUnreadable``. The ``mapping`` of a long list already has its scope columns."""
+    rows = [vm.cells for vm in estate.machines]
+    passed = in_scope(rows, (replace(it, is_strict=False) if mapping.scope else it for it in choices.where))
+    machines = tuple(compress(estate.machines, passed))
+    if rows and not machines:
+        raise errors.nothing_in_scope()
+    used = (column for sheet in mapping.sheets if not sheet.reason for column in sheet.columns if column.is_used)
+    read = (it.heading for it in used if it.field in {None, Field.CLUSTER} or not (it.field and it.field.is_grouping))
+    columns = mapping.scope or (tuple(scope_columns(rows, read, choices.where)) if mapping.sheets else ())
+    if (tiers := tier_heading(rows, choices)) is not None:
+        machines = with_column_tiers(machines, tiers)
+    chosen = {heading_in(rows, condition.heading) for condition in choices.where}
+    settled = chosen | {heading_in(rows, heading) for heading, field in choices.columns if field is None}
+    running = [vm.cells for vm in machines if not vm.is_powered_off]
+    asked = (
+        *scope_questions(running, (it for it in columns if it.heading not in settled), is_list=mapping.is_adjustable),
+    )
+    explained = chosen | {tiers, *(question.column for question in asked)}
+    cluster = cluster_of(estate)
+    emptied = set(map(cluster, estate.machines)) - {"", *map(cluster, machines)}
+    skipped = [
+        Skipped(Subject.VM, vm.name, OUT_OF_SCOPE) for vm, ok in zip(estate.machines, passed, strict=True) if not ok
+    ]
+    skipped += (Skipped(Subject.HOST, host.name, OUT_OF_SCOPE) for host in estate.hosts if host.cluster in emptied)
+    estate = replace(
+        estate,
+        hosts=tuple(host for host in estate.hosts if host.cluster not in emptied),
+        machines=machines,
+        skipped=(*estate.skipped, *skipped),
+        questions=(*asked, *(it for it in estate.questions if it.rows or it.column not in explained)),
+    )
+    return estate, replace(mapping.with_field(tiers, Field.TIER), scope=columns)
