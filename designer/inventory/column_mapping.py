@@ -26,6 +26,9 @@ class Field(StrEnum):
     SYSTEM = "os"
     ADDRESS = "address"
     PRIORITY = "priority"
+    GENERATION = "generation"
+    NETWORK = "network"
+    VLAN = "vlan"
     DYNAMIC = "dynamic-memory"
     MINIMUM = "minimum-memory"
     MAXIMUM = "maximum-memory"
@@ -72,6 +75,9 @@ _LABELS = {
     Field.SYSTEM: msg("Operating system"),
     Field.ADDRESS: msg("IP address"),
     Field.PRIORITY: msg("Priority"),
+    Field.GENERATION: msg("Generation"),
+    Field.NETWORK: msg("Network"),
+    Field.VLAN: msg("VLAN"),
     Field.DYNAMIC: msg("Dynamic Memory"),
     Field.MINIMUM: msg("Minimum memory"),
     Field.MAXIMUM: msg("Maximum memory"),

@@ -3,14 +3,16 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, count
+from itertools import chain, count, zip_longest
 from math import ceil
 
 from designer.inventory.inventory import Machine
 from designer.inventory.names import sanitize_name
-from designer.model.vm_devices import DEVICE_NAME_LENGTH, MOST_VLAN
+from designer.model.vm_devices import DEVICE_NAME_LENGTH, MOST_VLAN, Device
 
 _GENERATIONS = {"bios": 1, "legacy": 1, "1": 1, "efi": 2, "uefi": 2, "2": 2}
+_NO_NAME = re.compile(r"\W*|n/a|none|(\d ?[x×] ?)?\d+ ?([gm](b.*)?)?", re.IGNORECASE)
+"""A blank, or the number or speed of the adapters."""
 
 
 def generation_of(text: str) -> int | None:
@@ -22,6 +24,17 @@ def vlan_of(text: str) -> int | None:
     """Read one VLAN. With 0 the physical switch decides, and 4095 or a range is a trunk, so these tell none."""
     match = re.fullmatch(r"(?:vlan\W*)?(\d{1,4})", text.casefold())
     return int(match[1]) if match and 0 < int(match[1]) <= MOST_VLAN else None
+
+
+def networks_of(names: str, vlans: str) -> tuple[Device, ...]:
+    """Pair a list's networks with its VLANs, of which 0 is untagged. Either may be missing."""
+    networks: list[Device] = []
+    for name, text in zip_longest(*(re.split(r" ?[,;] ?", cell) for cell in (names, vlans)), fillvalue=""):
+        vlan = 0 if text == "0" else vlan_of(text)
+        named = (label for label in (name, text) if not _NO_NAME.fullmatch(label))
+        if label := next(named, f"VLAN {text}" if text.isdigit() else ""):
+            networks.append((label, vlan))
+    return tuple(networks)
 
 
 def counted_once(machines: Iterable[Machine]) -> Iterator[Machine]:

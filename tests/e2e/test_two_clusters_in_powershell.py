@@ -297,3 +297,10 @@ def test_the_checklists_of_another_product_change_nothing(tmp_path: Path) -> Non
     results = perform(with_product(name=ODD), acts, tmp_path)
 
     assert [name for name, result in results.items() if result.error or result.changes] == ["refused"]
+
+
+def test_each_adapter_of_a_replica_is_connected(tmp_path: Path) -> None:
+    design = changed(replicated(2, 2, vms=1), "vms", "vm-01", networks="A=7, B=8")
+    (result,) = perform(design, {"set up": {"Run": "BuildReplication", "On": "P1"}}, tmp_path).values()
+    assert not result.error
+    assert sum("connected" in event for event in result.events) == 2

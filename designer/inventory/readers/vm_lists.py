@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import Field
+from designer.inventory.devices import generation_of, networks_of
 from designer.inventory.inventory import Machine, Skipped, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, may_grow
 from designer.inventory.parsing.heading_words import ColumnResource, words_of
@@ -300,6 +301,8 @@ def _merge(known: Machine, other: Machine) -> Machine:
     return replace(
         known,
         cells={**other.cells, **known.cells},
+        generation=known.generation or other.generation,
+        networks=(*known.networks, *(network for network in other.networks if network not in known.networks)),
         **{name: getattr(known, name) or getattr(other, name) for name in fields},
     )
 
@@ -318,6 +321,8 @@ def _machine(mapped: MappedTable, row: InventoryRow) -> Machine:
         processors=mapped.vcpus(row),
         memory_mib=None if memory_mib is None else round(memory_mib),
         disk_mib=mapped.size_mib(row, Field.DISK),
+        generation=generation_of(mapped.text(row, Field.GENERATION)),
+        networks=networks_of(mapped.text(row, Field.NETWORK), mapped.text(row, Field.VLAN)),
         system=mapped.text(row, Field.SYSTEM),
         address=mapped.text(row, Field.ADDRESS),
         cells=mapped.cells(row),

@@ -124,7 +124,7 @@ class VmUpdate:
         vm = vm.with_fields_of(read, [name for name, value in held.items() if value is not None])
         if read.networks:
             entered = dict(devices_in(vm.networks))
-            networks = ((name, vlan or entered.get(name)) for name, vlan in devices_in(read.networks))
+            networks = ((name, entered.get(name) if vlan is None else vlan) for name, vlan in devices_in(read.networks))
             vm = vm.evolve(networks=devices_text(networks))
         return vm.evolve(memory=_memory(vm.memory, read.memory, self._last.get(key))) if machine.memory_mib else vm
 

@@ -25,8 +25,8 @@ function Get-VM { [CmdletBinding()] param([Parameter(Mandatory)] [string[]] $Com
         $Copies.Where({ $_.ComputerName -eq $name })
     }
 }
-function Get-VMNetworkAdapter { [CmdletBinding()] param([Parameter(Mandatory)] $VM) $VM }
-function Set-VMNetworkAdapterVlan { [CmdletBinding()] param([Parameter(Mandatory)] $VM, [switch] $Access, [ValidateRange(1, 4094)] [int] $VlanId) }
+function Get-VMNetworkAdapter { [CmdletBinding()] param([Parameter(Mandatory)] $VM, [string] $Name) $VM }
+function Set-VMNetworkAdapterVlan { [CmdletBinding()] param([Parameter(Mandatory)] $VM, [string] $VMNetworkAdapterName, [switch] $Access, [ValidateRange(1, 4094)] [int] $VlanId) }
 
 function Stop-MockSite([string] $Site) {
     $script:LostSite = $Site

@@ -1,6 +1,7 @@
 """Firmware, networks, shared disks and guests: from an inventory to the findings, the switches and the runbook."""
 
 from functools import cache
+from zipfile import ZipFile
 
 import pytest
 from pydantic import ValidationError
@@ -64,6 +65,23 @@ def test_each_vm_keeps_its_firmware_and_networks():
         (1, "Office=10, Private"),
         (1, "Shop east=30"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "networks"),
+    [
+        ("a.csv", 'Name,RAM GB,Firmware,Network,VLAN\nweb,4,BIOS,"DMZ, Backup",50', "DMZ=50, Backup"),
+        ("a.csv", "Name,RAM GB,Generation,Network\nweb,4,Gen 1,10 GbE", ""),
+        (
+            "a.json",
+            '[{"Name":"web","ProcessorCount":2,"Generation":1,"VlanId":7,"VlanIds":"7, 8"}]',
+            "VLAN 7=7, VLAN 8=8",
+        ),
+    ],
+)
+def test_lists_and_hyper_v_give_generation_and_networks(name, text, networks):
+    (vm,) = formats.read(Contents(name, text.encode()))[1].drafted(ImportOptions()).design.vms
+    assert (vm.generation, vm.networks) == (1, networks)
 
 
 def test_a_shared_disk_counts_with_the_first_vm_that_is_taken():
@@ -154,6 +172,11 @@ def test_import_and_update(tmp_path):
     in_process("import", inventory, "-o", file, "--nodes", "2+2,3+0", "--network", "converged")
     assert load(file).estate.disk_gib == 3 * 50 + 700
     assert not any(found(design, "NE30") for design in load(file).designs)
+
+    in_process("report", file, "-o", tmp_path / "a.docx", "--design", "two-plus-two")
+    with ZipFile(tmp_path / "a.docx") as document:
+        text = document.read("word/document.xml").decode()
+    assert all(part in text for part in ("separate job", "shared disk is attached", "does not list Windows"))
 
     inventory.write_bytes(export("poweredOff", shop_vlan=77))
     in_process("update", file, "-o", file, "--inventory", inventory)
