@@ -141,7 +141,7 @@ NETWORK_FIXES: dict[str, MakeFix] = {
     "NE16": _raise_mtu,
     "NE17": _one_gateway,
     "NE18": _separate_vlans,
-    "NE30": _tag_networks,
+    "NE30": lambda steps, subjects: _tag_networks(steps, subjects) if subjects else None,
     "NE19": _carry_networks,
     "NE21": _cable_alternately,
     "NE24": set_all(Network, "rdma", "none", lambda what: msg("Turn RDMA off on {what}", what=what)),

@@ -534,6 +534,15 @@ CASES: dict[str, Case] = {
         lambda: lan(firewalled=True, open_ports=tuple(PortUse)),
     ),
     **NETWORK_CASES,
+    "CL40": (lambda: vm(shared_disks="Data=10"), sound),
+    "CL41": (lambda: vm(has_raw_disk=True), sound),
+    "CL42": (lambda: vm(guest_os="Windows 11"), lambda: vm(guest_os="Windows 7")),
+    "CL43": (lambda: vm(generation=2), lambda: vm(generation=1)),
+    "NE29": (lambda: vm(networks="DMZ"), lambda: vm(networks="DMZ=0")),
+    "NE30": (
+        lambda: changed(vm(networks="DMZ=30"), "networks", "net-migration", vlan=30),
+        lambda: changed(vm(networks="DMZ=31"), "networks", "net-migration", vlan=30),
+    ),
     "NE02": (sound, lambda: sound().evolve(network_links=())),
     "NE03": (lambda: addressed("10.0.0.1", "10.0.0.1/24"), lambda: addressed("10.0.0.1", "10.0.0.2")),
     "NE04": (
@@ -574,6 +583,7 @@ def test_every_rule_of_the_rule_book_is_kept():
     further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES) | set(NETWORK_CASES)
     further |= {"QU16", "QU17", "QU18", "QU19", "ST51", "ST52", "ST53", "ST54", "ST55"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
+    further |= {"CL40", "CL41", "CL42", "CL43", "NE29", "NE30"}
 
     assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 18)}
 
