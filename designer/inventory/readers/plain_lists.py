@@ -183,7 +183,7 @@ class PlainList:
         )
 
     def _completed(self, part: _Part) -> _Part:
-        if part.whole is None or part.mapped is None:
+        if part.whole is None or part.mapped is None or (self._long and self._long.is_too_long):
             return part
         table = self._long.narrowed(part.whole, part.mapped) if self._long and part.mapped.has_vms else part.whole
         return replace(part, mapped=self._mapped(part.sheet, table), whole=None)
@@ -199,7 +199,9 @@ class PlainList:
         passed = in_scope(list(map(mapped.cells, rows)), (replace(it, is_strict=False) for it in self._choices.where))
         out = {row.number for row, is_taken in zip(rows, passed, strict=True) if not is_taken}
         asked = (*column_questions(mapped, part.sheet, self._choices), *questions)
-        return _Part(part.sheet, mapped, None, tuple(it for it in asked if not (it.rows and out.issuperset(it.rows))))
+        return replace(
+            part, mapped=mapped, questions=tuple(it for it in asked if not (it.rows and out.issuperset(it.rows)))
+        )
 
     def _mapped(self, sheet: str, table: InventoryTable) -> MappedTable:
         return map_table(table, self._choices, sheet or PurePath(self._contents.name).stem)
@@ -277,7 +279,8 @@ def _described(part: _Part) -> SheetMapping:
     used = {place: column for place, column in columns.items() if column.is_used}
     in_doubt = {number for question in part.questions for number in question.rows[:_MOST_PREVIEWED]}
     sheet = sheet_mapping(part.sheet, mapped.table, used, in_doubt)
-    return replace(sheet, has_hosts=mapped.has_hosts, reason=part.reason)
+    rows = len(part.whole.rows) if part.whole else sheet.rows
+    return replace(sheet, rows=rows, has_hosts=mapped.has_hosts, reason=part.reason)
 
 
 def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skipped]]:

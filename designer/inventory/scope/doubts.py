@@ -66,6 +66,9 @@ def _excluding(heading: str, values: Sequence[str], *, is_list: bool) -> list[st
     if says(heading, _PROPERTY) and not says(heading, "migrate|migrovat|move|scope"):
         return []
     yes, no, out = ([value for value in values if says(value, words)] for words in (_YES, _NO, _OUT))
+    out = [value for value in out if not says(value, rf"(not|never|don t) ({_OUT})")]
+    if any(len(value) == 1 and value.isalnum() for value in set(values).difference(yes, no)):  # A, B, C or 0, 1, 2
+        yes = no = []
     if says(heading, _OUT):
         return yes or out or [value for value in values if value.casefold() == "p"]
     if says(heading, _IN):

@@ -47,8 +47,6 @@ class LongList:
 
     def narrowed(self, table: InventoryTable, mapped: MappedTable) -> InventoryTable:
         """Blank the rows that are left out, with their further disks, so that the others keep their numbers."""
-        if self.is_too_long or self.is_empty:
-            return mapped.table
         rows, owner = [], ""
         for cells, name in zip(table.rows, _texts(table, mapped, Field.NAME), strict=True):
             owner = name or owner

@@ -9,6 +9,7 @@ from designer.base.texts import msg
 from designer.inventory.column_mapping import ColumnChoices, Field
 from designer.inventory.inventory import Machine
 from designer.inventory.names import sanitize_name
+from designer.inventory.parsing.table import number
 from designer.inventory.scope.conditions import CellRows, heading_in, headings_of, values_under
 from designer.inventory.scope.doubts import says
 from designer.model.design import Design
@@ -20,7 +21,7 @@ _HEADING = (
     r"|^(recovery|dr|service|sla) (class|level)$|^(kriticnost|kritikalita|dulezitost|trida (obnovy|kriticnosti))$"
 )
 _OTHER_KIND = r"ssd|hdd|nvme|sas|sata|flash|hot|cold|web|app|db|database|frontend|backend"
-_NONE = re.compile(r"\W*|n/?a|none|tb[cd]|unknown|žádn[áý]", re.IGNORECASE)
+_NONE = re.compile(r"\W*|n/?a|#[a-z].*|nan|null|none|tb[cd]|unknown|žádn[áý]", re.IGNORECASE)
 _LEVELS = (
     r"^mission|very high|highest|platin\w+|nejvyssi|velmi vysok\w",
     r"^(business )?critical|^kritick\w|gold|zlat\w+",
@@ -50,13 +51,8 @@ def tier_heading(rows: CellRows, choices: ColumnChoices) -> str | None:
 
 
 def with_column_tiers(machines: Sequence[Machine], heading: str) -> tuple[Machine, ...]:
-    names = (
-        "" if _NONE.fullmatch(value) else re.sub(r"(?i)^(?:tier\W*)?0*(\d+)(?:[.,]0+)?$", r"Tier \1", value)
-        for value in values_under([vm.cells for vm in machines], heading)
-    )
-    return tuple(
-        replace(vm, tier=sanitize_name(name, TIER_NAME_LENGTH)) for vm, name in zip(machines, names, strict=True)
-    )
+    values = values_under([vm.cells for vm in machines], heading)
+    return tuple(replace(vm, tier=_tier_name(value)) for vm, value in zip(machines, values, strict=True))
 
 
 def with_numbered_tiers(machines: Sequence[Machine]) -> tuple[Machine, ...]:
@@ -79,11 +75,17 @@ def with_declared_tiers(design: Design) -> Design:
     return design.evolve(cluster=design.cluster.evolve(requirements=requirements.evolve(tiers=tuple(tiers))))
 
 
+def _tier_name(value: str) -> str:
+    if (figure := number(re.sub(r"(?i)^tier\W*", "", value))) is not None:
+        return f"Tier {figure:g}"
+    return "" if _NONE.fullmatch(value) else sanitize_name(value, TIER_NAME_LENGTH)
+
+
 def _in_order(names: Iterable[str]) -> list[str]:
     return sorted(set(names) - {""}, key=_rank)
 
 
 def _rank(name: str) -> tuple[int, int, str]:
     level = next((at for at, words in enumerate(_LEVELS) if says(name, words)), _MEDIUM)
-    number = re.match(r"(?:[^\W\d]+\W*)?(\d+)", name) if level == _MEDIUM else re.match(r"(?i)(?:tier )?(\d+)", name)
-    return (_MEDIUM, int(number[1]), name) if number else (level, 0, name.casefold())
+    digits = re.match(r"(?:[^\W\d]+\W*)?(\d+)", name) if level == _MEDIUM else re.match(r"(?i)(?:tier )?(\d+)", name)
+    return (_MEDIUM, int(digits[1]), name) if digits else (level, 0, name.casefold())

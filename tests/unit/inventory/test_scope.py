@@ -59,6 +59,7 @@ def test_words_that_exclude_a_row_are_a_question(column):
     [
         *map(listing, ("Owner,IT,HR", "Tier,1,3", "RPO (h),1,24", "Retention (days),30,90", "Backup,Yes,No")),
         *map(listing, ("Host Mem,7.9 GB,3 GB", "Status,Production,Test", "Stav,produkce,vývoj", "Storage tier,1,2")),
+        *map(listing, ("Note,ERP,Do not delete", "Physical room,A,B", "Migration wave,0,1,2", "Env,P,T")),
         f"{HEADS}File / Print,2,8,90",
         f"{HEADS}NS1,1,2,40\nNS2,1,2,40\nCRM1,2,4,80\nDB1,8,96,700\nNAS1,4,12,3000",
         "Server role,Qty,RAM\nWeb,2,8\nDatabase,1,64",
@@ -130,7 +131,7 @@ def test_a_long_list_is_refused_unless_it_is_narrowed():
 @pytest.mark.parametrize(
     ("column", "order"),
     [
-        ("Tier,10,2,tier 2,1,n/a", ["Tier 1", "Tier 2", "", "Tier 10"]),
+        ("Tier,10,2,tier 2,1.0,n/a,#REF!", ["Tier 1", "Tier 2", "", "Tier 10"]),
         ("DR tier,Bronze,Gold,Silver,GOLD", ["Gold", "Silver", "", "Bronze"]),
         ("Criticality,Non-critical,Critical", ["Critical", "Non-critical", ""]),
         ("Kritičnost,nízká,střední,vysoká", ["vysoká", "střední", "", "nízká"]),
