@@ -14,12 +14,12 @@ from designer.inventory.kinds import Format, InventoryKind
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.readers import azuremigrate, hyperv, liveoptics, netbox, nutanix, rvtools
-from designer.inventory.readers.accounting import account_for_export
+from designer.inventory.readers.accounting import account_for_export, with_export_cells
 from designer.inventory.readers.host_names import with_matched_hosts
 from designer.inventory.readers.plain_lists import PlainList
 from designer.inventory.readers.size_columns import field_named_by
 from designer.inventory.scope.conditions import CellRows, heading_in, headings_of
-from designer.inventory.scope.narrowing import scoped, with_export_cells
+from designer.inventory.scope.narrowing import scoped
 from designer.model.project_data.last_import import ImportAnswers
 
 

@@ -401,6 +401,12 @@ class Heading:
     unit: str = ""
 
 
+def is_same_heading(typed: str, heading: str) -> bool:
+    """Compare a heading with what the user typed, in which the unit may be left out."""
+    (name, unit), own = plain_head(typed), plain_head(heading)
+    return typed == heading or (bool(name) and name == own[0] and unit in {None, own[1]})
+
+
 def spellings(head: str) -> list[tuple[str, str]]:
     """Return the normalised heading with its unit, and the same without a remark in brackets."""
     name, unit = plain_head(head)

@@ -11,7 +11,7 @@ from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.inventory.parsing import units
 from designer.inventory.parsing.heading_words import ColumnResource, words_of
-from designer.inventory.parsing.headings import ASSIGNED, DEMAND, GUEST, HOST, STATE, spellings
+from designer.inventory.parsing.headings import ASSIGNED, DEMAND, GUEST, HOST, STATE, is_same_heading, spellings
 from designer.inventory.parsing.table import (
     HEADER_SEARCH_ROWS,
     Cells,
@@ -305,12 +305,6 @@ def chosen_fields(table: InventoryTable, choices: ColumnChoices) -> dict[int, Fi
         for place, own in enumerate(table.labels)
         if is_same_heading(head, own) or head == f"#{place + 1}"
     }
-
-
-def is_same_heading(typed: str, heading: str) -> bool:
-    """Compare a heading with what the user typed, in which the unit may be left out."""
-    (name, unit), own = plain_head(typed), plain_head(heading)
-    return typed == heading or (bool(name) and name == own[0] and unit in {None, own[1]})
 
 
 def _places(

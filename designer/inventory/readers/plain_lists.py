@@ -23,18 +23,19 @@ from designer.inventory.column_mapping import (
 from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
+from designer.inventory.parsing.headings import is_same_heading
 from designer.inventory.parsing.name_ranges import vms_named
 from designer.inventory.parsing.table import InventoryRow, InventoryTable, text_of
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.questions import Question
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
 from designer.inventory.readers.checks.column_questions import column_questions, sheet_questions
+from designer.inventory.readers.checks.long_lists import SAMPLE_ROWS, LongList
 from designer.inventory.readers.checks.row_questions import TableLocation, checked_rows, row_keys
-from designer.inventory.readers.list_columns import MappedTable, chosen_fields, is_same_heading, map_table, tables_in
+from designer.inventory.readers.list_columns import MappedTable, chosen_fields, map_table, tables_in
 from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
 from designer.inventory.scope.conditions import in_scope
-from designer.inventory.scope.long_lists import SAMPLE_ROWS, LongList
 from designer.inventory.selection import OUT_OF_SCOPE
 from designer.model.project_data.last_import import ImportAnswers
 from designer.planning.blueprint import MAX_VMS

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from designer.inventory.column_mapping import RowCondition, ScopeColumn
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.heading_words import words_of
+from designer.inventory.parsing.headings import is_same_heading
 from designer.inventory.parsing.table import is_blank, plain_head, text_of
-from designer.inventory.readers.list_columns import is_same_heading
 from designer.inventory.selection import matching
 
 CellRows = Sequence[Mapping[str, object]]

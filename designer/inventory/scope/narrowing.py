@@ -3,34 +3,13 @@
 from dataclasses import replace
 from itertools import compress
 
-from designer.base.grouping import multimap
 from designer.inventory.column_mapping import ColumnChoices, Field, TableMapping
 from designer.inventory.inventory import Inventory, Skipped, Subject
 from designer.inventory.parsing import errors
-from designer.inventory.parsing.contents import Contents
-from designer.inventory.readers.vsphere import why_left_out
 from designer.inventory.scope.conditions import heading_in, in_scope, scope_columns
 from designer.inventory.scope.doubts import scope_questions
 from designer.inventory.scope.tier_column import tier_heading, with_column_tiers
 from designer.inventory.selection import OUT_OF_SCOPE, cluster_of
-
-_NAMES = (("VM", "VM Name"), ("Server name",), ("Name",))
-
-
-def with_export_cells(estate: Inventory, contents: Contents) -> Inventory:
-    """Give each VM its row of the table of VMs from which the reader has taken the most columns."""
-    tables = [it for part in (contents, *contents.documents()) for it in map(part.table_read, part.sheet_names) if it]
-    for heads in _NAMES:
-        if table := max((it for it in tables if it.has(*heads)), key=lambda it: len(it.used), default=None):
-            named = ((row.text(*heads), row) for row in table)
-            by_name = multimap((name, row.cells) for name, row in named if not why_left_out(row, name))
-            rows = {name: iter(own) for name, own in by_name.items()}
-            machines = (
-                replace(vm, cells=dict(zip(table.labels, next(rows.get(vm.name, iter(())), ()), strict=False)))
-                for vm in estate.machines
-            )
-            return replace(estate, machines=tuple(machines))
-    return estate
 
 
 def scoped(estate: Inventory, mapping: TableMapping, choices: ColumnChoices) -> tuple[Inventory, TableMapping]:

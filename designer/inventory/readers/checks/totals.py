@@ -79,7 +79,7 @@ def totals_in(mapped: MappedTable) -> list[Total]:
     for at, entry in enumerate(entries):
         lower, upper = totals.get(entry.number), above.get(entry.number)
         is_odd = (lower or upper) and (peers.stands_out(entry) or peers.has_unusual_size(entry))
-        run = entries[max(at - (lower.last - lower.first + 1), 0) : at] if lower else ()
+        run = entries[max(at - (lower.last - lower.first + 1), 0) : at] if lower else []
         is_multiple = len({other.size for other in run}) == 1 and run[0].shape == entry.shape
         if lower and (lower.is_certain or is_closed or is_odd or not (peers.has_common_size(entry) or is_multiple)):
             kept[entry.number] = lower
