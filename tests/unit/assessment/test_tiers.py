@@ -1,0 +1,93 @@
+"""Each tier is judged by its own VMs, and a missed target names it."""
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.assessment.drawbacks import drawbacks
+from designer.assessment.target_texts import result_sentence, targets_text
+from designer.assessment.tier_results import tier_results
+from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
+from designer.comparison.summary import answers
+from designer.model.era import Era
+from designer.model.policy import FailureCase
+from designer.model.requirements import Tier, TierTargets
+from designer.model.tiers import start_priority
+from designer.planning.blueprint import Blueprint, build
+from designer.resilience.cluster.admission import in_start_order
+from tests.support.tiers import ERP, STANDARD, TEST, tiered
+from tests.support.unstretched import replicated, single_site
+
+
+def three_tiers(design):
+    return tiered(design, (TEST, slice(4)), (ERP, slice(10, 12)), (STANDARD, slice(4, 10)))
+
+
+def missed(variant):
+    return {(check.tier, check.id) for check in variant.missed_targets if check.case is FailureCase.SITE}
+
+
+def plain(text):
+    return str(text).replace("\u00a0", " ")
+
+
+@pytest.fixture(scope="module")
+def replica():
+    return Assessment(three_tiers(replicated()))
+
+
+def test_tiers_set_the_start_order_and_the_priorities(replica):
+    design = replica.design
+    order = [(vm.tier, start_priority(design, vm)) for vm in in_start_order(design, design.vms)]
+
+    assert order == [("ERP", "high")] * 2 + [("Standard", "medium")] * 6 + [("Test", "low")] * 4
+
+
+def test_a_cluster_without_priorities_has_no_order_of_tiers():
+    design = three_tiers(build(Blueprint(2, 2, vms=12, era=Era.W2008R2_SP1)))
+
+    assert in_start_order(design, design.vms) == list(design.vms)
+
+
+def test_a_missed_target_names_its_tier(replica):
+    assert missed(replica) == {("ERP", "rto"), ("ERP", "rpo")}
+    assert all("ERP" in str(result_sentence(check)) for check in replica.missed_targets)
+    assert str(answers.targets(replica).note) == "ERP, if a site is lost"
+    assert "4 VMs stay off as planned" in plain(drawbacks(replica)[-1])
+    assert "targets are missed for ERP" in plain(drawbacks(replica)[-1])
+
+
+def test_the_first_tier_is_back_first(replica):
+    """30 min to decide, 10 s for each VM so far, 1 min to boot and 5 min for the addresses."""
+    site = (check for check in replica.targets if (check.id, check.case) == ("rto", FailureCase.SITE))
+
+    assert {check.tier: check.effect.rto_s for check in site} == {"ERP": 2160 + 20, "Standard": 2160 + 80}
+
+
+def test_the_table_gives_required_and_achieved(replica):
+    erp, standard, test = (result.cases[1] for result in tier_results(replica))
+
+    assert (erp.is_met, standard.is_met, test.is_met) == (False, True, None)
+    assert plain(standard.required) == "may be manual, RTO 4 h, RPO 15 min"
+    assert (plain(test.required), plain(test.achieved)) == ("restored from backup", "4 VMs stay off as planned")
+    assert "Test (restored from backup)" in str(targets_text(replica.design))
+
+
+def test_one_site_misses_only_the_tiers_that_must_survive():
+    assert {tier for tier, _ in missed(Assessment(three_tiers(single_site())))} == {"ERP", "Standard"}
+
+
+def test_a_tier_loses_the_data_of_its_own_interval():
+    design = replicated()
+    design = design.evolve(vms=(design.vms[0].evolve(replica_interval_s=30), *design.vms[1:]))
+    fast, slow = (Tier(name=name, site=TierTargets(rpo_s=120)) for name in ("Fast", "Slow"))
+
+    assert missed(Assessment(tiered(design, (fast, slice(1)), (slow, slice(1, None))))) == {("Slow", "rpo")}
+
+
+@pytest.mark.parametrize("eased", [ERP.evolve(from_backup=True), STANDARD])
+def test_no_variant_is_ahead_because_its_tiers_ask_less(replica, eased):
+    lenient = Assessment(tiered(replica.design, (eased, slice(10, 12))))
+
+    assert not missed(lenient)
+    assert have_different_targets((lenient.design, replica.design))
+    assert [missed(it) for it in on_common_targets((lenient, replica))] == [{("ERP", "rto"), ("ERP", "rpo")}] * 2
