@@ -43,7 +43,7 @@ def test_tiers_set_the_start_order_and_the_priorities(replica):
 
 
 def test_a_cluster_without_priorities_has_no_order_of_tiers():
-    design = three_tiers(build(Blueprint(2, 2, vms=12, era=Era.W2008R2_SP1)))
+    design = three_tiers(build(Blueprint(2, 2, vms=12, era=Era.W2008R2SP1)))
 
     assert in_start_order(design, design.vms) == list(design.vms)
 
