@@ -59,6 +59,10 @@ def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Messa
     """Give a tier's targets for one case, in lower case."""
     if (targets := tier_targets(design, tier, case)) is None:
         return msg("restored from backup") if tier and tier.from_backup else msg("no target")
+    return limits_text(targets)
+
+
+def limits_text(targets: RecoveryTargets) -> Message:
     return recovery_phrase(*_limits(targets), is_automatic=targets.is_automatic, is_target=True)
 
 

@@ -12,7 +12,7 @@ from designer.planning.platforms import platform_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import ClientFact, Values
-from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS
+from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS, TIER_TARGETS
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
 
@@ -54,7 +54,7 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
         old, own = fact.settled(before) if was_rebuilt else fact.read(before), fact.settled(design)
         if was_rebuilt and (touched := {key: old[key] for key in own if old.get(key, own[key]) != own[key]}):
             design = fact.write(design, touched)
-        if new := {key: own[key] for key in own if key not in old}:
+        if fact not in TIER_TARGETS and (new := {key: own[key] for key in own if key not in old}):
             theirs = [fact.settled(other) for other in others]
             agreeing = [values for values in theirs if all(values.get(key, old[key]) == old[key] for key in old)]
             design = _inherited(fact, design, new, agreeing if fact is HOST_NAME else agreeing + theirs)
@@ -75,7 +75,7 @@ def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) 
 
 
 def _sizing_facts(design: Design) -> list[Values]:
-    return [fact.read(design) for fact in (*SIZING, *TARGETS)]
+    return [fact.read(design) for fact in (*SIZING, *TARGETS, *TIER_TARGETS)]
 
 
 def _stated(fact: ClientFact, design: Design) -> Values:

@@ -14,6 +14,7 @@ from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
 from designer.requirements.prices import with_kept_prices
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
+from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.update import with_earlier_sizing, without_deleted_ids
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
 
@@ -69,12 +70,15 @@ def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bo
     known = sorted(latest.values(), key=lambda design: design.id != shown)
     for design in after.designs:
         others = [other for other in known if other.id != design.id]
-        if design is old.get(design.id) or not others:
+        if design is old.get(design.id):
             continue
-        if design.id in old:
+        if not others:
+            changed = design
+        elif design.id in old:
             changed = with_inherited_facts(old[design.id], design, others)
         else:
             changed = as_new_variant(design, others, keeps_stated=keeps_stated)
+        changed = with_settled_tiers(old.get(design.id), changed, others)
         if changed is not design:
             after = after.with_design(kept_apart(design, changed))
     return after
@@ -110,7 +114,7 @@ class _Sharing:
                     self.titles[fact.id] = fact.title
                 design = fact.write(design, agreed) if agreed else design
             if design is not other:
-                self.project = self.project.with_design(kept_apart(other, design))
+                self.project = self.project.with_design(kept_apart(other, with_settled_tiers(other, design, (after,))))
 
 
 def _agree(fact: ClientFact, design: Design, other: Design) -> bool:

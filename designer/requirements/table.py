@@ -5,6 +5,7 @@ from dataclasses import replace
 from operator import attrgetter
 from typing import Any
 
+from designer.assessment.target_texts import limits_text
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.editing.commands.distance import inter_site_links
@@ -18,9 +19,11 @@ from designer.model.design import Design
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, StatedNetwork
 from designer.model.site import Site
+from designer.model.tiers import tier_title
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
 from designer.planning.network.routing import planned_network, planned_networks
 from designer.requirements.fact import ClientFact, Values
+from designer.requirements.tiers import with_tier, with_tier_order
 
 
 def site_key(design: Design, site: Site) -> str:
@@ -125,6 +128,32 @@ def _of_networks(fact_id: str, name: str) -> ClientFact:
     )
 
 
+def _of_tiers(fact_id: str, title: Message, *names: str) -> ClientFact:
+    def write(design: Design, values: Values) -> Design:
+        for key, value in values.items():
+            tier = design.cluster.requirements.tier_by_name[key]
+            design = with_tier(design, tier.evolve(**dict(zip(names, value, strict=True))))
+        return design
+
+    def text(value: tuple[Any, ...]) -> Message:
+        own, from_backup = value[0], True in value[1:]
+        if from_backup or own is None:
+            return msg("restored from backup") if from_backup else msg("as for other VMs")
+        return limits_text(RecoveryTargets(own.rto_s, own.rpo_s, own.is_automatic))
+
+    return ClientFact(
+        fact_id,
+        title,
+        lambda design: {
+            it.name: tuple(getattr(it, name) for name in names) for it in design.cluster.requirements.tiers
+        },
+        write,
+        text,
+        lambda _design, _key, value: not any(value or ()),
+        lambda _design, key: key,
+    )
+
+
 def _distance(design: Design) -> Values:
     """Routes may differ in length; the longest counts."""
     links = inter_site_links(design)
@@ -186,6 +215,19 @@ AVAILABILITY = _setting(
 BLACKOUT = _setting("blackout", "targets.blackout_ms", lambda time_ms: exact_duration_text(1000 * time_ms))
 WRITE_LATENCY = _setting("write-latency", "targets.write_ms", lambda time_ms: milliseconds_text(round(1000 * time_ms)))
 
+TIERS = ClientFact(
+    "tiers",
+    msg("Tiers"),
+    lambda design: {"": tuple(design.cluster.requirements.tier_ranks)},
+    lambda design, values: with_tier_order(design, values[""]),
+    lambda names: msg("{value}", value=tuple(map(tier_title, names))) if any(names) else msg("not set"),
+    lambda _design, _key, names: not any(names),
+)
+TIER_TARGETS = (
+    _of_tiers("tier-component", msg("Targets for a failed component"), "component"),
+    _of_tiers("tier-site", msg("Targets for a lost site"), "site", "from_backup"),
+)
+
 SITE_NAME = _of_sites("site-name", msg("Site name"), "name")
 SITE_PLACE = _of_sites("site-place", _title("place"), "place")
 DISTANCE = ClientFact(
@@ -227,7 +269,7 @@ CONFIRMED = ClientFact(
 )
 
 FACTS = (
-    *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, DISTANCE, SITE_NAME, SITE_PLACE,
+    *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, TIERS, *TIER_TARGETS, DISTANCE, SITE_NAME, SITE_PLACE,
     DOMAIN, DNS, NAME_SERVICES, CLUSTER_NAME, HOST_NAME, VLAN, SUBNET, SECONDARY_SUBNET, GATEWAY, CONFIRMED,
 )  # fmt: skip
 FACT_BY_ID = {fact.id: fact for fact in FACTS}

@@ -214,3 +214,21 @@ def test_a_variant_with_an_error_can_meet_its_targets_as_in_compare():
 
     met = {variant["label"]: variant["meets_targets"] for variant in json.loads(done.stdout)["variants"]}
     assert met == {"1+1": False, "2+2": True, "2+1": True}
+
+
+def test_tiers_reach_the_new_inventory_and_the_last_assignment_wins():
+    imported(FIRST)
+    words = "--tier Gold=900,0 --tier Test=backup --in-tier *=test --in-tier ?R?=Gold --in-tier erp= --in-tier x*=Gold"
+    assert "No VM matches “x*”." in update(SECOND, *words.split())["warnings"]
+    (design,) = load(FILE).designs
+    gold, test = design.cluster.requirements.tiers
+    assert {vm.name.lower(): vm.tier for vm in design.vms} == {"erp": "", "web": "Test", "crm": "Gold"}
+    assert (gold.site.rto_s, gold.site.rpo_s, gold.site.is_automatic, test.from_backup) == (900, 0, False, True)
+
+
+@pytest.mark.parametrize("words", ["--tier A=9", "--tier =backup", "--tier A=-1,0", "--in-tier web", "--in-tier *=B"])
+def test_a_wrong_tier_is_refused(words):
+    before = imported(FIRST)
+    done = in_process("update", FILE, "-o", FILE, *words.split())
+    assert (done.returncode, load(FILE)) == (2, before)
+    assert b"-tier" in done.stderr

@@ -128,7 +128,9 @@ from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
 from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
 from designer.requirements.resize import Resize, UseEmptyNodes
+from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from tests.support.blueprints import built
+from tests.support.tiers import ERP, TEST
 
 
 def two_plus_one(**numbers: object) -> Design:
@@ -366,6 +368,10 @@ PROJECT_COMMANDS = (
     "SetFact",
     "SetHostNames",
     "SetWrites",
+    "SetTier",
+    "AssignTier",
+    "OrderTiers",
+    "RenameTier",
     "Resize",
     "ConfirmPrices",
     "UseServerModel",
@@ -496,6 +502,12 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "SetFact": st.builds(SetFact, designs, st.sampled_from(("growth", "distance", "rto")), st.integers(-1, 2000)),
         "SetHostNames": st.builds(SetHostNames, designs, st.sampled_from(SiteRole), words),
         "SetWrites": st.builds(SetWrites, designs, st.none() | st.floats(0, 500), st.booleans()),
+        "SetTier": st.builds(SetTier, designs, st.sampled_from((ERP, TEST))),
+        "AssignTier": st.builds(
+            AssignTier, designs, st.sampled_from(("*", "*1")), st.sampled_from(("ERP", "Test", ""))
+        ),
+        "OrderTiers": st.builds(OrderTiers, designs, st.sampled_from((("",), ("Test", "", "ERP")))),
+        "RenameTier": st.builds(RenameTier, st.just("ERP"), words),
         "ConfirmPrices": st.just(ConfirmPrices(tuple(item.kind for item in project.prices.items))),
         "UseServerModel": st.builds(UseServerModel, designs, st.just("p1"), st.sampled_from(ServerScope)),
         "Resize": st.builds(Resize, st.tuples(designs)),

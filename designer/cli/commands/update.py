@@ -1,16 +1,19 @@
 """``geocluster update``: give every variant a newer inventory or other requirements, and resize on request."""
 
+import re
 from argparse import Namespace
+from collections.abc import Iterator
 from pathlib import Path
 
+from designer.assessment.target_texts import required_text
 from designer.assets.translations import others_than
 from designer.base.errors import DesignerError
-from designer.base.texts import msg
+from designer.base.texts import Message, msg, msg_n
 from designer.cli.commands.import_columns import add_column_options, column_choices, print_warnings
 from designer.cli.commands.import_target import add_selection_options
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
-from designer.cli.usage import Options, UsageError, needs
+from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.inventory.column_mapping import NO_CHOICES
@@ -19,8 +22,16 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.remembered import recalled
 from designer.inventory.target_options import MOST_HEADROOM_PERCENT
+from designer.model.policy import FailureCase
 from designer.model.project import Project
-from designer.model.requirements import FEWEST_VCPUS_PER_CORE, MOST_GROWTH_PERCENT, MOST_VCPUS_PER_CORE
+from designer.model.requirements import (
+    FEWEST_VCPUS_PER_CORE,
+    MOST_GROWTH_PERCENT,
+    MOST_VCPUS_PER_CORE,
+    TIER_NAME_LENGTH,
+    Tier,
+    TierTargets,
+)
 from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
 from designer.requirements.changes import hardware_changes
@@ -31,6 +42,8 @@ from designer.requirements.inventory_update.vm_update import HEADINGS
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.tier_commands import AssignTier, SetTier
+from designer.requirements.tiers import matching_vms
 from designer.requirements.update import last_import_of
 
 FORMAT = "geocluster/update/1"
@@ -49,6 +62,12 @@ def add_options(options: Options) -> None:
         "--headroom", 0, MOST_HEADROOM_PERCENT, metavar="PERCENT", about=msg("memory that stays free after a failure")
     )
     options.whole("--distance-km", 0, 40_000, metavar="KM", about=msg("distance between the sites"))
+    options.repeatable(
+        "--tier", metavar="NAME=RTO_S,RPO_S|backup", read=_tier, about=msg("a tier and its targets for a lost site")
+    )
+    options.repeatable(
+        "--in-tier", metavar="PATTERN=NAME", read=_assignment, about=msg("put the VMs whose names match into a tier")
+    )
     options.flag("--resize", about=msg("size the nodes, volumes and links anew, and rebalance the VMs"))
     add_column_options(options)
     add_selection_options(options)
@@ -64,6 +83,12 @@ def run(arguments: Namespace, console: Console) -> int:
     commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project
+    updated = revise(updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers"))).project
+    unmatched = [
+        msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
+        for pattern, _ in arguments.in_tier
+        if not any(matching_vms(design, pattern) for design in updated.designs)
+    ]
     project = revise(updated, Resize(ids)).project if arguments.resize else updated
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     variants = [
@@ -81,13 +106,16 @@ def run(arguments: Namespace, console: Console) -> int:
             }
             for design, lines, fit in variants
         ]
-        console.json({"format": FORMAT, "file": arguments.output, **_document(update, console), "variants": designs})
+        changes = _document(update, unmatched, console)
+        console.json({"format": FORMAT, "file": arguments.output, **changes, "variants": designs})
         return 0
     if update is not None:
         _print_update(update, console)
     for fact in (fact for fact in _FACTS.values() if fact.id in stated):
         shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
         console.say(msg("{field}: {reason}", field=fact.title, reason=shown))
+    for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
+        console.say(line)
     for design, lines, fit in variants:
         for head, *items in ((msg("Resized."), *lines), fit.lines) if lines else (fit.lines,):
             console.say(msg("{field}: {reason}", field=design.label, reason=head))
@@ -97,6 +125,52 @@ def run(arguments: Namespace, console: Console) -> int:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+def _tier(text: str) -> Tier:
+    found = re.fullmatch(
+        rf"([^=]{{1,{TIER_NAME_LENGTH}}}?) ?= ?(?:backup|(\S+?) ?, ?(\S+))", " ".join(text.split()), re.IGNORECASE
+    )
+    if found is None or not found[1].isprintable():
+        message = msg(
+            "--tier takes NAME=RTO_S,RPO_S or NAME=backup, with a name of up to {most} characters, not “{text}”.",
+            most=TIER_NAME_LENGTH,
+            text=shortened(text),
+        )
+        raise UsageError("usage", message)
+    if found[2] is None:
+        return Tier(name=found[1], from_backup=True)
+    rto_s, rpo_s = (whole(f"--tier {name}", 0, 31_536_000)(found[at]) for at, name in ((2, "RTO_S"), (3, "RPO_S")))
+    return Tier(name=found[1], site=TierTargets(rto_s=rto_s, rpo_s=rpo_s))
+
+
+def _assignment(text: str) -> tuple[str, str]:
+    pattern, _, name = text.rpartition("=")
+    if not pattern.strip():
+        raise UsageError("usage", msg("--in-tier takes PATTERN=NAME, not “{text}”.", text=shortened(text)))
+    return pattern, " ".join(name.split())
+
+
+def _tier_commands(project: Project, arguments: Namespace) -> Iterator[Command]:
+    """A known tier keeps its targets for a failed component."""
+    known = (*arguments.tier, *(tier for design in project.designs for tier in design.cluster.requirements.tiers))
+    for _, name in arguments.in_tier:
+        if name and name.casefold() not in {tier.name.casefold() for tier in known}:
+            message = msg("There is no tier “{name}”; define it with --tier.", name=shortened(name))
+            raise UsageError("tier-unknown", message)
+    for design in project.designs:
+        for tier in arguments.tier:
+            old = design.cluster.requirements.tier_named(tier.name) or tier
+            yield SetTier(design.id, tier.evolve(component=old.component))
+        yield from (AssignTier(design.id, *assignment) for assignment in arguments.in_tier)
+
+
+def _tier_lines(project: Project) -> Iterator[Message]:
+    design = max(project.designs, key=lambda design: len(design.vms))
+    for tier in design.cluster.requirements.tiers:
+        vms = msg_n("{n} VM", "{n} VMs", sum(vm.tier == tier.name for vm in design.vms))
+        targets = required_text(design, tier, FailureCase.SITE)
+        yield msg("{name}: {vms}; after a lost site: {targets}", name=tier.name, vms=vms, targets=targets)
 
 
 def _planned(project: Project, arguments: Namespace) -> InventoryUpdate | None:
@@ -118,10 +192,10 @@ def _planned(project: Project, arguments: Namespace) -> InventoryUpdate | None:
     return plan_update(project, read(contents, kind, remembered.updated(choices))[1], selection)
 
 
-def _document(update: InventoryUpdate | None, console: Console) -> dict[str, object]:
+def _document(update: InventoryUpdate | None, unmatched: list[Message], console: Console) -> dict[str, object]:
     listings = (update.changes.added, update.changes.removed, update.changes.changed) if update else ((), (), ())
     added, removed, changed = ([{"name": name, "text": console.text(text)} for name, text in vms] for vms in listings)
-    warnings = list(map(console.text, update.warnings if update else ()))
+    warnings = list(map(console.text, (*(update.warnings if update else ()), *unmatched)))
     return {"added": added, "removed": removed, "changed": changed, "warnings": warnings}
 
 
