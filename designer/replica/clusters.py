@@ -5,7 +5,7 @@ roles or a witness. The standby's volumes follow from the replicated VMs, and ar
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from math import ceil
@@ -23,6 +23,7 @@ from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
+from designer.model.tiers import is_from_backup
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine, change_by_class
 from designer.replica.links import replica_links
@@ -54,14 +55,22 @@ class Clusters:
 
     @cached_property
     def failed_over(self) -> Design:
-        """The standby cluster with the replicas as VMs of its own, spread by memory whether they fit or not."""
-        standby = self.standby
+        """The standby cluster after a lost site, with the ``recovered`` VMs spread by memory, fitting or not."""
+        return self._hosting(self.standby, self.recovered)
+
+    @cached_property
+    def with_replicas(self) -> Design:
+        """``failed_over`` with the replicas that stay off too. They take disk space, and no memory."""
+        spare = [vm for vm in self.replicated if is_from_backup(self.design, vm)]
+        return self._hosting(self.failed_over, spare) if spare else self.failed_over
+
+    def _hosting(self, standby: Design, replicas: Sequence[VirtualMachine]) -> Design:
         if not standby.nodes:
             return standby
-        volumes, homes = self._volumes(standby), _homes(standby, self.replicated)
+        volumes, homes = self._volumes(standby), _homes(standby, replicas)
         vms = tuple(
             vm.evolve(node=homes[vm.id], luns=tuple(volumes[key].id for key in vm.luns or ("",) if key in volumes))
-            for vm in self.replicated
+            for vm in replicas
         )
         groups = (on_nodes(group, standby.node_ids) for group in self.design.groups if group.vm in homes)
         clustered = () if is_single_host(standby) else tuple(groups)
@@ -70,6 +79,11 @@ class Clusters:
     @cached_property
     def replicated(self) -> tuple[VirtualMachine, ...]:
         return replicated_vms(self.design)
+
+    @cached_property
+    def recovered(self) -> tuple[VirtualMachine, ...]:
+        """The replicated VMs that are started after a lost site, and moved by a planned failover."""
+        return tuple(vm for vm in self.replicated if not is_from_backup(self.design, vm))
 
     @cached_property
     def moves_subnet(self) -> bool:

@@ -19,7 +19,7 @@ def own_disks_gib(design: Design) -> dict[str, int]:
     disks, sizes_gib = disks_gib(design), {}
     history = {vm.id: history_share(design, vm) for vm in design.vms}
     logs = dict.fromkeys((vm.id for vm in replicated_vms(design)), replica_load(design).log_limit_percent / 100)
-    for host in filter(is_single_host, (each_cluster(design)[0], clusters_of(design).failed_over)):
+    for host in filter(is_single_host, (each_cluster(design)[0], clusters_of(design).with_replicas)):
         used = sum(
             disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0))
             for vm in host.vms

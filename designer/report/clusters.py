@@ -21,7 +21,7 @@ def with_replicas(design: Design) -> tuple[Design, ...]:
     """Return each cluster, the standby with its replicas as VMs."""
     if design.replica is None:
         return (design,)
-    return clusters_of(design).primary, clusters_of(design).failed_over
+    return clusters_of(design).primary, clusters_of(design).with_replicas
 
 
 def cluster_title(cluster: Design) -> Message:

@@ -338,7 +338,7 @@ def slow_host_ports(design: Design, clusters: Clusters) -> Iterator[Observation]
     """HR15: a host sends or receives the changes of its own VMs or replicas through its management adapter."""
     network, replicated, needs = management_network(design), set(ids(clusters.replicated)), {}
     held = multimap(
-        (vm.node, vm.id) for vm in (*clusters.primary.vms, *clusters.failed_over.vms) if vm.id in replicated
+        (vm.node, vm.id) for vm in (*clusters.primary.vms, *clusters.with_replicas.vms) if vm.id in replicated
     )
     for node in design.nodes:
         rates = [node.rate_of(nic) for nic in node.nics if network and nic.network == network.id]

@@ -28,7 +28,7 @@ def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
     if not (clusters := clusters_of(design)).replicated or not clusters.standby.nodes or clusters.copies_volumes:
         return Counter()
-    homes, standby = {vm.id: vm.node for vm in clusters.failed_over.vms}, clusters.standby.node_ids
+    homes, standby = {vm.id: vm.node for vm in clusters.with_replicas.vms}, clusters.standby.node_ids
     moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}
     return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
 

@@ -131,7 +131,7 @@ class DisplayState:
     ``paused`` are the LUNs whose I/O stands.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
-    its home in ``clusters_of(design).failed_over``. To start the replica, put the VM on a standby node, PENDING and
+    its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
     then RUNNING; its copy at the primary is then drawn as off. ``replica`` is the arrow. The witness's id stands for
     the primary's witness, and ``standby_key(witness.id)`` for the standby's, in ``health`` and in ``votes``.
     """

@@ -27,6 +27,7 @@ from designer.engine.narration import replica as narration
 from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.protection import Protection, is_serving
+from designer.resilience.failover.planned_off import not_failed_over
 from designer.resilience.failover.replica_failover import (
     ReplicaStart,
     failover_starts,
@@ -96,7 +97,7 @@ class ReplicaFailovers:
     def planned(self) -> None:
         """Move every running replicated VM, or refuse."""
         run, stages = self._run, planned_failovers(self._run.clusters, self._protection.current_load())
-        vms = [run.primary.vm(vm.id) for vm in run.clusters.replicated]
+        vms = [run.primary.vm(vm.id) for vm in run.clusters.recovered]
         starts = self._starts(vm.id for vm in vms if is_serving(vm))
         placed = [start for start in starts if start.node is not None]
         if (reason := self._obstacle(vms, starts, has_stages=bool(stages))) is not None:
@@ -152,10 +153,16 @@ class ReplicaFailovers:
         clusters, primary = self._run.clusters, self._run.primary
         return clusters.moves_subnet and any(is_serving(primary.vm(vm.id)) for vm in clusters.replicated)
 
+    def _planned_off(self) -> set[str]:
+        run = self._run
+        off = {vm.id for vm in run.primary.state.vms if not is_serving(vm)}
+        return not_failed_over(run.clusters, run.primary.plan.down(run.primary.state), off)
+
     def _down_vms(self) -> list[VmState]:
         primary = self._run.primary
         moving = {move.subject for move in primary.state.procedures if move.kind in MOVEMENTS}
-        vms = (primary.vm(vm.id) for vm in self._run.clusters.replicated if vm.id not in moving)
+        spared = moving | self._planned_off()
+        vms = (primary.vm(vm.id) for vm in self._run.clusters.replicated if vm.id not in spared)
         leaving = VmCondition.STOPPING
         return [vm for vm in vms if vm.down_since_us is not None and not vm.is_held_off and vm.condition is not leaving]
 

@@ -289,7 +289,7 @@ def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
         raise SimulationRefused("run-without-nodes", reason)
     _, alone = compile_design(clusters.standby)
     own, own_groups = {vm.id: vm for vm in alone.vms}, {group.vm: group for group in alone.groups}
-    plan, state = compile_design(clusters.failed_over, begins_at_min)
+    plan, state = compile_design(clusters.with_replicas, begins_at_min)
     vms = tuple(own.get(vm.id) or VmState(vm.id, vm.node, VmCondition.OFF, 0, is_held_off=True) for vm in state.vms)
     groups = tuple(
         own_groups.get(group.vm)

@@ -54,8 +54,8 @@ class VmVerdict:
     ``disconnected`` means that its virtual switch has lost all links. It keeps running, but is unreachable until it has
     been live migrated (``L``), or until the repair (``O``). If the cluster loses quorum too, it is not ``started``.
 
-    ``uncovered`` means that a design with Hyper-V Replica leaves the VM out of its recovery on purpose: it runs at the
-    standby, or it has no replica while others fail over. It does not count towards the outcome of all VMs.
+    ``uncovered`` means that the design leaves the VM out of its recovery on purpose: it stays off as its tier plans, it
+    runs at the standby, or, without tiers, it has no replica while others fail over. The outcome does not count it.
 
     ``misfit`` says why no node takes the VM. A VM that never fitted on its own node has it once that node is lost.
     """
@@ -87,6 +87,11 @@ class VmVerdict:
     def has_no_room(self) -> bool:
         """Whether the VM is off only because it fits on no node."""
         return not self.started and self.outcome not in {Outcome.N, Outcome.O}
+
+    @property
+    def stays_down(self) -> bool:
+        """Whether the VM ran, and nobody can bring it back before the repair."""
+        return not self.never_ran and (self.outcome is Outcome.O or self.has_no_room)
 
 
 grounds_of = attrgetter(*(field.name for field in fields(VmVerdict) if field.name not in {"vm", "node", "rto_us"}))

@@ -8,6 +8,7 @@ from designer.base.units import US_PER_S, seconds_text
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
+from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
@@ -17,6 +18,7 @@ from designer.resilience.evaluation.by_architecture import failure_model_of
 from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
+from designer.resilience.failover.planned_off import planned_off_text
 from designer.storage.lookup import kind_of, kinds_of
 from designer.storage.path_failover import path_pause_text
 from designer.storage.volumes import needs_cluster
@@ -57,16 +59,19 @@ def reason(
     off = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room)
     carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
     pause = path_pause_text(max((vm.path_pause_us for vm in vms), default=0)) if design.uses_iscsi else None
+    left_out = (vm.vm for vm in vms if vm.uncovered and vm.stays_down) if design.cluster.requirements.tiers else ()
+    planned = sum(is_from_backup(design, design.vm(vm_id)) for vm_id in left_out)
     return sentences(
         None if quorum is None else quorum_text(design, quorum),
-        _move_text(design, touched, len(vms) - len(touched), roles=roles)
-        if touched or not (carried or pause)
+        _move_text(design, touched, 0 if planned else len(vms) - len(touched), roles=roles)
+        if touched or not (carried or pause or planned)
         else None,
         _redirected_afterwards_text(design, touched),
         carried,
         pause,
         _resiliency_wait_text(touched),
         *(_misfit_text(design, misfit, vm_ids, roles=roles) for misfit, vm_ids in sorted(off.items())),
+        planned_off_text(planned) if planned else None,
         _unprotected_text(design) if unprotected else None,
         pool,
     )

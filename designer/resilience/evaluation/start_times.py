@@ -19,7 +19,7 @@ from designer.storage.lookup import kind_of
 
 
 def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
-    """Give the started VMs their verdicts, with the recovery time of the last VM in their queues.
+    """Give the started VMs their verdicts, with the recovery time of the last VM of their tier in their queues.
 
     Starts at the same instant share one storage queue. VMs with the same failover kind all get the time of the last of
     them. A volume fails over once: a later start does not repeat that, and a paused VM continues when it is online.
@@ -33,11 +33,13 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
-    on_node = Counter(zip(begins, [start.option.node for start in starts], strict=True))
+    on_node, last_on_node = Counter[tuple[int, str]](), {}
     queue_us = cache(partial(start_queue_us, case.design))
     queued, last, switched = defaultdict[int, int](int), {}, _switched_us(recovery)
     for start, at_us in zip(starts, begins, strict=True):
-        last[at_us, start.option.effort] = queued[at_us] = queued[at_us] + 1
+        on_node[at_us, start.option.node] += 1
+        last_on_node[at_us, start.option.node, start.vm.tier] = on_node[at_us, start.option.node]
+        last[at_us, start.option.effort, start.vm.tier] = queued[at_us] = queued[at_us] + 1
         for lun_id in start.option.changes:
             done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
@@ -45,7 +47,8 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         option, own_us = start.option, start.verdict.rto_us or 0
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
-        rto_us = own_us + copy_us + queue_us(on_node=on_node[at_us, option.node], groups=last[at_us, option.effort])
+        boots, groups = last_on_node[at_us, option.node, start.vm.tier], last[at_us, option.effort, start.vm.tier]
+        rto_us = own_us + copy_us + queue_us(on_node=boots, groups=groups)
         recovery.verdicts[start.vm.id] = evolve(start.verdict, vm=start.vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
         online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(case.design)

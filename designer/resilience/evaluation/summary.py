@@ -56,7 +56,7 @@ class Verdict:
 
     @property
     def left_out(self) -> tuple[str, ...]:
-        """The VMs without a replica that stay off, although the outcome does not count them."""
+        """The VMs that stay off as planned or without a replica, although the outcome does not count them."""
         uncovered = (vm for vm in self.vms if vm.uncovered and not vm.never_ran)
         return tuple(vm.vm for vm in uncovered if vm.outcome is Outcome.O or not vm.started)
 
@@ -87,6 +87,18 @@ def summed_up(
         quorum=quorum,
         after=after,
     )
+
+
+def with_uncovered(vms: tuple[VmVerdict, ...], vm_ids: set[str]) -> tuple[VmVerdict, ...]:
+    return tuple(evolve(vm, uncovered=True) if vm.vm in vm_ids else vm for vm in vms) if vm_ids else vms
+
+
+def as_outage_if_all_off(design: Design, verdict: Verdict) -> Verdict:
+    """A failure that leaves no VM running is an outage, even if the tiers allow it."""
+    is_excused = design.cluster.requirements.tiers and verdict.outcome is Outcome.N and verdict.left_out
+    if is_excused and all(vm.stays_down or vm.never_ran for vm in verdict.vms):
+        return evolve(verdict, outcome=Outcome.O, rto_us=None)
+    return verdict
 
 
 def changes_site(design: Design, verdict: Verdict) -> bool:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
+from designer.model.tiers import tier_groups
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_mbit
 from designer.replica.sizing import replica_load
@@ -18,7 +19,8 @@ from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
-from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
+from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
+from designer.resilience.failover.planned_off import not_failed_over, planned_off_text
 from designer.resilience.failover.replica_failover import (
     failover_starts,
     in_cluster,
@@ -48,13 +50,17 @@ def join_verdicts(
     )
     down = before.down.plus(newly_down(design, before.down, instant))
     local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
+    off = {vm.vm for vm in local.values() if vm.stays_down or vm.never_ran}
+    planned = {vm_id for vm_id in not_failed_over(clusters, down, off) if local[vm_id].stays_down}
+    primary = replace(primary, vms=with_uncovered(primary.vms, planned))
+    local |= {vm.vm: vm for vm in primary.vms if vm.uncovered}
     loss = DataLoss.NONE if sends_last_changes(clusters, down) else DataLoss.INTERVAL
     moved = _failed_over(clusters, before, primary, standby, loss=loss)
     vms = tuple(local[vm.id] for vm in design.vms)
     vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
 
     uncovered = _uncovered(clusters, local, fails_over=any(vm.started for vm in moved.values()))
-    vms = tuple(replace(vm, uncovered=True) if vm.vm in uncovered else vm for vm in vms)
+    vms = with_uncovered(vms, uncovered)
 
     logged = clusters.replicated if replica_load(design).log_limit_percent else ()
     crashed = {vm.id for vm in logged if _restarts_after_crash(local[vm.id], before, primary.after)}
@@ -77,13 +83,14 @@ def join_verdicts(
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
         _own_vms_text(design, standby),
         *_failover_texts(clusters, moved, local),
+        planned_off_text(len(planned)) if planned else None,
         WAITING_LOSES_NOTHING if moved and primary.pool and _is_intact_but_down(primary) else None,
         _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
         msg("Replication continues.") if running and not (after.stale or moved) else None,
     )
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
     verdict = summed_up(vms, quorum, after, reason=why, unprotected=bool(after.stale or moved))
-    return replace(verdict, resync_due=resync_due)
+    return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
 
 
 def _failed_over(
@@ -91,7 +98,7 @@ def _failed_over(
 ) -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
-    lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id])]
+    lost = [vm.id for vm in clusters.replicated if local[vm.id].stays_down and not local[vm.id].uncovered]
     if _subnet_stays(clusters, local):
         return {}
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
@@ -113,24 +120,24 @@ def _failed_over(
 
 
 def _uncovered(clusters: Clusters, local: Mapping[str, VmVerdict], *, fails_over: bool) -> set[str]:
-    """Return the standby's own VMs that are disturbed, and in a failover the VMs that were not to be replicated."""
+    """Return the standby's own VMs that are disturbed, and in a failover the VMs that were not to be replicated.
+
+    Where there are tiers, only they say which VMs need not survive.
+    """
+    excuses = fails_over and not tier_groups(clusters.design)
     own = {vm.id for vm in clusters.standby.vms if local[vm.id].outcome is not Outcome.N}
-    bare = (vm.id for vm in clusters.primary.vms if fails_over and vm.is_vm and not vm.replicated)
+    bare = (vm.id for vm in clusters.primary.vms if excuses and vm.is_vm and not (vm.replicated or vm.kept_local))
     return own.union(vm_id for vm_id in bare if local[vm_id].outcome is Outcome.O)
 
 
 def _subnet_stays(clusters: Clusters, local: Mapping[str, VmVerdict]) -> bool:
     """Whether VMs that are down cannot fail over, because others still use their subnet at the primary."""
-    are_down = (_stays_down(local[vm.id]) for vm in clusters.replicated if not local[vm.id].never_ran)
+    are_down = (local[vm.id].stays_down for vm in clusters.replicated if not local[vm.id].never_ran)
     return clusters.moves_subnet and set(are_down) == {True, False}
 
 
 def _is_intact_but_down(verdict: Verdict) -> bool:
     return verdict.outcome is Outcome.O and verdict.data_loss is DataLoss.NONE
-
-
-def _stays_down(vm: VmVerdict) -> bool:
-    return not vm.never_ran and (vm.outcome is Outcome.O or vm.has_no_room)
 
 
 def _restarts_after_crash(vm: VmVerdict, before: Condition, after: Condition) -> bool:
@@ -144,6 +151,7 @@ def _cluster_text(
 ) -> Message | None:
     """Say what happens within one cluster, apart from the VMs that are failed over."""
     vms = tuple(vm for vm in verdict.vms if vm.vm not in moved and not (moved and vm.outcome is Outcome.O))
+    vms = tuple(vm for vm in vms if not vm.uncovered)
     if not is_struck or not cluster.sites:
         return None
     site = cluster.sites[0].name
@@ -172,7 +180,7 @@ def _failover_texts(
     started = [vm for vm in moved.values() if vm.started]
     replicated = {vm.id for vm in clusters.replicated}
     left = [vm for vm in clusters.primary.vms if vm.id not in moved and local[vm.id].outcome is Outcome.O]
-    left = [vm for vm in left if not local[vm.id].never_ran]
+    left = [vm for vm in left if not (local[vm.id].never_ran or local[vm.id].uncovered)]
     bare = [vm.id for vm in left if vm.id not in replicated]
     return (
         msg("Quorum must first be forced at the standby site.")

@@ -24,10 +24,11 @@ from designer.resilience.evaluation.restarts import fail_over_faulty_groups, res
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running, with_path_pauses
-from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
+from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import Prospect, prospect_of, surviving_nodes
+from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.resync_wait import copied_us
 from designer.resilience.failover.vm_failover import Failovers
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
@@ -82,7 +83,7 @@ def evaluate_vms(
         return _evaluate_from(design, before, (instant,), earlier).vms
     case, quorum = apply_instant(design, before, instant)
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
-    return tuple(map(worst_of, earlier, vms)) if earlier else vms
+    return _excused(case, tuple(map(worst_of, earlier, vms)) if earlier else vms)
 
 
 def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
@@ -150,13 +151,18 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     return _evaluate_from(case.design, after, rest, vms) if rest else _verdict(case, quorum, vms, after)
 
 
+def _excused(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
+    return with_uncovered(vms, off_as_planned(case.design, case.down, (vm.vm for vm in vms if vm.stays_down)))
+
+
 def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Condition) -> Verdict:
     """Sum up the VMs' verdicts, and explain them."""
+    vms = _excused(case, vms)
     unprotected = is_unprotected(case, after)  # 8. Protection
     arbitration, pool = arbitration_text(case, vms, after), _pool_text(case, quorum)
     why = sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration)
     verdict = summed_up(vms, quorum, after, reason=why, unprotected=unprotected)
-    return evolve(verdict, arbitration=arbitration, pool=pool)
+    return evolve(as_outage_if_all_off(case.design, verdict), arbitration=arbitration, pool=pool)
 
 
 def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:

@@ -39,9 +39,9 @@ class ReplicaStart:
 def planned_failovers(
     clusters: Clusters, load: ReplicaLoad | None = None, vm_ids: Iterable[str] | None = None
 ) -> dict[str, PlannedFailover]:
-    """Return the stages of these VMs, by default all replicated ones; none if the link never catches up."""
+    """Return the stages of these VMs, by default all recovered ones; none if the link never catches up."""
     design, load = clusters.design, load or replica_load(clusters.design)
-    vms = clusters.replicated if vm_ids is None else design.vms_by_id(vm_ids)
+    vms = clusters.recovered if vm_ids is None else design.vms_by_id(vm_ids)
     if not (vms and load.keeps_up):
         return {}
     moves = dict(switch_order(clusters).stages(clusters, load, in_start_order(design, vms)))
@@ -58,7 +58,7 @@ def network_change_us(clusters: Clusters) -> int:
 
 
 def _reached_us(clusters: Clusters, booted_us: Mapping[str, int]) -> dict[str, int]:
-    """Return when clients reach each VM. A subnet moves once, after the last boot."""
+    """Return when clients reach each VM. A subnet moves once, after the last boot of any tier."""
     earliest_us = max(booted_us.values(), default=0) if clusters.moves_subnet else 0
     change_us = network_change_us(clusters)
     return {vm_id: max(time_us, earliest_us) + change_us for vm_id, time_us in booted_us.items()}
@@ -78,7 +78,7 @@ def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dic
 
     Without quorum they are those of the partition on which an administrator would force it.
     """
-    design, strongest = clusters.failed_over, quorum.strongest
+    design, strongest = clusters.with_replicas, quorum.strongest
     if strongest is None:
         return {}
     case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
@@ -102,7 +102,7 @@ def failover_starts(
     clusters: Clusters, vm_ids: Iterable[str], hosts: Mapping[str, tuple[str, ...]], standby: Condition
 ) -> tuple[ReplicaStart, ...]:
     """Fail over the VMs that have ``hosts`` one after another, in start order; each boots while the next follows."""
-    design, settings = clusters.failed_over, clusters.settings
+    design, settings = clusters.with_replicas, clusters.settings
     loads = Loads(design, ((node_id, (vm_id,)) for vm_id, node_id in standby.vms if node_id is not None))
     starts, placed = [], 0
     for vm in in_start_order(design, design.vms_by_id(vm_id for vm_id in vm_ids if hosts.get(vm_id))):

@@ -245,7 +245,7 @@ def _schedule_text(schedule: ReplicationSchedule) -> Message:
 
 def _placement_step(clusters: Clusters) -> Iterator[RunbookStep]:
     """The broker knows one folder and ignores the memory that the replicas will need."""
-    standby, rows = clusters.failed_over, []
+    standby, rows = clusters.with_replicas, []
     for vm in standby.vms_by_id(vm.id for vm in clusters.replicated):
         row = {"Name": quoted(vm.name), "Node": quoted(standby.name_of(vm.node)), "Cluster": quoted(name_of(standby))}
         if vm.luns:

@@ -1,0 +1,38 @@
+"""Which VMs stay off as planned, because their tier is restored from backup. The evaluator and the engine ask here."""
+
+from collections.abc import Collection, Iterable
+
+from designer.base.texts import Message, msg_n
+from designer.model.design import Design
+from designer.model.tiers import is_from_backup
+from designer.replica.clusters import Clusters
+from designer.topology.down import Down
+
+
+def off_as_planned(design: Design, down: Down, off: Iterable[str]) -> set[str]:
+    """Return those of the VMs that are ``off`` that may stay so, because their site or its storage is lost."""
+    if not (design.cluster.requirements.tiers and (down.sites or down.arrays)):
+        return set()
+    sites = down.sites.union(array.site for array in design.arrays if array.id in down.arrays)
+    stores = down.arrays.union(pool.id for pool in design.pools if pool.site in sites)
+    return {
+        vm.id
+        for vm in map(design.vm, off)
+        if is_from_backup(design, vm)
+        and (design.node(vm.node).site in sites or any(design.lun(it).writable_array in stores for it in vm.luns))
+    }
+
+
+def not_failed_over(clusters: Clusters, down: Down, off: Collection[str]) -> set[str]:
+    """With two clusters, the primary site also counts as lost when all its VMs are ``off``, whatever the cause."""
+    design, vms = clusters.design, clusters.primary.vms
+    is_lost = bool(design.cluster.requirements.tiers) and all(vm.id in off for vm in vms)
+    return off_as_planned(design, down, off).union(vm.id for vm in vms if is_lost and is_from_backup(design, vm))
+
+
+def planned_off_text(count: int) -> Message:
+    return msg_n(
+        "{n} VM stays off as planned, to be restored from backup.",
+        "{n} VMs stay off as planned, to be restored from backup.",
+        count,
+    )
