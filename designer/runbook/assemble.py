@@ -4,12 +4,14 @@ from collections.abc import Iterator
 
 from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.target_texts import required_text
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of
+from designer.model.tiers import tier_groups
 from designer.replica.clusters import local_pools
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook import cmdlets
@@ -20,6 +22,7 @@ from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.steps import Runbook, RunbookProcedure, ScriptParameter, is_plain_host, own_clusters
+from designer.runbook.tiers import tier_count
 from designer.runbook.timing.rehearsal import ends_of
 from designer.storage.selection import mirrored_volumes
 
@@ -108,8 +111,12 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
         yield msg("Cluster Enabler"), f"{PRODUCT_NAMES[cluster.enabler.product]} {cluster.enabler.version}"
     yield from _quorum_facts(design)
     targets = cluster.recovery_targets(procedures.worst_case)
-    yield msg("RTO target"), _target_text(targets.rto_s)
-    yield msg("RPO target"), _target_text(targets.rpo_s)
+    for group in (groups := tier_groups(design)):
+        title = msg("{name}: {value}", name=msg("Targets"), value=tier_count(group.name, len(group.vms)))
+        yield title, required_text(design, group.tier, procedures.worst_case)
+    if not groups:
+        yield msg("RTO target"), _target_text(targets.rto_s)
+        yield msg("RPO target"), _target_text(targets.rpo_s)
     sites = single_effects(design).of(FailureKind.SITE) if ends_of(design) and design.vms else ()
     if (worst := max(sites, key=lambda effect: effect.outage_s, default=None)) is not None:
         time = msg("until repair") if worst.outage_us is None else duration_text(worst.outage_us)

@@ -228,9 +228,9 @@ def move_group(group: ResourceGroup, node: Node) -> RunbookCommand:
     return RunbookCommand(f"Move-ClusterGroup -Name {quoted(group.name)} -Node {quoted(node.name)}")
 
 
-def pause(nodes: Iterable[Node], dialect: Dialect) -> RunbookCommand:
+def pause(nodes: Iterable[Node], dialect: Dialect, *, may_drain: bool = True) -> RunbookCommand:
     """Pause the nodes, and drain them if the dialect supports it."""
-    drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
+    drain = " -Drain -Wait" if may_drain and dialect.knows_hyper_v_cmdlets else ""
     rows = [{"Node": quoted(node.name)} for node in nodes]
     return RunbookCommand(loops.repeated(rows, f"Suspend-ClusterNode -Name $Node{drain}"))
 

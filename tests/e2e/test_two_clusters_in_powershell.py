@@ -3,6 +3,7 @@
 The expected orders are those of Microsoft's guide "Fail over a replicated virtual machine" (S271).
 """
 
+import re
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -20,6 +21,7 @@ from designer.runbook.two_clusters.setup import copies_at_once
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.runbook_designs import on_s2d, with_product
+from tests.support.tiers import ERP, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
 pytestmark = [
@@ -304,3 +306,20 @@ def test_each_adapter_of_a_replica_is_connected(tmp_path: Path) -> None:
     (result,) = perform(design, {"set up": {"Run": "BuildReplication", "On": "P1"}}, tmp_path).values()
     assert not result.error
     assert sum("connected" in event for event in result.events) == 2
+
+
+def test_tiers_fail_over_in_order_and_a_replica_from_backup_stays_off(tmp_path: Path) -> None:
+    design = tiered(replicated(2, 2, vms=3), (ERP, slice(2, 3)), (TEST, slice(1)))
+    script = {
+        **{word: {"Run": word, "On": "S1"} for word in ("BuildReplication", "Test", "Move", "Return")},
+        "fail": {"Fail": "site-p"},
+        "Loss": {"Run": "Loss", "On": "S1"},
+        "repair": {"Repair": True},
+        "Protect": {"Run": "Protect", "On": "P1"},
+        "home": {"Run": "Return", "On": "P1"},
+    }
+    acts = perform(design, script, tmp_path)
+
+    assert not any(result.error for result in acts.values())
+    for word in ("Test", "Move", "Return", "Loss", "Protect", "home"):
+        assert list(dict.fromkeys(re.findall(r"VM-\d+", " ".join(acts[word].changes)))) == ["VM-03", "VM-02"], word

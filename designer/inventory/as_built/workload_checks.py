@@ -13,6 +13,7 @@ from designer.inventory.as_built.host_checks import show_vlan
 from designer.inventory.readers.host_names import short_name
 from designer.inventory.readers.hyperv import PRIORITIES
 from designer.model.design import Design
+from designer.model.tiers import start_priority
 from designer.model.vm_devices import devices_in
 from designer.model.workload import ResourceGroup, RestartAction, VirtualMachine
 from designer.planning.network.hosts import vm_vlans
@@ -71,7 +72,8 @@ def _machine(design: Design, vm: VirtualMachine, of: ElementChecker, seen: Colle
 
 def _group(design: Design, group: ResourceGroup, of: ElementChecker, seen: CollectedProperties) -> Iterator[Check]:
     vm, rank = design.vm(group.vm), seen.number("Priority")
-    yield of.value(field_label("priority"), vm.priority, None if rank is None else PRIORITIES.get(rank), name_of_choice)
+    priority = start_priority(design, vm)
+    yield of.value(field_label("priority"), priority, None if rank is None else PRIORITIES.get(rank), name_of_choice)
     yield of.names(field_label("anti_affinity"), group.anti_affinity, seen.names("AntiAffinityClassNames"))
     preferred = map(design.name_of, group.preferred_owners)
     yield of.names(field_label("preferred_owners"), preferred, seen.names("PreferredOwners"), ordered=True)

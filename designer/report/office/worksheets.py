@@ -8,6 +8,7 @@ from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
+from designer.model.tiers import start_priority, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.replica.sizing import replicated_vms
 from designer.report.chapter import Chapter
@@ -45,7 +46,7 @@ def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Ch
     """Return the tables that have rows, each with its sheet's name as the caption."""
     design = variant.design
     sheets: tuple[tuple[Chapter, Message, Callable[[], Table]], ...] = (
-        (Chapter.SITES, msg("VMs"), lambda: _vms(design)),
+        (Chapter.SITES, msg("VMs"), lambda: _with_tiers(design, _vms(design))),
         (Chapter.STORAGE, msg("Volumes"), lambda: _volumes(design)),
         (Chapter.ADDRESSES, msg("Addresses"), lambda: address_list(design)),
         (Chapter.CABLING, msg("Cables"), lambda: cable_list(design)),
@@ -76,6 +77,13 @@ def _vms(design: Design) -> Table:
     return Table("", (*columns, Column(msg("Replicated"))), rows, writer_of(design).workbook_note(design))
 
 
+def _with_tiers(design: Design, vms: Table) -> Table:
+    if not tier_groups(design):
+        return vms
+    rows = tuple((*_cells(row), vm.tier) for row, vm in zip(vms.rows, design.vms, strict=True))
+    return replace(vms, columns=(*vms.columns, Column(msg("Tier"))), rows=rows)
+
+
 def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
     group = design.group_of(vm.id)
     return (
@@ -88,7 +96,7 @@ def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
         _gib(vm.memory.largest_mib / _MIB_PER_GIB if vm.memory.is_dynamic else None),
         _gib(vm.disk_gib),
         ", ".join(map(design.name_of, vm.luns)),
-        PRIORITY[vm.priority],
+        PRIORITY[start_priority(design, vm)],
         ", ".join(map(design.name_of, group.preferred_owners if group else ())),
         vm.guest_os if vm.is_vm else "",
     )

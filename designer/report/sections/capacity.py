@@ -34,6 +34,7 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import merge_identical_rows
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.inventory.sizing import sizing_table
+from designer.report.sections.tier_texts import capacity_note
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.racks import SiteText
 
@@ -76,6 +77,7 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
             )
             if is_dynamic
             else None,
+            capacity_note(studied.assessment),
         ),
     )
     intro = Paragraph(

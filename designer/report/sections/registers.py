@@ -6,7 +6,7 @@ from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEnt
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Column, Row, Section, Table, Text, Tone
 from designer.report.evidence import Evidence
-from designer.report.sections.requirements import requirements_table
+from designer.report.sections.requirements import requirements_table, tiers_table
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.requirements.table import GROWTH
 
@@ -32,7 +32,7 @@ _WIDE = frozenset({"reason", "mitigation"})
 def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: bool = False) -> Section | None:
     """The targets and how each is met, then one table per non-empty register."""
     registers = printed_entries(evidence.project, evidence.chosen.design)
-    tables = [requirements_table(evidence, with_tests=with_tests)]
+    tables = [tiers_table(evidence.chosen.assessment), requirements_table(evidence, with_tests=with_tests)]
     by_kind = {kind: tuple(entry for entry in registers if entry.kind is kind) for kind in RegisterKind}
     for kind, entries in by_kind.items():
         if kind is RegisterKind.ASSUMPTION:

@@ -3,15 +3,22 @@
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
+from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
-from designer.report.content import Cell, Column, Row, Table, Tone
+from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.planned_tests import planned_tests
 from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
 from designer.runbook.acceptance.plan import MIGRATION
+from designer.storage.racks import SiteText, worded_for
 
 _NOTHING = "–"
+_CASES: dict[FailureCase, Message | SiteText] = {
+    FailureCase.COMPONENT: msg("A component fails"),
+    FailureCase.SITE: SiteText(msg("A site or its storage is lost"), msg("A rack is lost")),
+}
 _STATUSES = {
     None: Cell(msg_in("requirement", "to be confirmed"), Tone.CAUTION),
     True: Cell(msg_in("requirement", "met"), Tone.GOOD, strong=True),
@@ -20,7 +27,7 @@ _STATUSES = {
 
 
 def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table | None:
-    """One row per target, with the test that verifies it; None if the design has no failure matrix."""
+    """One row per target that is not a tier's, with its test; None if the design has no failure matrix."""
     variant = evidence.chosen
     if not variant.failures:
         return None
@@ -32,14 +39,33 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
         Column(msg_in("requirement", "Status"), least=52),
     )
     tests = {test.event: test.id for test in planned_tests(variant)} if with_tests else None
-    rows = tuple(_row(check, tests) for check in variant.assessment.targets if check.target is not None)
+    rows = tuple(_row(it, tests) for it in variant.assessment.targets if it.target is not None and it.tier is None)
     defaults = (
         msg("These are default targets, which the client is to confirm.")
         if variant.design.cluster.has_default_targets
         and all(fact.origin(variant.design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
         else ""
     )
-    return Table("", columns, rows, defaults)
+    return Table("", columns, rows, defaults) if rows else None
+
+
+def tiers_table(variant: Assessment) -> Table | None:
+    """What each tier requires and achieves, in start order; None without tiers."""
+    results, rows = tier_results(variant), list[Row]()
+    for cases in zip(*(result.cases for result in results), strict=True):
+        rows.append(GroupRow(worded_for(_CASES[cases[0].case], variant.design)))
+        for result, case in zip(results, cases, strict=True):
+            texts = Cell(case.required, capital=True), Cell(case.achieved, capital=True)
+            status = _NOTHING if case.is_met is None else _STATUSES[case.is_met]
+            rows.append((Cell(result.group.title, strong=True), str(len(result.group.vms)), *texts, status))
+    columns = (
+        Column(msg("Tier"), share=2),
+        Column(msg("VMs"), Align.RIGHT),
+        Column(msg("Required"), share=4),
+        Column(msg("Achieved in {label}", label=variant.design.label), share=4),
+        Column(msg_in("requirement", "Status"), least=52),
+    )
+    return Table("", columns, tuple(rows)) if rows else None
 
 
 def errors_note(variant: Assessment) -> Message | None:

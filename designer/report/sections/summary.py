@@ -41,6 +41,7 @@ from designer.report.content import (
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
+from designer.report.sections.tier_texts import backup_text, tiered_need
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
@@ -129,9 +130,15 @@ class _Page:
         design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
         lacks_figures = set(case).isdisjoint(drawbacks(self._chosen))
         return (
-            Paragraph(own.need or self._phrases.need),
+            Paragraph(own.need or tiered_need(design) or self._phrases.need),
             Paragraph("", Look.LEAD, label=self._headline()),
-            Paragraph(sentences(writer_of(design).site_loss(self._chosen, with_figures=lacks_figures), *case)),
+            Paragraph(
+                sentences(
+                    writer_of(design).site_loss(self._chosen, with_figures=lacks_figures),
+                    *case,
+                    backup_text(self._chosen),
+                )
+            ),
             *self._variants,
             *_risks(self._chosen, self._brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),

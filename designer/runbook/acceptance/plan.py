@@ -5,15 +5,19 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import effect_of
+from designer.assessment.risk_texts import left_out_text
 from designer.assessment.site_link import site_switch
+from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.design import Design
-from designer.model.policy import FailureCase
+from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.replica import ReplicaProduct
 from designer.model.scenario import Scenario
+from designer.model.tiers import tier_groups, tier_targets
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
@@ -22,6 +26,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
 from designer.runbook.recovery import recovery_procedures
+from designer.runbook.tiers import backup_names
 from designer.storage.racks import has_racks
 from designer.topology.carriers import carriers_of
 
@@ -145,7 +150,9 @@ def _failovers(design: Design) -> Iterator[_Test]:
         return
     yield (
         "test-failover",
-        msg("Run a test failover of all replicated VMs"),
+        msg("Run a test failover of the VMs that must survive")
+        if backup_names(design, clusters.replicated)
+        else msg("Run a test failover of all replicated VMs"),
         msg("every test copy boots at the standby site; replication continues"),
         msg("No VM restarts."),
     )
@@ -227,11 +234,9 @@ def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Messag
 
     ``others`` are the disturbed VMs without a replica, to which no limit applies.
     """
-    targets = design.cluster.recovery_targets(effect.case or FailureCase.SITE)
-    rto_s, rpo_s = max(effect.rto_s * _TOLERANCE, targets.rto_s or 0), max(effect.rpo_s, targets.rpo_s or 0)
-    if effect.case is not None:
-        rto_s = rto_s if targets.rto_s is None else targets.rto_s
-        rpo_s = rpo_s if targets.rpo_s is None else targets.rpo_s
+    if effect.by_tier:
+        return sentences(*_tier_limits(design, effect))
+    rto_s, rpo_s = _limits_s(effect, design.cluster.recovery_targets(effect.case or FailureCase.SITE))
     outage_s, off = rto_s if effect.rto_s else 0, effect.left_out
     interrupted = [vm_id for vm_id in others if vm_id not in off]
     return sentences(
@@ -241,6 +246,31 @@ def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Messag
         msg("May be interrupted: {vms}.", vms=named(design, interrupted)) if interrupted else None,
         msg("The design is expected to miss this limit.") if effect.rto_s > rto_s or effect.rpo_s > rpo_s else None,
     )
+
+
+def _limits_s(effect: Effect, targets: RecoveryTargets) -> tuple[float, float]:
+    rto_s, rpo_s = max(effect.rto_s * _TOLERANCE, targets.rto_s or 0), max(effect.rpo_s, targets.rpo_s or 0)
+    if effect.case is None:
+        return rto_s, rpo_s
+    return rto_s if targets.rto_s is None else targets.rto_s, rpo_s if targets.rpo_s is None else targets.rpo_s
+
+
+def _tier_limits(design: Design, effect: Effect) -> Iterator[Message | None]:
+    """Tiers with the same limit share it, and are not named if all do."""
+    limits = []
+    for group in tier_groups(design):
+        own, targets = effect.of_tier(group.name), tier_targets(design, group.tier, effect.case or FailureCase.SITE)
+        if not (group.is_from_backup and (own.left_out or (effect.case is FailureCase.SITE and effect.rto_s))):
+            rto_s, rpo_s = _limits_s(
+                effect if effect.rto_s < inf else own, targets or RecoveryTargets(None, None, False)
+            )
+            limits.append(((rto_s, rpo_s) if effect.rto_s else (0, effect.rpo_s), group.title))
+    for (rto_s, rpo_s), names in multimap(limits).items():
+        limit = sentences(_outage_limit(rto_s), _loss_limit(rpo_s))
+        yield limit if len(names) == len(effect.by_tier) else msg("{name}: {value}", name=tuple(names), value=limit)
+    yield left_out_text(effect)
+    if exceeds_rto(design, effect) or exceeds_rpo(design, effect):
+        yield msg("The design is expected to miss this limit.")
 
 
 def _outage_limit(limit_s: float) -> Message:

@@ -7,15 +7,18 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.site import Site
+from designer.model.tiers import is_from_backup
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import MAP_AGAIN
+from designer.runbook.quoting import listed
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.tiers import backup_names, in_tier_order
 from designer.runbook.timing.rehearsal import SitePair, copies_at
 from designer.storage.lookup import kind_of
-from designer.storage.selection import mirrored_volumes
+from designer.storage.selection import mirrored_volumes, protected_volumes
 
 WHEN_QUORUM = msg("When the cluster has stopped at both sites for lack of votes.")
 WHEN_STORAGE = msg("When the cluster runs, but VMs wait for their storage or for an administrator.")
@@ -28,6 +31,14 @@ _ONE_ARRAY = msg(
     "quorum, force only its array, and move all VMs there. Never force a volume on both arrays."
 )
 _GROUPS = RunbookCommand("Get-ClusterGroup")
+
+
+def start_replicated_volumes(design: Design) -> RunbookCommand:
+    """A volume without a second copy may be lost, and its error would end the script before any VM starts."""
+    protected = {lun.id for lun in protected_volumes(design)}
+    local = listed(lun.name for lun in design.luns if lun.csv and lun.id not in protected)
+    spared = f" -and @({local}) -notcontains $_.Name" if local and protected else ""
+    return RunbookCommand(START_VOLUMES.text.replace(" }", f"{spared} }}"))
 
 
 def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
@@ -82,13 +93,21 @@ def forcing_steps(dialect: Dialect, first_node: Message, joined: Message) -> tup
 def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
     """Build the procedure that makes either site's copies writable, and starts what the cluster has not started."""
     forcing = tuple(step for site in (ends.other, ends.home) for step in _force_copies(design, dialect, site))
-    volumes = (START_VOLUMES,) if any(lun.csv for lun in design.luns) else ()
+    spared = backup_names(design, design.vms)
+    volumes = (
+        (start_replicated_volumes(design) if spared else START_VOLUMES,) if any(lun.csv for lun in design.luns) else ()
+    )
+    groups = [it for it in in_tier_order(design, design.groups) if not is_from_backup(design, design.vm(it.vm))]
+    by_hand = msg("Start these by hand, and only where they have their storage and room: {vms}.", vms=spared)
     starting = RunbookStep(
         msg("Start the VMs that are still off"),
-        (*volumes, cmdlets.start_groups(design.groups)) if design.groups else volumes,
+        (*volumes, cmdlets.start_groups(groups)) if groups else volumes,
         (_GROUPS,),
-        msg("Every VM is Online and accessible to its users."),
+        msg("All other VMs are Online and accessible to their users.")
+        if spared
+        else msg("Every VM is Online and accessible to its users."),
         points=(msg("First move each role whose node cannot write to its storage, with Move-ClusterGroup."),),
+        notes=(by_hand,) if spared else (),
     )
     if not forcing:
         return RunbookProcedure("Storage", FORCE_STORAGE, (WHEN_STORAGE,), (starting,))

@@ -3,20 +3,30 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.assessment.effects import effect_of
+from designer.assessment.outcome_words import left_out_note
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.tiers import tier_groups, tier_targets
 from designer.model.workload import ResourceGroup
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.procedures.forcing import IF_STOPPED, START_VOLUMES, consent_step, promotion_step
+from designer.runbook.procedures.forcing import (
+    IF_STOPPED,
+    consent_step,
+    promotion_step,
+    start_replicated_volumes,
+)
 from designer.runbook.procedures.moving import catch_up, health_check_step, repair_steps, return_steps
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import shared_volumes
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.tiers import in_tier_order, order_note, restore_step
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 from designer.storage.failover_table import DataLoss
@@ -43,6 +53,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedF
             *_stale_copies(design, ends, dialect, loss),
             *_storage_checks(design, loss),
             _verify_running(design, loss),
+            *restore_step(design, loss.planned_off),
         ),
         loss.verdict.outage_us or None,
     )
@@ -131,11 +142,16 @@ def _declare(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookS
 
 
 def _deadline(design: Design, loss: RehearsedFailure) -> Iterator[Message]:
-    """Yield the decision deadline: the RTO target less the recovery time after the decision."""
-    target_s, outage_us = design.cluster.recovery_targets(FailureCase.SITE).rto_s, loss.verdict.outage_us
-    if target_s is None or outage_us is None:
+    """Yield the decision deadline: the RTO target less the recovery time after the decision, in the tightest tier."""
+    effect, margins_us = effect_of(design, parse_target(loss.event, design), loss.verdict), []
+    outages = [(it.tier, own.outage_us) for it in tier_groups(design) if (own := effect.of_tier(it.name)).down_count]
+    for tier, outage_us in outages if effect.by_tier else [(None, loss.verdict.outage_us)]:
+        targets = tier_targets(design, tier, FailureCase.SITE)
+        if targets and targets.rto_s is not None and outage_us is not None:
+            margins_us.append(targets.rto_s * 1_000_000 - outage_us)
+    if not margins_us:
         return
-    left_us = target_s * 1_000_000 - (outage_us - design.cluster.timings.manual_decision_ms * US_PER_MS)
+    left_us = min(margins_us) + design.cluster.timings.manual_decision_ms * US_PER_MS
     if left_us > 0:
         yield msg(
             "To meet the RTO target, declare the disaster within {time} of the VMs stopping.",
@@ -248,10 +264,11 @@ def _fail_over(
     yield promotion_step(design, dialect, loss.site, mirrors)
     promoted = frozenset(lun_ids)
     groups = [group for group in _recovered_groups(design, loss) if promoted.intersection(design.vm(group.vm).luns)]
-    commands = [START_VOLUMES] if any(design.lun(lun_id).csv for lun_id in lun_ids) else []
+    commands = [start_replicated_volumes(design)] if any(design.lun(lun_id).csv for lun_id in lun_ids) else []
     if groups:
         commands.append(cmdlets.start_groups(groups))
-    yield RunbookStep(msg("Start the VMs that were waiting for storage"), tuple(commands))
+    order = tuple(order_note(design, (design.vm(group.vm) for group in groups)))
+    yield RunbookStep(msg("Start the VMs that were waiting for storage"), tuple(commands), notes=order)
 
 
 def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedFailure) -> tuple[RunbookStep, ...]:
@@ -271,8 +288,9 @@ def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Rehear
 
 
 def _verify_running(design: Design, loss: RehearsedFailure) -> RunbookStep:
-    down = tuple(vm.name for vm in loss.down)
-    notes = []
+    planned = {vm.id for vm in loss.planned_off}
+    down = tuple(vm.name for vm in loss.down if vm.id not in planned)
+    notes = [msg("{title}.", title=left_out_note(len(planned), len(planned)))] if planned else []
     if down:
         stay = msg_n(
             "{vms} stays off: {site} cannot host it.",
@@ -293,7 +311,7 @@ def _verify_running(design: Design, loss: RehearsedFailure) -> RunbookStep:
     return RunbookStep(
         msg("Verify that the VMs are running"),
         looks=(cmdlets.show_groups(saved),) if saved else (),
-        seen=msg("All other VMs are Online and accessible to their users.") if down else every,
+        seen=msg("All other VMs are Online and accessible to their users.") if loss.down else every,
         time_us=loss.restart_us if loss.verdict.outage_us else None,
         notes=tuple(notes),
         owner=StaffRole.USERS,
@@ -308,4 +326,4 @@ def _is_unrecoverable(design: Design, loss: RehearsedFailure) -> bool:
 
 def _recovered_groups(design: Design, loss: RehearsedFailure) -> tuple[ResourceGroup, ...]:
     down = {vm.id for vm in loss.down}
-    return tuple(group for group in design.groups if group.vm not in down)
+    return tuple(group for group in in_tier_order(design, design.groups) if group.vm not in down)

@@ -3,11 +3,14 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import Site
+from designer.model.tiers import is_from_backup
+from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.network.migration_options import saving_note
@@ -22,6 +25,7 @@ from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
 from designer.runbook.timing.waits import nodes_wait, resync_wait
@@ -36,6 +40,8 @@ def planned_migration_procedure(
         why = msg("No clustered VM of {site} can run at {other}.", site=ends.home.name, other=ends.other.name)
         return RunbookProcedure("Move", title, (why,))
     about = msg("For planned maintenance at {site}. No VM is restarted.", site=ends.home.name)
+    if backup_names(design, _staying(design, ends.home, moves.each)):
+        about = msg("Before planned maintenance at {site}.", site=ends.home.name)
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
     kinds = storage_steps(design)
@@ -70,7 +76,7 @@ def _check(design: Design, dialect: Dialect) -> RunbookStep:
 
 
 def move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> Iterator[RunbookStep]:
-    """Yield one step per VM; with many VMs, one loop for those that live-migrate to the same node."""
+    """Yield one step per VM; with many VMs, one loop for those of a tier that live-migrate to the same node."""
     return _each_command_once(_move_steps(design, dialect, moves))
 
 
@@ -91,12 +97,13 @@ def _move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ..
     if len(looped) <= cmdlets.MOST_LINES:
         yield from (move_step(design, dialect, move) for move in moves)
         return
-    for node_id in dict.fromkeys(move.to.id for move in looped):
-        batch, node = [move for move in looped if move.to.id == node_id], design.node(node_id)
+    for (tier, node_id), batch in group_by(looped, lambda move: (move.vm.tier, move.to.id)).items():
+        node = design.node(node_id)
+        title = msg_n("Move {n} VM to {node}", "Move {n} VMs to {node}", len(batch), node=node.name)
         groups = [group for move in batch if (group := design.group_of(move.vm.id)) is not None]
         blackout = duration_text(max(move.blackout_us for move in batch))
         yield RunbookStep(
-            msg_n("Move {n} VM to {node}", "Move {n} VMs to {node}", len(batch), node=node.name),
+            msg("{name}: {value}", name=tier, value=title) if tier else title,
             (cmdlets.live_migrate_each(groups, node, dialect),),
             (cmdlets.show_groups(groups),),
             msg("These VMs are Online on {node}.", node=node.name),
@@ -156,7 +163,7 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Rehear
         note = msg("Do not shut down all of these nodes: the cluster would lose quorum and every VM would stop.")
     return RunbookStep(
         msg("Pause the nodes of {site}", site=ends.home.name),
-        (cmdlets.pause(nodes, dialect),),
+        (cmdlets.pause(nodes, dialect, may_drain=not backup_names(design, _staying(design, ends.home, moves))),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Paused.", "{nodes} are Paused.", len(nodes), nodes=tuple(node.name for node in nodes)),
         notes=(
@@ -167,14 +174,17 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Rehear
     )
 
 
+def _staying(design: Design, site: Site, moves: tuple[RehearsedMove, ...]) -> list[VirtualMachine]:
+    moved = {move.vm.id for move in moves if move.refused is None}
+    return [vm for vm in design.vms if design.node(vm.node).site == site.id and vm.id not in moved]
+
+
 def _left_behind(design: Design, ends: SitePair, moves: tuple[RehearsedMove, ...]) -> tuple[Message, ...]:
     """Name the VMs that cannot migrate: not clustered, or restricted to nodes of this site."""
-    moved = {move.vm.id for move in moves if move.refused is None}
-    homes = {node.id for node in design.nodes_in(ends.home.id)}
-    left = tuple(vm.name for vm in design.vms if vm.node in homes and vm.id not in moved)
-    if not left:
-        return ()
-    return (msg_n("{vms} remains at this site.", "{vms} remain at this site.", len(left), vms=left),)
+    staying = _staying(design, ends.home, moves)
+    left = tuple(vm.name for vm in staying if not is_from_backup(design, vm))
+    remain = msg_n("{vms} remains at this site.", "{vms} remain at this site.", len(left), vms=left)
+    return *((remain,) if left else ()), *staying_note(design, staying)
 
 
 def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
@@ -205,7 +215,7 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
 def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Iterator[RunbookStep]:
     """Yield the steps after which the repaired site's nodes are Up and its copies replicate again."""
     at_home = [lun for lun in design.luns if lun.r2 and design.site_of(lun.writable_array) == ends.home.id]
-    yield _join_again(design, ends, dialect)
+    yield replace(_join_again(design, ends, dialect), points=tuple(originals_note(design, back.loss.planned_off)))
     yield from catch_up(design, dialect, back)
     for kind in storage_steps(design):
         yield from kind.recover(design, at_home)
@@ -224,6 +234,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
     yield from return_volumes(design, dialect, home)
     yield from move_steps(design, dialect, tuple(move for move in back.moves.each if move.vm.id not in offline))
     yield from offline_return(design, dialect, home, offline)
+    yield from restart_step(design, back.loss.planned_off)
     if updated := _updated(design, back):
         mirrors = storage.mirrors_of(design, updated)
         words = storage.show(mirrors, dialect)

@@ -6,6 +6,7 @@ from designer.base.texts import msg
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.site import Site
+from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
@@ -15,6 +16,7 @@ from designer.runbook.procedures.forcing import writable_step
 from designer.runbook.products import storage
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep
+from designer.runbook.tiers import in_tier_order, restart_note
 from designer.runbook.timing.rehearsal import copies_at
 from designer.storage.lookup import kind_of
 from designer.storage.selection import configured_kind
@@ -45,14 +47,20 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
     if not groups:
         return ()
     places = {group.name: targets.get(group.vm, design.vm(group.vm).node) for group in groups}
+    started = [it for it in in_tier_order(design, groups) if not is_from_backup(design, design.vm(it.vm))]
+    starting = (cmdlets.start_groups(started),) if started else ()
     steps = (
         _stop(groups, [lun.name for lun in luns.values() if lun.csv]),
         _switch(design, dialect, home, luns),
         RunbookStep(
             msg("Start the VMs at {site}", site=home.name),
-            (RunbookCommand("\n".join(_moves(design, home, luns.values(), places))), cmdlets.start_groups(groups)),
+            (
+                RunbookCommand("\n".join(_moves(design, home, luns.values(), places))),
+                *starting,
+            ),
             (cmdlets.show_groups(groups),),
             msg("Every VM is Online."),
+            points=tuple(restart_note(design, (design.vm(group.vm) for group in groups))),
         ),
     )
     return only_if(

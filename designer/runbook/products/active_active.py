@@ -83,14 +83,16 @@ class ActiveActiveSteps(StorageSteps):
         """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""
         luns = mirrored_volumes(design)
         arrays = copies_at(design, (lun.id for lun in luns), loss.site)
-        if not arrays or loss.promoted or loss.down:
+        if not arrays or loss.promoted or loss.down != loss.planned_off:
             return
         mirrors = storage.mirrors_of(design, arrays, arrays)
         showing = storage.from_table(mirrors, lambda known: known.survive or known.show or storage.CHECK_STATE)
         yield RunbookStep(
             msg("Check that the arrays have kept the volumes online"),
             looks=showing.commands,
-            seen=msg("Every volume is online on an array that the running nodes reach."),
+            seen=msg("Every mirrored volume is online on an array that the running nodes reach.")
+            if loss.down
+            else msg("Every volume is online on an array that the running nodes reach."),
             points=showing.told,
             notes=(
                 msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),
@@ -136,6 +138,8 @@ def _mapping_step(design: Design) -> RunbookStep:
         else msg("Map every volume to each node on the array of its own site only.")
     )
     title = msg("Map the volumes to the nodes")
+    if local := tuple(lun.name for lun in design.luns if lun.r2 is None):
+        mapping = sentences(mapping, msg("Without a mirror, and so on one array only: {names}.", names=local))
     return RunbookStep(title, seen=seen, points=(mapping,), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
 
 

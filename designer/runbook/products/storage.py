@@ -124,13 +124,15 @@ def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
 
 def in_sync(design: Design, luns: Iterable[LunPair]) -> Message:
     """Say, in each product's words, that the copies of these volumes are as current as their mode allows."""
+    has_local = any(design.lun(key).r2 is None for vm in design.vms for key in vm.luns)
     protected = (lun for lun in luns if kind_of(design, lun).is_protected)
     kinds = dict.fromkeys((words_of(design, lun), lun.mode is ReplicationMode.ASYNC) for lun in protected)
     texts = []
     for words, is_async in kinds:
         if words.states:
             state = words.state(PairState.CONSISTENT if is_async else PairState.SYNCHRONIZED)
-            texts.append(msg("Every volume is in the state “{state}”.", state=state))
+            every = msg("Every volume is in the state “{state}”.", state=state)
+            texts.append(msg("Every replicated volume is in the state “{state}”.", state=state) if has_local else every)
         elif is_async:
             texts.append(msg("Every asynchronous pair is Consistent."))
         else:

@@ -17,6 +17,7 @@ from designer.model.node import Node
 from designer.model.products import product_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import Site, SiteRole
+from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.evaluation.matrix import row
@@ -70,6 +71,11 @@ class RehearsedFailure:
     promoted: tuple[str, ...]
     restart_us: int
     down: tuple[VirtualMachine, ...]
+
+    @property
+    def planned_off(self) -> tuple[VirtualMachine, ...]:
+        left_out = set(self.verdict.left_out)
+        return tuple(vm for vm in self.down if vm.id in left_out)
 
 
 @record
@@ -215,7 +221,10 @@ def _first_start(design: Design, site: Site, verdict: Verdict) -> Node:
 
 
 def _targets(design: Design, ends: SitePair) -> dict[str, str]:
-    """Choose each VM's target at the other site: the first owner with capacity, else the first owner."""
+    """Choose each VM's target at the other site: the first owner with capacity, else the first owner.
+
+    A VM that is restored from backup moves only if there is room.
+    """
     loads, targets = Loads(design), {}
     for vm in design.vms:
         if design.node(vm.node).site == ends.other.id:
@@ -225,15 +234,15 @@ def _targets(design: Design, ends: SitePair) -> dict[str, str]:
         if group is None or design.node(vm.node).site != ends.home.id:
             continue
         owners = [node_id for node_id in owners_of(design, group) if design.node(node_id).site == ends.other.id]
-        if owners:
-            able = (node_id for node_id in owners if loads.admits(node_id, vm, needed_mib(vm)))
-            targets[vm.id] = next(able, owners[0])
+        able = next((node_id for node_id in owners if loads.admits(node_id, vm, needed_mib(vm))), None)
+        if owners and (able or not is_from_backup(design, vm)):
+            targets[vm.id] = able or owners[0]
             loads.add(vm, targets[vm.id])
     return targets
 
 
 def _moves(design: Design, watch: Stopwatch, targets: Mapping[str, str]) -> RehearsedMoves:
-    """Return each VM's migration result, in order of completion."""
+    """Return each VM's migration result, in order of completion, or with tiers in start order."""
     moves: list[RehearsedMove] = []
     ended_us = 0
     for moved, time_us, text in watch.ended:
@@ -245,6 +254,9 @@ def _moves(design: Design, watch: Stopwatch, targets: Mapping[str, str]) -> Rehe
             ended_us = time_us
         else:
             moves.append(RehearsedMove(vm, to, refused=text))
+    if tier_groups(design):
+        by_vm = {move.vm.id: move for move in moves}
+        moves = [by_vm[vm.id] for vm in in_start_order(design, map(design.vm, by_vm))]
     return RehearsedMoves(tuple(moves), max(0, ended_us - min(watch.begun_us.values(), default=0)))
 
 

@@ -1,8 +1,10 @@
 """PowerShell commands for Hyper-V Replica.
 
 They look up each VM on the nodes of its cluster and pass it as an object, so each acts on the node that owns the VM.
-Only the parameter ``VMNames`` lists the VMs.
+Only the parameters list the VMs.
 """
+
+from collections.abc import Iterator
 
 from designer.base.texts import msg
 from designer.model.design import Design
@@ -12,6 +14,7 @@ from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.loops import array_lines, when
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, ScriptParameter, name_of
+from designer.runbook.tiers import backup_names
 
 _IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { @($VMNames).IndexOf($_.Name) }"
 LISTED_VMS = f"Get-VM -ComputerName $Hosts | {_IN_ORDER}"
@@ -23,6 +26,7 @@ _COLUMNS = "Name, ComputerName, State, ReplicationMode, ReplicationState, Replic
 
 def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
     names = (vm.name for vm in in_start_order(clusters.design, clusters.replicated))
+    spared = array_lines(map(quoted, backup_names(clusters.design, clusters.replicated)))
     suffix = quoted(domain) if (domain := clusters.design.cluster.requirements.domain) else "$env:USERDNSDOMAIN"
     return (
         ScriptParameter("DnsSuffix", msg("DNS name of the domain"), default=suffix),
@@ -42,6 +46,7 @@ def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
         ScriptParameter(
             "VMNames", msg("the replicated VMs, in start order"), is_list=True, default=array_lines(map(quoted, names))
         ),
+        ScriptParameter("FromBackup", msg("the VMs whose replicas stay off as planned"), is_list=True, default=spared),
     )
 
 
@@ -81,6 +86,12 @@ def find_vms(cluster: Design, variable: str = "VMs") -> tuple[str, str]:
     return find_hosts(cluster), f"${variable} = @({LISTED_VMS})"
 
 
+def _without_backup_tiers(clusters: Clusters | None, unless: str = "") -> Iterator[str]:
+    """Drop from ``$VMs`` those that have a replica although they are restored from backup."""
+    if clusters and backup_names(clusters.design, clusters.replicated):
+        yield f"$VMs = @($VMs | Where-Object {{ $FromBackup -notcontains $_.Name{unless and ' -or '}{unless} }})"
+
+
 def for_vms(condition: str, *body: str, among: str = "VMs") -> tuple[str, ...]:
     """Run ``body`` with each ``$VM`` that meets the condition, so that a step can be repeated."""
     chosen = f" | Where-Object {{ {condition} }}" if condition else ""
@@ -100,9 +111,10 @@ def all_replicate(cluster: Design) -> str:
     return "; ".join((*find_vms(cluster), "-not ($VMs | Where-Object { $_.ReplicationState -ne 'Replicating' })"))
 
 
-def start_test(standby: Design) -> RunbookCommand:
+def start_test(standby: Design, clusters: Clusters | None = None) -> RunbookCommand:
     return command(
         *find_vms(standby),
+        *_without_backup_tiers(clusters),
         "$Present = @(Get-VM -ComputerName $Hosts | ForEach-Object { $_.Name })",
         *for_vms("$Present -notcontains ($_.Name + ' - Test')", "Start-VMFailover -VM $VM -AsTest -Confirm:$false"),
         "$Copies = @(Get-VM -ComputerName $Hosts | Where-Object { $_.ReplicationMode -eq 'TestReplica' })",
@@ -127,6 +139,7 @@ def planned_failover(clusters: Clusters, source: Design, target: Design) -> Runb
     return command(
         *find_vms(source, "Sources"),
         *find_vms(target),
+        *_without_backup_tiers(clusters, "" if target is clusters.standby else "$_.ReplicationMode -eq 'Replica'"),
         *for_vms(
             "$_.State -eq 'Off'",
             "$Source = $Sources | Where-Object { $_.Name -eq $VM.Name }",
@@ -147,7 +160,9 @@ def planned_failover(clusters: Clusters, source: Design, target: Design) -> Runb
     )
 
 
-def unplanned_failover(standby: Design, running: Design | None = None) -> RunbookCommand:
+def unplanned_failover(
+    standby: Design, running: Design | None = None, clusters: Clusters | None = None
+) -> RunbookCommand:
     """A VM that cannot start must not hold up the others. Those that are not off in the ``running`` cluster stay."""
     sparing = (
         "$Staying = @($Sources | Where-Object { $_.State -ne 'Off' } | ForEach-Object { $_.Name })",
@@ -155,7 +170,7 @@ def unplanned_failover(standby: Design, running: Design | None = None) -> Runboo
     )
     return command(
         *find_vms(standby),
-        *((*find_vms(running, "Sources"), *sparing) if running else ()),
+        *((*find_vms(running, "Sources"), *sparing) if running else _without_backup_tiers(clusters)),
         *for_vms(
             "$_.ReplicationMode -eq 'Replica' -and $_.State -eq 'Off'",
             "try {",

@@ -6,8 +6,9 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.outcome_words import left_out_note
 from designer.assessment.site_link import site_switch
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
@@ -26,6 +27,7 @@ from designer.runbook.steps import (
     StaffRole,
     name_of,
 )
+from designer.runbook.tiers import backup_names, order_note, originals_note, restart_step, restore_step, staying_note
 
 HEALTH = RunbookProcedure("Health", msg("Check replication health"), (msg("Daily, and after every failure."),))
 TEST = RunbookProcedure(
@@ -55,12 +57,13 @@ def planned(clusters: Clusters, target: Design, checking: RunbookStep, moving: R
     switch = site_switch(clusters.design)
     time_us = (microseconds(switch.total_s) if switch else 0) or None
     agreed = msg("The users have agreed to the downtime, and no test failover is running.")
+    design, staying = clusters.design, staying_note(clusters.design, source.vms if source is clusters.primary else ())
+    notes = *order_note(design, clusters.recovered), *((switch.reason,) if switch else ())
     steps = (
-        replace(checking, points=(agreed, *checking.points), is_condition=True),
-        replace(
-            moving, time_us=time_us and time_us - network_change_us(clusters), notes=(switch.reason,) if switch else ()
-        ),
+        replace(checking, points=(agreed, *checking.points, *staying), is_condition=True),
+        replace(moving, time_us=time_us and time_us - network_change_us(clusters), notes=notes),
         *address_step(clusters, source, target),
+        *restart_step(design, target.vms if target is clusters.primary else ()),
     )
     if source is clusters.primary:
         about = msg("Before planned maintenance at {site}.", site=source.sites[0].name)
@@ -74,7 +77,8 @@ def unplanned(clusters: Clusters, steps: tuple[RunbookStep, ...]) -> RunbookProc
     about = msg("When the VMs cannot run at {site}, because the site, its nodes or its storage failed.", site=site.name)
     some = msg("If some VMs can still run there, use “{procedure}” instead.", procedure=PARTIAL)
     if clusters.moves_subnet:
-        some = msg("The VMs share a subnet, so fail over all of them or none.")
+        some = sentences(msg("The VMs share a subnet, so fail over all of them or none."), *spared_note(clusters))
+    steps = *steps, *restore_step(clusters.design, clusters.primary.vms)
     return RunbookProcedure("Loss", UNPLANNED, (about, some), steps, _site_loss(clusters).outage_us or None)
 
 
@@ -139,7 +143,10 @@ def turn_off_step(clusters: Clusters) -> RunbookStep:
         msg("Turn off the old VMs on {name}", name=name_of(clusters.primary)),
         seen=msg("Every VM that has been failed over is Off here."),
         points=(msg("Keep the old VMs cut off from the clients until this step is done."),),
-        notes=(msg("The returning nodes may start their old VMs automatically."),),
+        notes=(
+            msg("The returning nodes may start their old VMs automatically."),
+            *originals_note(clusters.design, clusters.primary.vms),
+        ),
         is_condition=True,
     )
 
@@ -174,10 +181,23 @@ def address_step(clusters: Clusters, source: Design, target: Design) -> Iterator
         )
 
 
+def trial_title(clusters: Clusters) -> Message:
+    if backup_names(clusters.design, clusters.replicated):
+        return msg("Start a test copy of each VM that fails over")
+    return msg("Start a test copy of each replica")
+
+
+def spared_note(clusters: Clusters) -> Iterator[Message]:
+    if names := backup_names(clusters.design, clusters.primary.vms):
+        yield msg("{title}.", title=left_out_note(len(names), len(names)))
+
+
 def left_off(clusters: Clusters) -> Iterator[Message]:
+    design, vms = clusters.design, clusters.primary.vms
+    yield from (*order_note(design, clusters.recovered), *spared_note(clusters))
     if (text := replicas_off_text(_site_loss(clusters).misfits)) is not None:
         yield text
-    if bare := len(clusters.primary.vms) - len(clusters.replicated):
+    if bare := len(vms) - len(clusters.recovered) - len(backup_names(design, vms)):
         yield msg_n(
             "{n} VM has no replica; restore it from a backup.",
             "{n} VMs have no replica; restore them from a backup.",
@@ -188,7 +208,7 @@ def left_off(clusters: Clusters) -> Iterator[Message]:
 def unfit_names(clusters: Clusters, target: Design) -> tuple[str, ...]:
     """Return the replicated VMs that no node of the target can run."""
     return tuple(
-        vm.name for vm in clusters.replicated if all(misfit(clusters.design, node, vm) for node in target.nodes)
+        vm.name for vm in clusters.recovered if all(misfit(clusters.design, node, vm) for node in target.nodes)
     )
 
 

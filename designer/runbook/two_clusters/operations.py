@@ -24,9 +24,9 @@ def replica_procedures(clusters: Clusters) -> Iterator[RunbookProcedure]:
     primary, standby = clusters.primary, clusters.standby
     both = console_of(clusters)
     yield run_from(primary, _health(clusters))
-    yield run_from(standby, _test(standby))
+    yield run_from(standby, _test(clusters))
     yield run_from(both, _planned(clusters, primary, standby))
-    yield run_from(standby, unplanned := _unplanned(clusters))
+    yield run_from(standby, failover.unplanned(clusters, unplanned := _unplanned(clusters)))
     if not clusters.moves_subnet:
         yield run_from(both if is_single_host(standby) else standby, _partial(clusters, unplanned))
     yield run_from(both, _protect(clusters))
@@ -116,11 +116,12 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
     return replace(failover.CUT, steps=steps)
 
 
-def _test(standby: Design) -> RunbookProcedure:
+def _test(clusters: Clusters) -> RunbookProcedure:
+    standby = clusters.standby
     steps = (
         RunbookStep(
-            msg("Start a test copy of each replica"),
-            (commands.start_test(standby),),
+            failover.trial_title(clusters),
+            (commands.start_test(standby, clusters),),
             seen=msg("Every test copy has booted, and its applications have been checked."),
             notes=(msg("The copies have no network. Connect them only to a switch that is isolated from production."),),
         ),
@@ -151,7 +152,7 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
     return failover.planned(clusters, target, checking, moving)
 
 
-def _unplanned(clusters: Clusters) -> RunbookProcedure:
+def _unplanned(clusters: Clusters) -> tuple[RunbookStep, ...]:
     design, standby = clusters.design, clusters.standby
     earlier = RunbookStep(
         msg("Fail over to an earlier recovery point"),
@@ -160,12 +161,12 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
         notes=(msg("For each such VM, replace <VM>, its <NODE>, and <POINT> with a name from the list."),),
     )
     question = msg("Is the latest recovery point of a VM unusable?")
-    steps = (
+    return (
         failover.decision_step(clusters),
         failover.data_loss_step(clusters, _statistics(standby)),
         RunbookStep(
             msg("Fail over and start the replicas"),
-            (commands.unplanned_failover(standby),),
+            (commands.unplanned_failover(standby, clusters=clusters),),
             (show(standby),),
             STARTED,
             notes=tuple(failover.left_off(clusters)),
@@ -182,13 +183,12 @@ def _unplanned(clusters: Clusters) -> RunbookProcedure:
             ),
         ),
     )
-    return failover.unplanned(clusters, steps)
 
 
-def _partial(clusters: Clusters, unplanned: RunbookProcedure) -> RunbookProcedure:
+def _partial(clusters: Clusters, unplanned: tuple[RunbookStep, ...]) -> RunbookProcedure:
     """Follow the unplanned failover, but leave the primary running and spare its VMs."""
     primary, standby = clusters.primary, clusters.standby
-    _, checking, starting, *rest = unplanned.steps
+    _, checking, starting, *rest = unplanned
     starting = RunbookStep(
         msg("Fail over only the VMs that are off"),
         (commands.unplanned_failover(standby, primary),),
@@ -199,6 +199,7 @@ def _partial(clusters: Clusters, unplanned: RunbookProcedure) -> RunbookProcedur
                 "Without the link, name only those VMs in $VMNames and use the commands of “{procedure}”.",
                 procedure=UNPLANNED,
             ),
+            *((msg("In that case, empty $FromBackup."),) if clusters.recovered != clusters.replicated else ()),
         ),
     )
     spared = msg("VMs that are off on purpose are left out of $VMNames.")

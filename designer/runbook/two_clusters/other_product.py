@@ -19,7 +19,7 @@ _CURRENT = msg("Every replica is current, and the product reports no error.")
 
 def manual_set_up(clusters: Clusters) -> RunbookProcedure:
     copy_us, count = failover.first_copy_us(clusters), len(clusters.replicated)
-    order = tuple(vm.name for vm in in_start_order(clusters.design, clusters.replicated))
+    order = tuple(vm.name for vm in in_start_order(clusters.design, clusters.recovered))
     installing = (
         msg("Cable and pair the arrays as their documentation says. The design omits their replication ports.")
         if clusters.copies_volumes
@@ -27,7 +27,8 @@ def manual_set_up(clusters: Clusters) -> RunbookProcedure:
         msg("It can run a failover while {site} is down.", site=clusters.primary.sites[0].name),
     )
     plan = (
-        msg("Start order: {vms}.", vms=order),
+        msg("Start order: {vms}.", vms=order or "–"),
+        *failover.spared_note(clusters),
         msg("The standby's virtual switch has the primary's name, and carries the VMs' VLANs.")
         if clusters.copies_volumes
         else msg("Every replica's adapter is on the virtual switch, in the right VLAN."),
@@ -56,7 +57,7 @@ def manual_procedures(clusters: Clusters) -> Iterator[RunbookProcedure]:
     )
     procedures = (
         replace(failover.HEALTH, steps=(health,)),
-        _test(),
+        _test(clusters),
         _planned(clusters, clusters.primary, clusters.standby),
         failover.unplanned(clusters, (failover.decision_step(clusters), *everything)),
         *(() if clusters.moves_subnet else (failover.partial(clusters, some),)),
@@ -92,9 +93,9 @@ def _jobs(clusters: Clusters) -> Iterator[Message]:
         yield msg("Store the replicas on {places}.", places=places or name_of(clusters.standby))
 
 
-def _test() -> RunbookProcedure:
+def _test(clusters: Clusters) -> RunbookProcedure:
     starting = RunbookStep(
-        msg("Start a test copy of each replica"),
+        failover.trial_title(clusters),
         seen=msg("Every test copy has booted, and its applications have been checked."),
         points=(msg("The copies' network is isolated from production."),),
     )
@@ -133,7 +134,7 @@ def _starting(clusters: Clusters, target: Design) -> Iterator[Message]:
 
 def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[RunbookStep, ...]:
     earlier = msg("If a VM's data is unusable, first fail it over to an earlier recovery point.")
-    time_us = clusters.settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS
+    time_us = clusters.settings.failover_time_ms(len(clusters.recovered)) * US_PER_MS
     return (
         failover.data_loss_step(clusters),
         RunbookStep(

@@ -15,6 +15,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.products import products_of
 from designer.model.site import SiteRole
+from designer.model.tiers import is_from_backup
 from designer.report.by_kind import texts_for
 from designer.report.content import Text
 from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases
@@ -162,6 +163,11 @@ def _protection(assessment: Assessment) -> Iterator[Message]:
     design = assessment.design
     if _has_room_at_each_site(assessment):
         room = SiteText(msg("Each site has memory for all VMs."), msg("Each rack has memory for all VMs."))
+        if any(is_from_backup(design, vm) for vm in design.vms):
+            room = SiteText(
+                msg("Each site has memory for the VMs that must survive."),
+                msg("Each rack has memory for the VMs that must survive."),
+            )
         yield room.in_document(design)
     protected = protected_volumes(design)
     if any(lun.mode is ReplicationMode.ASYNC for lun in protected):

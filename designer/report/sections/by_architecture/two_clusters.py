@@ -72,7 +72,7 @@ class TwoClustersWriter(ArchitectureWriter):
             rto=duration_text(loss.outage_us),
             rpo=rpo_text(loss),
         )
-        return sentences(figures, left_out_text(loss))
+        return sentences(figures, None if loss.planned_off_count else left_out_text(loss))
 
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design

@@ -11,6 +11,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
+from designer.model.tiers import tier_groups
 from designer.model.witness import WitnessKind
 from designer.replica.clusters import local_pools
 from designer.replica.sizing import replicated_vms
@@ -41,12 +42,13 @@ def backup_section(design: Design) -> Section | None:
     """What the design requires of a backup; None if it has no data."""
     if not design.luns and not (design.vms and hosts_with_own_disks(design)):
         return None
-    logs = log_volumes(design)
+    logs, tiers = log_volumes(design), tuple(it.name for it in tier_groups(design) if it.is_from_backup)
     text = sentences(
         msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
         if protected_volumes(design) or replicated_vms(design)
         else None,
         *writer_of(design).backup_advice,
+        msg("Recovery from a disaster rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
         msg(
             "The volumes to protect have a capacity of {size}.",
             size=memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB),
@@ -82,7 +84,9 @@ def _exposures(design: Design) -> Iterator[Message]:
         )
     else:
         yield msg("This Windows version cannot encrypt a live migration: isolate its network, or encrypt the link.")
-    if design.replication_links:
+    if design.replication_links and any(vm.kept_local for vm in design.vms):
+        yield msg("The replication link and both sites hold the replicated data, and need the same protection.")
+    elif design.replication_links:
         yield msg("The replication link and both sites hold all data, and need the same protection.")
     kind = None if design.witness is None else design.witness.kind
     if kind is WitnessKind.CLOUD:

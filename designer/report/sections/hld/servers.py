@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 
 from designer.analysis.figures.memory import node_memory
+from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.headroom import Pool, tightest_pool, worst_cpu_load
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
@@ -22,6 +23,7 @@ from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
+from designer.report.sections.tier_texts import capacity_note
 from designer.storage.capacity.usage import VolumeUsage, fullest_volume, volume_usage
 from designer.storage.racks import SiteText
 
@@ -121,6 +123,7 @@ def _capacity_table(assessment: Assessment) -> Table:
     note = sentences(
         msg("Each row is the worst case, summed over the nodes that may run the VMs."),
         msg("Available memory excludes the host reserve."),
+        capacity_note(assessment),
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
         msg("Growth adds {growth} to every need.", growth=percent_text(growth)) if growth else None,
     )
@@ -203,5 +206,6 @@ def _verdict(assessment: Assessment) -> Iterator[Message]:
         yield msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off)
     elif (loss := assessment.tightest_site_loss) is not None and shortage(design, loss.memory) is not None:
         yield msg("All VMs start only because Dynamic Memory gives them less than they demand, so they run slower.")
+        yield from filter(None, (not_counted_text(design, loss.effect.event.partition(":")[2]),))
     elif room.pool.needed_mib <= room.pool.available_mib < room.pool.wanted_mib:
         yield msg("In the worst case the VMs fit only because Dynamic Memory reduces their buffers.")

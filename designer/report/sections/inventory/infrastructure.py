@@ -23,6 +23,7 @@ from designer.model.node import Node
 from designer.model.policy import AccessPoint, EnablerProduct
 from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
+from designer.model.tiers import start_priority
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.routing import carried_roles
 from designer.report.clusters import by_cluster, hosts_with_own_disks, real_clusters
@@ -34,6 +35,7 @@ from designer.report.sections.inventory.local_storage import drives_text
 from designer.report.sections.inventory.roles import roles_table
 from designer.report.sections.inventory.vms import memory_cells, vm_tables
 from designer.report.sections.lld.hosts import vlan_text
+from designer.report.sections.tier_texts import tier_members
 from designer.report.sections.topics import clauses
 from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, RDMA, SITE_ROLE
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
@@ -59,6 +61,7 @@ def infrastructure_section(studied: AnalysedDesign, *, briefly: bool = False, wi
     guests = _guests(design)
     if guests:
         blocks += (vm_sizes(design),) if briefly and len(guests) > MOST_ROWS else vm_tables(design)
+        blocks += () if briefly else tier_members(design)
     if len(guests) < len(design.vms):
         blocks.append(roles_table(design))
     if not with_networks:
@@ -332,7 +335,9 @@ def _guests(design: Design) -> list[VirtualMachine]:
 
 def vm_sizes(design: Design) -> Table:
     """Count the VMs of each size, most frequent first."""
-    sizes = multimap(((str(vm.vcpus), *memory_cells(vm), PRIORITY[vm.priority]), vm.name) for vm in _guests(design))
+    sizes = multimap(
+        ((str(vm.vcpus), *memory_cells(vm), PRIORITY[start_priority(design, vm)]), vm.name) for vm in _guests(design)
+    )
     by_count = sorted(sizes.items(), key=lambda size: -len(size[1]))
     rows: list[Row] = [
         (Cell(str(len(names)), strong=True), abbreviated_names(names), *cells)

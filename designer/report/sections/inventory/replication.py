@@ -6,6 +6,7 @@ from designer.analysis.bom.sizing import SizingRow, replica_sizes
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
+from designer.model.tiers import is_from_backup
 from designer.model.write_load import change_text
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import production_vms, replica_load, replica_writes, vms_by_history, vms_by_interval
@@ -26,7 +27,8 @@ def unreplicated_table(design: Design) -> Table:
     bare: dict[tuple[Text, ...], list[str]] = {}
     for vm in production_vms(design):
         if vm.id not in replicated:
-            bare.setdefault((msg("switched off in the design") if vm.is_vm else msg("not a VM"),), []).append(vm.name)
+            reason = msg("restored from backup") if is_from_backup(design, vm) else msg("switched off in the design")
+            bare.setdefault((reason if vm.is_vm else msg("not a VM"),), []).append(vm.name)
     return Table(msg("Without a replica"), (Column(msg("Name"), share=3), Column(msg("Reason"))), rows_of_equals(bare))
 
 

@@ -7,6 +7,7 @@ from designer.base.texts import msg
 from designer.base.units import memory_text
 from designer.help.network_names import adapters_text
 from designer.model.design import Design
+from designer.model.tiers import start_priority
 from designer.model.vm_devices import devices_in
 from designer.model.workload import VirtualMachine
 from designer.planning.network.vm_networks import vm_adapters
@@ -31,7 +32,7 @@ def vm_tables(design: Design) -> tuple[Table, ...]:
 
     Of many VMs with LUNs of their own, the LUN map names the LUNs.
     """
-    vms = [vm for vm in design.vms if vm.is_vm]
+    vms = [vm.evolve(priority=start_priority(design, vm)) if vm.tier else vm for vm in design.vms if vm.is_vm]
 
     def place(vm: VirtualMachine) -> _Cells:
         if len(vms) > MOST_ROWS and vm.luns and not any(design.lun(lun).csv for lun in vm.luns):

@@ -1,0 +1,55 @@
+"""What the documents say of two clusters with three tiers."""
+
+from functools import cache
+
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.project import Project
+from designer.report.content import Cell, texts_in
+from designer.report.evidence import gather
+from designer.report.office.worksheets import worksheets
+from designer.report.sections.registers import registers_section
+from designer.report.sections.summary import summary_section
+from designer.report.sections.tier_texts import tier_members
+from tests.support.tiers import ERP, STANDARD, TEST, tiered
+from tests.support.unstretched import replicated
+
+
+@cache
+def evidence():
+    design = tiered(replicated(2, 1, vms=6), (ERP, slice(5, 6)), (STANDARD, slice(2, 5)), (TEST, slice(2)))
+    return gather(Project(designs=(design,)), ENGLISH, BundledRuler())
+
+
+def cells(row):
+    return [str(cell.text if isinstance(cell, Cell) else cell) for cell in row]
+
+
+def words(*blocks):
+    return " ".join(word for text in texts_in(blocks) for word in str(text).split())
+
+
+def test_one_table_judges_the_tiers():
+    """The decision alone takes 30 min, and replication is asynchronous."""
+    tiers, *others = registers_section(evidence(), with_tests=False).blocks
+    erp, standard, test = map(cells, tiers.rows[-3:])
+
+    assert [(*row[:2], row[-1]) for row in (erp, standard)] == [("ERP", "1", "not met"), ("Standard", "3", "met")]
+    assert test == ["Test", "2", "restored from backup", "2 VMs stay off as planned", "–"]
+    assert "RTO" not in words(*others)
+
+
+def test_the_summary_asks_only_for_what_must_survive():
+    text = words(summary_section(evidence()))
+
+    assert "4 of 6 VMs must recover: ERP within 15 min and Standard within 4 h." in text
+    assert "2 VMs stay off as planned; backup is outside this design." in text
+    assert "all vms" not in text.lower()
+
+
+def test_the_lists_of_vms_give_the_tier_and_its_priority():
+    sheet = worksheets(evidence().project, evidence().chosen)[0]
+    vms = [dict(zip((str(it.title) for it in sheet.columns), cells(row), strict=True)) for row in sheet.rows]
+
+    assert {(vm["Tier"], vm["Priority"]) for vm in vms} == {("ERP", "high"), ("Standard", "medium"), ("Test", "low")}
+    assert words(*tier_members(evidence().chosen.design)).endswith("VM-01, VM-02 Test")
