@@ -142,7 +142,7 @@ class TwoClustersAnalysis(OneSiteAnalysis):
         if is_single_host(clusters.primary):
             yield clusters.primary
         if is_single_host(clusters.standby):
-            yield clusters.failed_over
+            yield clusters.with_replicas
 
     def late_vms(self, targets: RecoveryTargets, down: Iterable[VmVerdict]) -> set[str]:
         """A manual failover misses only the demand for automatic recovery. HR rules report replicas that stay off."""

@@ -10,6 +10,7 @@ from designer.analysis.rule import FIGURES, Rule
 from designer.analysis.rules import (
     active_active,
     addressing,
+    backup_tiers,
     cabling,
     cluster,
     groups,
@@ -76,6 +77,7 @@ RULES: tuple[Rule, ...] = tuple(
             *storage_network.RULES,
             *storage_ports.RULES,
             *single_failures.RULES,
+            *backup_tiers.RULES,
         ),
         key=lambda rule: (_FAMILIES.index(rule.id[:2]), rule.id),
     )

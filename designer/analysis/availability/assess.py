@@ -267,10 +267,12 @@ class Study:
         if not self._holds_for(self.lived, rates):
             return self.unabridged._yearly(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
         whole, shares = self._outages(rates).minutes(rates, assumed, quick=quick)
-        rescue = self.standby.rescue((vm.id for vm in self.lived.judge.vms), rates) if self.standby else NO_RESCUE
+        surviving = (vm.id for vm in self.lived.judge.vms if vm.id not in self.lived.judge.from_backup)
+        rescue = self.standby.rescue(surviving, rates) if self.standby else NO_RESCUE
         whole = replace(
             whole,
             planned=self._patching.minutes(rates, assumed, rescue),
+            excused=whole.excused + self._patching.excused_minutes(rates, assumed),
             unjudged=whole.unjudged + self._patching.borrowed_minutes(rates, assumed, rescue),
         )
         return whole.with_idle(self.idle_share), [(1.0 - self.idle_share) * share for share in shares]

@@ -88,8 +88,17 @@ def single_points(
         (-down[variable.id], (at,))
         for at, variable in enumerate(variables)
         if at in endings or (_stops_alone(structure, at) and variable.has_single_cause)
+        if design is None or not _is_planned(structure, design, at)
     ]
     return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, cut_sets))
+
+
+def _is_planned(structure: Structure, design: Design, at: int) -> bool:
+    """Whether the failure leaves down only VMs that stay off as planned."""
+    if not structure.judge.from_backup:
+        return False
+    ending = worse_ending(verdicts_of(design)(structure.losses({at}.__contains__)))
+    return bool(ending.left_out) and not left_down(ending)
 
 
 def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]:

@@ -57,6 +57,7 @@ class Minutes:
 
     ``approximated`` is no further cause, but the part of the total that rests on borrowed recovery times.
     ``unjudged`` bounds the effect of placement limits in the states that were not evaluated.
+    ``excused`` is the part of the total in which VMs of a backup tier wait for a repair; no target counts it.
     """
 
     repair: float = 0.0
@@ -66,6 +67,7 @@ class Minutes:
     planned: float = 0.0
     approximated: float = 0.0
     unjudged: float = 0.0
+    excused: float = 0.0
 
     @property
     def total(self) -> float:
@@ -204,7 +206,7 @@ class Outages:
         whole, shares = Minutes(unjudged=MINUTES_PER_YEAR * self.lived.limits.error), [0.0] * len(rates)
         for stranded in self._stranded:
             for at, repair, manual in stranded.minutes(rates):
-                whole = _sum(whole, Minutes(repair=repair, manual=manual), 1.0)
+                whole = _sum(whole, Minutes(repair=repair, manual=manual, excused=repair * stranded.is_excused), 1.0)
                 shares[at] = shares[at] + repair + manual
         for group in self._groups:
             weight = len(group.vms) / count
@@ -223,6 +225,7 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
         first.planned + weight * second.planned,
         first.approximated + weight * second.approximated,
         first.unjudged + weight * second.unjudged,
+        first.excused + weight * second.excused,
     )
 
 
@@ -263,6 +266,7 @@ class _Group:
         self.root = root
         self.vms = vms
         self.changes = changes
+        self._backup_share = len(year.lived.judge.from_backup.intersection(vms)) / len(vms)
         self._representatives = representatives
         diagram = year.lived.diagram
         self.passes = Passes(diagram, [root])
@@ -354,7 +358,9 @@ class _Group:
         minutes = Minutes(
             sums[DowntimeKind.OUT], sums[DowntimeKind.FAILOVER], sums[DowntimeKind.RESTART], sums[DowntimeKind.MANUAL]
         )
-        return replace(minutes, approximated=approximated), shares
+        waiting = probabilities[DowntimeKind.OUT][0] if DowntimeKind.OUT in self.changes else 0.0
+        excused = MINUTES_PER_YEAR * self._backup_share * waiting
+        return replace(minutes, approximated=approximated, excused=excused), shares
 
     def _criticalities(self, change: DowntimeKind, reach: "Below", below: "Below") -> list[float]:
         """Return, for each trigger, the probability that it is critical for the transition."""

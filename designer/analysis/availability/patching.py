@@ -43,12 +43,14 @@ class _Stops:
 
     lasting: float
     waits: tuple[float, ...]
+    excused: float = 0.0
+    """The part of ``lasting`` that is in backup tiers."""
 
     def __bool__(self) -> bool:
         return bool(self.lasting or self.waits)
 
 
-_Exposure = dict[int, tuple[float, Counter[float]]]
+_Exposure = dict[int, tuple[float, Counter[float], float]]
 """The outages from each variable's failure, summed over windows."""
 
 
@@ -97,16 +99,21 @@ class Patching:
         """Return the part of :meth:`minutes` for which the fullest nodes stand for others."""
         return 60.0 * assumed.windows_per_year * assumed.window_h * self._share(self._borrowed, rates, rescue)
 
+    def excused_minutes(self, rates: Sequence[Rates], assumed: Assumptions) -> float:
+        """Return the part of :meth:`minutes` in which VMs of backup tiers wait for a repair."""
+        share = sum(rates[at].down * excused for at, (_, _, excused) in self._exposure.items() if excused)
+        return 60.0 * assumed.windows_per_year * assumed.window_h * share
+
     def _share(self, exposure: _Exposure, rates: Sequence[Rates], rescue: Rescue) -> float:
         """Return the share of a window that further failures cost a VM, summed over the nodes."""
         share, count = 0.0, max(1, len(self._vms))
-        for at, (lasting, waits) in exposure.items():
+        for at, (lasting, waits, excused) in exposure.items():
             down, often = rates[at].down, rates[at].per_hour
             stay = down / (often + (often == 0.0))
             # Manual recovery or the repair ends it: the mean of the minimum of two exponential times.
             manual = sum(vms * wait / (wait + stay) for wait, vms in waits.items() if wait) / count
             left = 1.0 if rescue is NO_RESCUE else sum(rescue.split(stay)) / (stay + (stay == 0.0))
-            share = share + down * (lasting * left + manual)
+            share = share + down * ((lasting - excused) * left + excused + manual)
         return share
 
     @cached_property
@@ -237,10 +244,13 @@ class Patching:
         """Sum up the outages, less those that limits cause ``anyway``, which count all year."""
         levels = [(vm, level_of(vm)) for vm in verdicts if vm.vm in self._vms]
         manual = (vm for vm, level in levels if level is Level.MANUAL and anyway.get(vm.vm) is not level)
-        lasting = sum(level in UNTIL_REPAIR for _, level in levels) - sum(
-            map(UNTIL_REPAIR.__contains__, anyway.values())
+        off = [vm.vm for vm, level in levels if level in UNTIL_REPAIR]
+        lasting = max(len(off) - sum(map(UNTIL_REPAIR.__contains__, anyway.values())), 0)
+        excused = sum(
+            anyway.get(key) not in UNTIL_REPAIR for key in self._structure.judge.from_backup.intersection(off)
         )
-        return _Stops(max(lasting, 0) / len(levels), tuple((vm.rto_us or 0) / US_PER_HOUR for vm in manual))
+        waits = tuple((vm.rto_us or 0) / US_PER_HOUR for vm in manual)
+        return _Stops(lasting / len(levels), waits, min(excused, lasting) / len(levels))
 
     def _blackout_h(self, node_id: str, verdicts: Sequence[VmVerdict]) -> float:
         """Return the mean blackout per VM of migrating off the node and back."""
@@ -254,9 +264,9 @@ class Patching:
 def _summed(further: Iterable[tuple[int, _Stops]]) -> _Exposure:
     exposure: _Exposure = {}
     for at, stops in further:
-        lasting, waits = exposure.get(at, (0.0, Counter()))
+        lasting, waits, excused = exposure.get(at, (0.0, Counter(), 0.0))
         waits.update(stops.waits)
-        exposure[at] = (lasting + stops.lasting, waits)
+        exposure[at] = (lasting + stops.lasting, waits, excused + stops.excused)
     return exposure
 
 

@@ -20,6 +20,7 @@ class Stranded:
         self._shares = {states: count / len(lived.judge.vms) for states, count in counts.items()}
         self._vms = tuple(dict.fromkeys(vm for _, vm in cells))
         self._standby = standby
+        self.is_excused = own <= lived.judge.from_backup
         self.passes = Passes(lived.diagram, self._shares)
 
     def minutes(self, rates: list[Rates]) -> Iterator[tuple[int, float, float]]:
@@ -40,7 +41,8 @@ class Stranded:
 
 
 def stranded_groups(lived: Structure, standby: Standby | None) -> tuple[Stranded, ...]:
-    """Keep the VMs whose replica can start apart from the others."""
+    """Keep the VMs whose replica can start, and those of backup tiers, apart from the others."""
     rescued = standby.partly_rescued if standby else frozenset()
-    others = (vm.id for vm in lived.judge.vms if vm.id not in rescued)
-    return Stranded(lived, rescued, standby), Stranded(lived, others, None)
+    spared = lived.judge.from_backup
+    others = {vm.id for vm in lived.judge.vms} - rescued - spared
+    return Stranded(lived, rescued, standby), Stranded(lived, others, None), Stranded(lived, spared, None)

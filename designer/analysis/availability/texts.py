@@ -183,7 +183,13 @@ def minutes_reason(availability: Availability) -> Message:
 
 def approximation_texts(availability: Availability) -> tuple[Message, ...]:
     """Return the sentences that must stand beside the annual downtime."""
-    return tuple(approximation.text for approximation in approximations(availability))
+    texts, excused = [made.text for made in approximations(availability)], availability.solution.minutes.excused
+    backup = msg(
+        "The downtime includes {minutes} in which VMs that are restored from backup wait for a repair, as no restore "
+        "is modelled. The availability target does not count this.",
+        minutes=minutes_text(excused),
+    )
+    return (*texts, backup) if excused else tuple(texts)
 
 
 def left_out_text(availability: Availability) -> Message | None:

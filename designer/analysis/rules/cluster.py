@@ -5,6 +5,7 @@ Resource groups are covered by :mod:`designer.analysis.rules.groups`.
 
 from collections.abc import Iterator
 
+from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretched, oldest_era, site_pairs, swaps_roles
 from designer.analysis.rule import MEMORY, Observation, Rule, eras_before
@@ -114,7 +115,7 @@ def too_many_vms(design: Design) -> Iterator[Observation]:
             ),
             msg("Split the design into several clusters, or use a newer Windows version."),
         )
-    fewest, lost = _fewest_survivors(design)
+    fewest, lost, count = _fullest_survivors(design)
     if fewest and -(-count // fewest) > most.max_vms_per_host:
         yield Observation(
             (lost,),
@@ -247,7 +248,7 @@ def name_services_inside(design: Design) -> Iterator[Observation]:
         return
     clustered, first = {group.vm for group in design.groups}, limits.STARTS_WITHOUT_DIRECTORY
     starts_alone = oldest_era(design) not in eras_before(first.value)
-    for what, roles, witnesses in _STARTUP_DEPENDENCIES:
+    for what, roles, witnesses in STARTUP_DEPENDENCIES:
         serving = [vm for vm in design.vms if vm.service_role in roles]
         if serving and all(vm.id in clustered for vm in serving):
             yield Observation(
@@ -277,7 +278,7 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
     )
 
 
-_STARTUP_DEPENDENCIES = (
+STARTUP_DEPENDENCIES = (
     (
         msg("Domain controllers"),
         {ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS},
@@ -324,12 +325,14 @@ def _is_rolling_upgrade(versions: list[Era]) -> bool:
     return _ORDER.index(versions[1]) - _ORDER.index(versions[0]) == 1
 
 
-def _fewest_survivors(design: Design) -> tuple[int, str]:
-    """Return the fewest survivors of a site or node failure and the failed element; 0 if no node survives."""
+def _fullest_survivors(design: Design) -> tuple[int, str, int]:
+    """Return the survivors, the failed site or node and the VMs where a node gets the most; 0 if none survives."""
+    vms = {vm.id for vm in design.vms if vm.is_vm}
     total = len(design.nodes)
     losses = [(total - len(design.nodes_in(site.id)), site.id) for site in cluster_sites(design)]
     losses += [(total - 1, node.id) for node in design.nodes]
-    return min(((left, lost) for left, lost in losses if left > 0), default=(0, ""))
+    cases = sorted((left, lost, len(vms - backup_vms_of(design, lost))) for left, lost in losses if left > 0)
+    return max(cases, key=lambda case: case[2] / case[0], default=(0, "", 0))
 
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO

@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_of
@@ -37,7 +38,8 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
                 msg("Choose a Cluster Enabler product that supports the arrays."),
             )
         return
-    lacking = [group for group in design.groups if not group.cluster_enabler_resource]
+    meant = (group for group, vm in groups_with_vm(design) if _crosses(design, group) or not is_from_backup(design, vm))
+    lacking = [group for group in meant if not group.cluster_enabler_resource]
     if lacking:
         yield Observation(
             ids(lacking),
@@ -63,7 +65,9 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
 @across_sites
 def no_peer_owner(design: Design) -> Iterator[Observation]:
     """CL10: a group whose possible owners are all at one site cannot leave it."""
-    held = [group for group in design.groups if not _crosses(design, group)]
+    held = [
+        group for group, vm in groups_with_vm(design) if not (_crosses(design, group) or is_from_backup(design, vm))
+    ]
     if held:
         yield Observation(
             ids(held),

@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import after_growth, worst_cpu_load
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
-from designer.base.texts import Decimal, msg
+from designer.base.texts import Decimal, msg, sentences
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
@@ -17,15 +18,16 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
     """ME14: after growth and the worst loss, a core carries more vCPUs than the target allows."""
     most = design.cluster.requirements.vcpus_per_core
     if most is not None and (load := worst_cpu_load(design)) and load.grown.vcpus_per_core > most:
+        text = msg(
+            "In the worst case the VMs run on {nodes}, where the vCPUs per core reach {ratio}. The target is at "
+            "most {most}.",
+            nodes=named(design, load.grown.nodes),
+            ratio=after_growth(design, load.grown.ratio_text),
+            most=Decimal(most, 2, keep_zeros=False),
+        )
         yield Observation(
             load.grown.nodes,
-            msg(
-                "In the worst case the VMs run on {nodes}, where the vCPUs per core reach {ratio}. The target is at "
-                "most {most}.",
-                nodes=named(design, load.grown.nodes),
-                ratio=after_growth(design, load.grown.ratio_text),
-                most=Decimal(most, 2, keep_zeros=False),
-            ),
+            sentences(text, not_counted_text(design, load.lost)),
             msg("Resize the variant, add a node, or allow more vCPUs per core."),
         )
 

@@ -10,6 +10,7 @@ from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.model.design import Design
+from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.host_fit import incompatibility, lowered_version, possible_hosts
 from designer.resilience.cluster.misfit_texts import incompatibility_text
 from designer.resilience.evaluation.name_lists import named
@@ -24,6 +25,7 @@ def incompatible_hosts(design: Design) -> Iterator[Observation]:
         (misfit, (vm, node))
         for vm in design.reduced.vms
         for node in possible_hosts(design, vm)
+        if node.site == design.node(vm.node).site or not is_from_backup(design, vm)
         if (misfit := incompatibility(design, node, vm))
     )
     for misfit, pairs in refusals.items():

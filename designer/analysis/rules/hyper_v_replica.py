@@ -6,12 +6,14 @@ from math import ceil
 
 from designer.analysis.bom.materials import needed_gib
 from designer.analysis.by_architecture import replication_analysis_of
-from designer.analysis.figures.survivors import after_site_loss, left_out_for
+from designer.analysis.figures.survivors import after_site_loss, left_out_for, not_counted_text
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
+from designer.analysis.tier_findings import group_targets, judged_groups, of_group
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, msg_n
+from designer.base.record import evolve
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -19,6 +21,7 @@ from designer.model.policy import EnablerProduct, FailureCase
 from designer.model.reference.limits import REPLICA_HISTORY_2012, Standing
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaAuthentication
 from designer.model.site import SiteRole
+from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import ServiceRole
 from designer.model.write_load import DAY_S
 from designer.planning.network.routing import carried_roles
@@ -116,16 +119,17 @@ def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observa
     """HR04: all replicas must start at the standby site, beside its own VMs. It need not survive a node as well."""
     site, nodes = design.site_with_role(SiteRole.PRIMARY), clusters.standby.nodes
     if site is not None and (off := left_out_for(design, after_site_loss(design, site.id), Misfit.MEMORY)):
+        text = msg(
+            "After a failover, {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is "
+            "available.",
+            nodes=named(design, ids(nodes)),
+            vms=named(design, ids(off)),
+            needed=memory_text(sum(map(needed_mib, clusters.failed_over.vms))),
+            available=memory_text(sum(node.available_mib for node in nodes)),
+        )
         yield Observation(
             (*ids(nodes), *ids(off)),
-            msg(
-                "After a failover, {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is "
-                "available.",
-                nodes=named(design, ids(nodes)),
-                vms=named(design, ids(off)),
-                needed=memory_text(sum(map(needed_mib, clusters.failed_over.vms))),
-                available=memory_text(sum(node.available_mib for node in nodes)),
-            ),
+            sentences(text, not_counted_text(design, site.id)),
             msg("Add memory or a node at the standby site, or replicate fewer VMs."),
         )
 
@@ -178,18 +182,23 @@ def little_log_space(design: Design, _clusters: Clusters) -> Iterator[Observatio
 @_with_clusters
 def without_replica(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR07: what has no replica must be restored from backup after a site loss. Only VMs can have one."""
-    production = production_vms(design)
-    if vms := ids(vm for vm in production if vm.is_vm and not vm.replicated):
-        yield Observation(
-            vms,
-            msg_n(
+    production = [vm for vm in production_vms(design) if not is_from_backup(design, vm)]
+    bare = {vm.id for vm in production if vm.is_vm and not vm.replicated}
+    for group in judged_groups(design):
+        if vms := ids(vm for vm in group.vms if vm.id in bare):
+            text = msg_n(
                 "{vms} is not replicated, and cannot start at the standby site.",
                 "{vms} are not replicated, and cannot start at the standby site.",
                 len(vms),
                 vms=named(design, vms),
-            ),
-            msg("Replicate these VMs, or plan to restore them from backup and accept the risk."),
-        )
+            )
+            yield Observation(
+                vms,
+                of_group(design, group, text),
+                msg("Replicate these VMs, or put them into a tier that is restored from backup.")
+                if tier_groups(design)
+                else msg("Replicate these VMs, or plan to restore them from backup and accept the risk."),
+            )
     if roles := ids(vm for vm in production if not vm.is_vm):
         yield Observation(
             roles,
@@ -295,17 +304,19 @@ def rights_with_running_vms(design: Design, clusters: Clusters) -> Iterator[Obse
 @_with_clusters
 def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR12: an unplanned failover loses one interval, the time to send its changes, and any backlog."""
-    target, load = design.cluster.recovery_targets(FailureCase.SITE).rpo_s, replica_load(design)
-    if clusters.replicated and load.keeps_up and target is not None and load.rpo_s > target:
-        yield Observation(
-            ids(replica_links(design)),
-            msg(
+    load = replica_load(design)
+    intervals = {vm.id: schedule_of(clusters.settings, vm).interval_s for vm in clusters.replicated}
+    for group, targets in group_targets(design, FailureCase.SITE) if load.keeps_up else ():
+        own = {vm.id: intervals[vm.id] for vm in group.vms if vm.id in intervals}
+        rpo_s = evolve(load, interval_s=max(own.values())).rpo_s if own else 0
+        if targets.rpo_s is not None and rpo_s > targets.rpo_s:
+            text = msg(
                 "The RPO target is {target}, but an unplanned failover loses up to {rpo} of writes.",
-                target=exact_duration_text(microseconds(target)),
-                rpo=exact_duration_text(microseconds(load.rpo_s)),
-            ),
-            replication_analysis_of(design).rpo_remedy,
-        )
+                target=exact_duration_text(microseconds(targets.rpo_s)),
+                rpo=exact_duration_text(microseconds(rpo_s)),
+            )
+            subjects = *ids(replica_links(design)), *(own if tier_groups(design) else ())
+            yield Observation(subjects, of_group(design, group, text), replication_analysis_of(design).rpo_remedy)
 
 
 @_with_clusters

@@ -11,6 +11,7 @@ from designer.analysis.figures.survivors import (
     Placement,
     after_drains,
     after_losses,
+    backup_vms_of,
     distinct_loads,
     left_out_for,
     settled,
@@ -29,7 +30,7 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.admission import target_mib
+from designer.resilience.cluster.admission import in_start_order, target_mib
 from designer.resilience.cluster.host_fit import Misfit, misfit
 from designer.resilience.evaluation.name_lists import named
 
@@ -62,11 +63,18 @@ def does_not_start(design: Design) -> Iterator[Observation]:
                 else msg(
                     "{event} {nodes} cannot start {vms}: the free memory is not on a node that may run it.", **parts
                 ),
-                msg(
+                msg("VMs that are restored from backup start earlier and take the memory. Resize the variant.")
+                if needed <= available and _is_crowded_out(design, placement, off)
+                else msg(
                     "Add memory to {nodes}, lower the VMs' startup memory, or plan to leave some VMs off.",
                     nodes=named(design, ids(placement.survivors)),
                 ),
             )
+
+
+def _is_crowded_out(design: Design, placement: Placement, off: tuple[VirtualMachine, ...]) -> bool:
+    rivals = (vm for vm in design.vms_by_id(placement.from_backup) if not vm.kept_local)
+    return in_start_order(design, (*rivals, off[-1]))[0] is not off[-1]
 
 
 def under_pressure(design: Design) -> Iterator[Observation]:
@@ -326,6 +334,8 @@ def _event(design: Design, lost: str | None) -> Message:
     """Return the opening clause of a finding: normal operation, or a node or site failure."""
     if lost is None:
         return msg("In normal operation,")
+    if backup_vms_of(design, lost):
+        return msg("When {lost} fails, not counting the VMs that are restored from backup,", lost=design.name_of(lost))
     if isinstance(design.find(lost), Site):
         return msg_in("site", "When {lost} fails,", lost=design.name_of(lost))
     return msg_in("node", "When {lost} fails,", lost=design.name_of(lost))

@@ -6,6 +6,7 @@ from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
+from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
     US_PER_MS,
@@ -242,7 +243,12 @@ def detection_time(design: Design) -> Iterator[Observation]:
     same_ms = heartbeat.same_subnet_delay_ms * heartbeat.same_subnet_threshold
     delay_ms, threshold = heartbeat_between_sites(design)
     away_ms = delay_ms * threshold
-    target = design.cluster.recovery_targets(FailureCase.COMPONENT).rto_s
+    remedy = msg("Compare this with the required RTO.")
+    timed = [(own.rto_s, group) for group, own in group_targets(design, FailureCase.COMPONENT) if own.rto_s is not None]
+    if timed:
+        target, group = min(timed, key=lambda pair: pair[0])
+        time = exact_duration_text(target * US_PER_S)
+        remedy = of_group(design, group, msg("This time counts against the RTO target of {promised}.", promised=time))
     yield Observation(
         (),
         msg(
@@ -252,11 +258,7 @@ def detection_time(design: Design) -> Iterator[Observation]:
         )
         if len(sites) > 1 and away_ms != same_ms
         else msg("A node failure is detected after {same}.", same=exact_duration_text(same_ms * US_PER_MS)),
-        msg("Compare this with the required RTO.")
-        if target is None
-        else msg(
-            "This time counts against the RTO target of {promised}.", promised=exact_duration_text(target * US_PER_S)
-        ),
+        remedy,
     )
 
 

@@ -7,6 +7,7 @@ from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
+from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Param, msg, msg_n
 from designer.model.array import (
@@ -23,6 +24,7 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.tiers import TierGroup, is_from_backup, tier_groups
 from designer.resilience.cluster.condition import idle_vms
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.access import reachable_arrays
@@ -82,7 +84,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
     for group, vm in groups_with_vm(design):
         sites = owner_sites(design, group)
         for lun in (design.lun(lun_id) for lun_id in vm.luns if not held[lun_id].issuperset(sites)):
-            if len(sites) > 1:
+            if len(sites) > 1 and not (is_from_backup(design, vm) and design.node(vm.node).site in held[lun.id]):
                 bare = [site for site in sites if site not in held[lun.id]]
                 yield Observation(
                     (lun.id, vm.id),
@@ -190,22 +192,27 @@ def rpo_target_missed(design: Design) -> Iterator[Observation]:
 
     Any other target below two cycles is a warning.
     """
-    target = design.cluster.recovery_targets(FailureCase.SITE).rpo_s
-    if target is None:
-        return
-    asynchronous = (lun for lun in pairs(design) if lun.mode is ReplicationMode.ASYNC)
+    for group, targets in group_targets(design, FailureCase.SITE):
+        if targets.rpo_s is not None:
+            yield from _lagging(design, group, targets.rpo_s)
+
+
+def _lagging(design: Design, group: TierGroup, target: int) -> Iterator[Observation]:
+    own = {key for vm in group.vms for key in vm.luns} if tier_groups(design) else design.by_id
+    asynchronous = (lun for lun in pairs(design) if lun.mode is ReplicationMode.ASYNC and lun.id in own)
     behind = group_by(asynchronous, lambda lun: limits.ASYNC_CYCLES.value * lun.cycle_s)
     for most, luns in behind.items():
         if most > target:
+            text = msg(
+                "The RPO target is {promised}\u00a0s, but replication is asynchronous for {luns}. A site failure "
+                "loses up to {behind}\u00a0s of writes.",
+                promised=target,
+                luns=named(design, ids(luns)),
+                behind=most,
+            )
             yield Observation(
                 ids(luns),
-                msg(
-                    "The RPO target is {promised}\u00a0s, but replication is asynchronous for {luns}. A site failure "
-                    "loses up to {behind}\u00a0s of writes.",
-                    promised=target,
-                    luns=named(design, ids(luns)),
-                    behind=most,
-                ),
+                of_group(design, group, text),
                 msg("Replicate these LUNs synchronously, or set an RPO target that the product can meet."),
                 severity=Severity.ERROR if target == 0 else Severity.WARNING,
                 limit=limits.ASYNC_CYCLES,

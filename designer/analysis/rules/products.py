@@ -7,6 +7,7 @@ from designer.analysis.bom.licences import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, ids, pairs, pairs_by_arrays
 from designer.analysis.rule import Observation, Rule
+from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import (
@@ -273,7 +274,7 @@ def manual_storage_failover(design: Design) -> Iterator[Observation]:
     """
     luns = [lun for lun in array_pairs(design) if not configured_kind(lun).needs_enabler]
     is_alone = design.cluster.enabler.product is EnablerProduct.NONE
-    if luns and is_alone and design.cluster.quorum.automatic_failover_wanted:
+    if luns and is_alone and wants_automatic_failover(design):
         yield Observation(
             ids(luns),
             msg(

@@ -10,6 +10,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
+from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import memory_text, milliseconds_text
@@ -59,7 +60,7 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
     A site or LAN failure stops the cluster; in 1+1, so does a failure of the passive node.
     """
     sites = main_sites(design)
-    if sites is None or not _failover_wanted(design) or uses_dynamic_votes(design):
+    if sites is None or not wants_automatic_failover(design) or uses_dynamic_votes(design):
         return
     votes = initial_votes(design)
     first, second = (_votes_at(design, votes, site) for site in sites)
@@ -84,7 +85,7 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
 def witness_at_a_site(design: Design) -> Iterator[Observation]:
     """QU02: a witness at a cluster site fails with that site, which matters if the other nodes lack a majority."""
     site = _witness_site(design) if witness_mirror(design) is None else _site_that_takes_the_mirror(design)
-    if site is None or not _failover_wanted(design) or not witness_vote_configured(design):
+    if site is None or not wants_automatic_failover(design) or not witness_vote_configured(design):
         return
     if site not in {cluster_site.id for cluster_site in cluster_sites(design)} or design.witness is None:
         return
@@ -171,7 +172,7 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
     If the larger site fails, an administrator must force quorum although automatic failover is required. QU01 covers
     equal static votes without a witness, and QU02 a witness that fails with its site.
     """
-    if not _failover_wanted(design) or any(equal_sites_without_witness(design)):
+    if not wants_automatic_failover(design) or any(equal_sites_without_witness(design)):
         return
     votes = initial_votes(design)
     for loss in _site_losses(design, votes):
@@ -206,7 +207,7 @@ def equal_votes_proposed(design: Design) -> Iterator[Observation]:
     The trade-off is a race for the witness if only the LAN fails. In 2008 and 2008 R2, NodeWeight needs KB2494036
     (S45).
     """
-    if not _failover_wanted(design):
+    if not wants_automatic_failover(design):
         return
     votes = initial_votes(design)
     sites = main_sites(design)
@@ -395,10 +396,6 @@ def dynamic_votes_too_early(design: Design) -> Iterator[Observation]:
             ),
             msg("Disable dynamic quorum in the design, or use Windows Server 2012 or later."),
         )
-
-
-def _failover_wanted(design: Design) -> bool:
-    return design.cluster.quorum.automatic_failover_wanted
 
 
 def _votes_at(design: Design, votes: Votes, site: Site) -> int:

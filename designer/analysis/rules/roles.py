@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.reference.limits import Standing
+from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.replica.clusters import voting_clusters
 from designer.resilience.evaluation.name_lists import named
@@ -106,7 +107,8 @@ def subnets_without_or(design: Design) -> Iterator[Observation]:
     clients = [network for network in design.networks if NetworkRole.CLIENT in network.roles]
     if not clients or any(network.stretched for network in clients):
         return
-    wrong = ids([role for role in _roles(design) if role.address and _is_tied_to_a_subnet(design, role)])
+    surviving = (role for role in _roles(design) if not is_from_backup(design, role))
+    wrong = ids([role for role in surviving if role.address and _is_tied_to_a_subnet(design, role)])
     if wrong:
         yield Observation(
             wrong,

@@ -26,6 +26,7 @@ from designer.analysis.rules import (
     quorum,
 )
 from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
+from designer.analysis.tier_findings import judged_groups, of_group
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -36,6 +37,7 @@ from designer.model.node import Node
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing
 from designer.model.site import Site
+from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict, affected
@@ -133,16 +135,19 @@ def _outages(design: Design, failures: Iterable[SingleFailure], severity: Severi
 
 def _missed_recovery(design: Design, elements: Iterable[Element], severity: Severity) -> Iterator[Observation]:
     """Failures that follow from the choice of architecture are findings only where they miss a target."""
-    analysis, failed, stopped = analysis_of(design), list[str](), set[str]()
-    for element in elements:
-        case = FailureCase.SITE if isinstance(element, Site | Array) else FailureCase.COMPONENT
-        down = (vm for failure in single_failures(design, (element,)) for vm in left_down(failure.verdict))
-        if vms := analysis.late_vms(design.cluster.recovery_targets(case), down):
-            failed.append(element.id)
-            stopped |= vms
-    if failed:
-        vm_ids = ids(vm for vm in design.vms if vm.id in stopped)
-        yield Observation((*failed, *vm_ids), analysis.late_text(failed, vm_ids), analysis.late_remedy(), severity)
+    analysis, failures = analysis_of(design), tuple(single_failures(design, elements))
+    for group in judged_groups(design):
+        own, failed, stopped = set(ids(group.vms)), list[str](), set[str]()
+        for failure in failures:
+            case = FailureCase.SITE if isinstance(failure.element, Site | Array) else FailureCase.COMPONENT
+            targets = tier_targets(design, group.tier, case)
+            if targets and (vms := own & analysis.late_vms(targets, left_down(failure.verdict))):
+                failed.append(failure.element.id)
+                stopped |= vms
+        if failed:
+            vm_ids = ids(vm for vm in group.vms if vm.id in stopped)
+            text = of_group(design, group, analysis.late_text(failed, vm_ids))
+            yield Observation((*failed, *vm_ids), text, analysis.late_remedy(), severity)
 
 
 def _observation(design: Design, harm: _Harm, message: Message) -> Observation:
@@ -180,7 +185,8 @@ def _harms(
     reported = cache(lambda cause: _reported_subjects(own, cause, severity))
     by_cause: dict[tuple[Cause, bool], dict[str, tuple[SingleFailure, list[VmVerdict]]]] = {}
     for failure in failures:
-        for vm in harmed(failure.verdict):
+        planned = () if own is design else _off_as_planned(design, failure)
+        for vm in (vm for vm in harmed(failure.verdict) if vm.vm not in planned):
             cause = cause_of(own, failure.verdict, vm)
             involved = _places(failure.element) if cause is Cause.QUORUM else _parts(design, vm)
             if reported(cause).isdisjoint(involved):
@@ -202,6 +208,13 @@ def _harms(
             yield _Harm(cause, names, len(names), links, harmed_vms, explanation)
         else:
             yield _Harm(cause, named(design, by_element), len(by_element), tuple(by_element), harmed_vms, explanation)
+
+
+def _off_as_planned(design: Design, failure: SingleFailure) -> set[str]:
+    """Only the verdict of both clusters knows what stays off in a failover."""
+    if not (left_down(failure.verdict) and tier_groups(design)):
+        return set()
+    return set(next(single_failures(design, (design.by_id[failure.element.id],))).verdict.left_out)
 
 
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:

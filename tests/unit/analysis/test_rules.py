@@ -962,7 +962,7 @@ def test_rules_have_the_severity_of_the_rule_book():
         "CL07 CL08 CL21 CL30 CL31 CL34 CL35 QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 ME12 MG01 MG03 "
         "NE03 NE09 NE12 NE13 NE14 NE15 NE16 SF01"
     )
-    infos = "ST28 ST43 ST47 SD11 SD19 HR13 HR14 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23"
+    infos = "ST28 ST43 ST47 SD11 SD19 HR13 HR14 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23 SF04"
 
     assert " ".join(rule.id for rule in RULES if rule.severity == "error") == errors
     assert {rule.id for rule in RULES if rule.severity == "info"} == set(infos.split())

@@ -9,6 +9,7 @@ from enum import IntEnum
 
 from designer.model.design import Design
 from designer.model.policy import QuorumMode
+from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, VmVerdict
@@ -74,6 +75,7 @@ class StateEvaluator:
         self._start = at_start(self.design)
         self.vms = tuple(vm for vm in self.design.vms if vm.id not in self._start.idle)
         self._counted = frozenset(vm.id for vm in self.vms)
+        self.from_backup = frozenset(vm.id for vm in self.vms if is_from_backup(design, vm))
         self._stops: dict[tuple[Loss, ...], bool] = {}
         self._after_links: dict[Instant, Verdict] = {}
 

@@ -13,12 +13,15 @@ from designer.model.note import Waiver
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.model.workload import ServiceRole
 from designer.persistence.codec import encode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.single_failures import failing_elements
 from tests.support.designs import changed, changed_all, sound
 from tests.support.product_designs import design_on
+from tests.support.tiers import TEST, tiered
+from tests.support.unstretched import single_site
 
 
 def two_nodes(witness=WitnessPlace.NONE, **options):
@@ -37,6 +40,10 @@ def with_second_lan(design):
     return design.evolve(network_links=(*design.network_links, design.network_links[0].evolve(id="link-lan-2")))
 
 
+def from_backup(design, **fields):
+    return tiered(changed(design, "vms", "vm-01", **fields), (TEST, slice(1)))
+
+
 CASES = {
     "QU20": (without_paths, sound),
     "QU21": (lambda: sound().evolve(network_links=()), sound),
@@ -46,6 +53,8 @@ CASES = {
         lambda: changed_all(design_on(STORAGE_REPLICA), "replication_links", carried_by="link-lan"),
         lambda: design_on(STORAGE_REPLICA),
     ),
+    "SF04": (lambda: from_backup(single_site()), lambda: from_backup(sound())),
+    "SF05": (lambda: from_backup(sound(), service_role=ServiceRole.DNS), lambda: from_backup(sound())),
 }
 
 

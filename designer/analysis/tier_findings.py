@@ -1,0 +1,28 @@
+"""The recovery targets that rules judge by, tier by tier."""
+
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.tiers import TierGroup, tier_groups, tier_targets
+
+
+def judged_groups(design: Design) -> tuple[TierGroup, ...]:
+    """Without tiers, all VMs are one group."""
+    return tier_groups(design) or (TierGroup(None, design.vms),)
+
+
+def group_targets(design: Design, case: FailureCase) -> Iterator[tuple[TierGroup, RecoveryTargets]]:
+    """Yield each group that must survive the case."""
+    return ((group, targets) for group in judged_groups(design) if (targets := tier_targets(design, group.tier, case)))
+
+
+def of_group(design: Design, group: TierGroup, text: Message) -> Message:
+    return msg("{title}: {value}", title=group.title, value=text) if tier_groups(design) else text
+
+
+def wants_automatic_failover(design: Design) -> bool:
+    if tier_groups(design):
+        return any(targets.is_automatic for _, targets in group_targets(design, FailureCase.SITE))
+    return design.cluster.quorum.automatic_failover_wanted
