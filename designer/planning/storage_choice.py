@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.pool import Copies
@@ -19,6 +20,7 @@ from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
 USUAL_VOLUMES = 4
+LOCAL_CSV_PREFIX = "lun-local-"
 
 
 class MediatorPlace(StrEnum):
@@ -124,7 +126,7 @@ def storage_choice_of(design: Design) -> StorageChoice | None:
     if is_unstretched(design):
         replica = design.replica
         plain = product_named(replica.product) if replica else unstretched_product(has_standby=False)
-        volumes = sum(lun.csv for lun in design.luns) or USUAL_VOLUMES
+        volumes = sum(lun.csv for lun in design.luns) - len(local_csvs(design)) or USUAL_VOLUMES
         choice = StorageChoice(on_pools(plain, pooled_sites(design)), volumes, copies=copies)
         return replace(choice, interval_s=replica.interval_s, product_name=replica.product_name) if replica else choice
     offered = {product.id: product for product in OFFERED}
@@ -136,6 +138,11 @@ def storage_choice_of(design: Design) -> StorageChoice | None:
         return StorageChoice(product, volumes, copies=copies)
     uniform = any(design.node(link.node).site != design.array(link.array).site for link in design.san_links)
     return StorageChoice(product, volumes, HostPaths.UNIFORM if uniform else HostPaths.LOCAL, mediator_place(design))
+
+
+def local_csvs(design: Design) -> dict[str, LunPair]:
+    """Return, by id, the CSVs that sizing added to the chosen number for the VMs that it keeps at one site."""
+    return {lun.id: lun for lun in design.luns if lun.csv and lun.id.startswith(LOCAL_CSV_PREFIX)}
 
 
 def mediator_place(design: Design) -> MediatorPlace:

@@ -72,7 +72,7 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
 
 def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, grows_nodes: bool) -> Design:
     """Size the parts. The user's sizes are those of ``before`` that sizing would not have given it."""
-    usual = sized(_with_plain_lan(before, ()))
+    usual = sized(_with_plain_lan(before, ()), ALL_PARTS - {SizedPart.COPIES})
     rates = _rates(usual)
     chosen = dict(_rates(before).items() - rates.items())
     if _volumes_gib(usual) < _volumes_gib(before) <= _volumes_gib(design) and not before.cluster.automatic_csvs:

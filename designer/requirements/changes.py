@@ -15,6 +15,8 @@ from designer.planning.sizing.sized import SizedPart
 from designer.planning.storage_choice import storage_choice_of
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms
+from designer.resilience.evaluation.name_lists import named
+from designer.storage.selection import protected_volumes
 from designer.topology.carriers import is_on_routes
 
 _Text = Message | str
@@ -87,6 +89,27 @@ def _moves(before: Design, after: Design) -> Iterator[Message]:
         yield msg_n("{n} VM moves to another volume", "{n} VMs move to other volumes", moved)
 
 
+def _copy_changes(before: Design, after: Design) -> Iterator[Message]:
+    pairs = ((before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id)
+    changed = (new for old, new in pairs if (old.kept_local, old.replicated) != (new.kept_local, new.replicated))
+    had, has = _copied(before), _copied(after)
+    for (gain, is_local), vms in group_by(changed, lambda vm: ((vm.id in has) - (vm.id in had), vm.kept_local)).items():
+        if gain > 0:
+            what = msg_n("{n} VM gets a second copy", "{n} VMs get a second copy", len(vms))
+        elif gain < 0:
+            what = msg_n("{n} VM loses its second copy", "{n} VMs lose their second copy", len(vms))
+        elif is_local:
+            what = msg_n("{n} VM is kept at one site", "{n} VMs are kept at one site", len(vms))
+        else:
+            what = msg_n("{n} VM is no longer kept at one site", "{n} VMs are no longer kept at one site", len(vms))
+        yield msg("{title} ({subject})", title=what, subject=named(after, [vm.id for vm in vms]))
+
+
+def _copied(design: Design) -> set[str]:
+    mirrored = {lun.id for lun in protected_volumes(design)}
+    return {vm.id for vm in (*replicated_vms(design), *(vm for vm in design.vms if mirrored.intersection(vm.luns)))}
+
+
 def _drives(node: Node) -> Message:
     return _times(node.drives, _gib(node.drive_gib)) if node.drives else msg("none")
 
@@ -135,6 +158,7 @@ def _gib(size: int) -> Message:
 
 
 _CHANGES: dict[SizedPart, Callable[[Design, Design], Iterator[Message]]] = {
+    SizedPart.COPIES: _copy_changes,
     SizedPart.MEMORY: partial(_node_changes, msg("Memory per node"), lambda node: memory_text(node.memory_mib)),
     SizedPart.CPU: partial(
         _node_changes, msg("Cores per node"), lambda node: _times(node.sockets, str(node.cores_per_socket))

@@ -1,22 +1,26 @@
 """Whether a variant still fits the requirements, by its assessment, and what Resize would change."""
 
 from enum import Enum, auto
+from math import inf
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, enlargements
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
-from designer.planning.sizing.sized import SizedPart, sized
+from designer.model.tiers import is_from_backup
+from designer.planning.sizing.primary_room import primary_outlasts_components
+from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.changes import part_changes
 from designer.requirements.resize import unused_nodes_text
 from designer.requirements.update import with_earlier_sizing
+from designer.storage.selection import protected_volumes
 
 _PART_BY_TARGET = {"headroom": SizedPart.MEMORY, "vcpu-ratio": SizedPart.CPU, "disk-space": SizedPart.VOLUMES}
 
@@ -66,7 +70,9 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     findings = [each for each in analyse(design) if each.severity is not Severity.INFO and not each.waived]
     short = {PART_BY_RULE[finding.rule] for finding in findings if finding.rule in PART_BY_RULE}
     short |= {_PART_BY_TARGET[check.id] for check in variant.missed_targets if check.id in _PART_BY_TARGET}
-    resized = {part: sized(design, {part}) for part in SizedPart if short or not variant.meets_targets}
+    resized = {
+        part: sized(design, {part}) for part in ALL_PARTS - {SizedPart.COPIES} if short or not variant.meets_targets
+    }
     growing = {part for part, after in resized.items() if any(enlargements(design, after))}
     if not short & growing:  # a recovery target can depend on a size too
         short |= {part for part in growing if _failings(Assessment(resized[part], reliability)) < _failings(variant)}
@@ -78,6 +84,14 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     # Volumes that still hold the disks get their usual free space back, in every variant alike.
     is_tight = design.cluster.requirements.workload_growth_percent is not None and _gib(whole) > _gib(design)
     needed |= {SizedPart.VOLUMES} if is_tight else set()
+    if copies := part_changes(SizedPart.COPIES, design, whole):
+        lacks_copies = any(
+            (vm.kept_local or vm.replicated < whole.vm(vm.id).replicated) and not is_from_backup(design, vm)
+            for vm in design.vms
+        )
+        keeps_servers = not lacks_copies and any(node.preset for node in design.nodes)
+        needed |= ALL_PARTS - ({SizedPart.MEMORY, SizedPart.CPU} if keeps_servers else set())
+        enlarged = needed - {SizedPart.PLACEMENT} if lacks_copies or enlarged else enlarged
     advised = sized(basis or design, needed)
     changes = tuple(
         PartChange(part, lines, part in needed)
@@ -92,9 +106,13 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         texts = [msg("Meets every target."), *_errors(variant)]
     else:
         state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
-    if is_tight and not enlarged:
+    if copies and not enlarged:
+        texts += [msg("Resize would fit the second site to the tiers:"), *copies]
+    elif is_tight and not enlarged:
         texts.append(msg("The volumes have less than the usual free space."))
-    return VariantFit(state, tuple(filter(None, (*texts, unused))), changes, variant.meets_targets)
+    return VariantFit(
+        state, tuple(filter(None, (*texts, _unconfined_text(whole), unused))), changes, variant.meets_targets
+    )
 
 
 def _gib(design: Design) -> int:
@@ -106,8 +124,37 @@ def _failings(variant: Assessment) -> tuple[int, int]:
 
 
 def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
-    head = msg("Larger parts alone do not help.") if is_short else msg("Large enough, but misses a target.")
+    head = msg("Larger parts alone do not help.") if is_short else _missed_tier_text(variant)
     return [head, *drawbacks(variant), *_errors(variant)]
+
+
+def _missed_tier_text(variant: Assessment) -> Message:
+    """Tell of the first tier with a miss: lost data before time."""
+    missed = [check for check in variant.missed_targets if check.tier]
+    for check in (check for check in reversed(missed) if check.tier == missed[0].tier):
+        if check.id == "rpo" and check.effect and check.effect.rpo_s < inf:
+            return msg("Large enough, but {tier} would lose {time} of data.", tier=check.tier or "", time=check.result)
+        if check.id == "rto" and check.effect and check.effect.rto_s < inf:
+            return msg("Large enough, but {tier} would be down for {time}.", tier=check.tier or "", time=check.result)
+    return msg("Large enough, but misses a target.")
+
+
+def _unconfined_text(design: Design) -> Message | None:
+    """Say why a sized cluster still has room at both sites for VMs that are restored from backup."""
+    mirrored = {lun.id for lun in protected_volumes(design)}
+    count = sum(is_from_backup(design, vm) and not (vm.kept_local or mirrored.isdisjoint(vm.luns)) for vm in design.vms)
+    why = (
+        msg("no room at the primary site with a node down, or a fixed placement")
+        if count and primary_outlasts_components(design)
+        else msg("the primary site depends on a single node, switch or route")
+    )
+    text = msg_n(
+        "{n} VM that is restored from backup keeps both sites: {why}.",
+        "{n} VMs that are restored from backup keep both sites: {why}.",
+        count,
+        why=why,
+    )
+    return text if count else None
 
 
 def _errors(variant: Assessment) -> list[Message]:

@@ -14,7 +14,9 @@ from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachin
 from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import local_csvs
 from designer.planning.storage_plans import plan_for
+from designer.planning.structure.local_vms import unmarked
 from designer.planning.structure.volumes import resized
 from designer.replica.clusters import each_cluster
 from designer.storage.lookup import kind_for, kind_of
@@ -30,7 +32,7 @@ def with_new_vms(
     disks, given = _Disks(design, ids, source), {group.vm: group for group in groups}
     placed = {
         vm.id: disks.give(
-            vm.evolve(
+            unmarked(vm).evolve(
                 id=ids.take("vm", vm.id),
                 node=hosts[vm.id],
                 migration_networks=tuple(key for key in vm.migration_networks if key in networks),
@@ -99,7 +101,8 @@ class _Disks:
         self._used: Counter[str] = Counter()
         for vm in design.vms:
             self._used.update(dict.fromkeys(vm.luns, vm.disk_gib or USUAL_DISK_GIB))
-        data = [lun for lun in design.luns if lun.csv or lun.id in self._used] or design.luns
+        local = local_csvs(design)
+        data = [lun for lun in design.luns if (lun.csv or lun.id in self._used) and lun.id not in local] or design.luns
         volumes = [lun for lun in data if kind_of(design, lun).is_protected] or data
         self._near = {site.id: self._writable_at(site.id, volumes) for site in design.sites}
         self._csvs = {site.id: self._writable_at(site.id, [it for it in volumes if it.csv]) for site in design.sites}

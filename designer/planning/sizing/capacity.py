@@ -6,16 +6,19 @@ from collections.abc import Sequence
 from math import ceil
 
 from designer.base.grouping import multimap
-from designer.model.array import LunPair, PairState
+from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.design import Design
+from designer.model.tiers import is_from_backup
 from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.arithmetic.packing import USUAL_CSV_GIB, apportion, balance, volume_size_gib, weights
+from designer.planning.extent import main_sites
 from designer.planning.layout_update import with_parts
-from designer.planning.storage_choice import USUAL_VOLUMES
+from designer.planning.storage_choice import LOCAL_CSV_PREFIX, USUAL_VOLUMES, local_csvs
 from designer.planning.storage_plans import free_ids, plan_of
+from designer.planning.structure.local_vms import local_vms, without_local_csvs
 from designer.planning.structure.storage_change import with_enough_drives
 from designer.planning.structure.volumes import resized
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.replica.own_disks import own_disks_gib
 from designer.storage.capacity.logs import log_volumes, logs_by_volume
 from designer.storage.capacity.usage import volume_usage
@@ -27,7 +30,7 @@ _MAX_GIB = 1 << 30
 
 def with_sized_volumes(design: Design) -> Design:
     """An array's capacity, where one is entered, only grows."""
-    design = _with_sizes(_packed(design))
+    design = _with_sizes(_packed(_with_local_csvs(design)))
     needed = Counter[str]()
     for copy in (copy for cluster in each_cluster(design) for lun in cluster.luns for copy in lun.copies):
         needed[copy.array] += copy.size_gib
@@ -44,12 +47,48 @@ def movable_volumes(design: Design) -> frozenset[str]:
     """Return the ids of the volumes whose VMs get storage at whichever site they run."""
     csvs = _equal_csvs(design)
     packed = {lun.id for lun in csvs if len(csvs) > 1 or design.cluster.automatic_csvs}
-    return frozenset(key for key in _own_luns(design) | packed if design.lun(key).r2)
+    return _and_local(design, {key for key in _own_luns(design) | packed if design.lun(key).r2})
 
 
 def writable_at_both_sites(design: Design) -> frozenset[str]:
     kinds = ((lun.id, kind_of(design, lun)) for lun in design.luns)
-    return frozenset(key for key, kind in kinds if kind.is_protected and not kind.has_one_source)
+    return _and_local(design, {key for key, kind in kinds if kind.is_protected and not kind.has_one_source})
+
+
+def separable_vms(design: Design) -> set[str]:
+    """Return the VMs that share no volume with one that must survive, or can leave it."""
+    copied = {key for vm in design.vms if not is_from_backup(design, vm) for key in vm.luns}
+    copied.difference_update((lun.id for lun in _equal_csvs(design)), local_csvs(design))
+    return {vm.id for vm in design.vms if copied.isdisjoint(vm.luns)}
+
+
+def _and_local(design: Design, lun_ids: set[str]) -> frozenset[str]:
+    """The local CSVs count like those that their VMs came from, so that sizing again decides the same."""
+    local = local_csvs(design)
+    return frozenset(lun_ids.union(local if local and any(it.id in lun_ids for it in _equal_csvs(design)) else ()))
+
+
+def _with_local_csvs(design: Design) -> Design:
+    """Where whole volumes are copied, give the VMs that are kept local CSVs without a copy, and no other VM."""
+    old = local_csvs(design)
+    if not (old or local_vms(design)) or not (csvs := _equal_csvs(design)):
+        return design
+    packed, model = old.keys() | {lun.id for lun in csvs}, csvs[0]
+    vms = [vm for vm in design.vms if vm.kept_local and len(vm.luns) == 1 and vm.luns[0] in packed]
+    home = next((it.array for it in model.copies if design.store(it.array).site == main_sites(design)[0].id), None)
+    if not vms or home is None or not (model.r2 or clusters_of(design).copies_volumes):
+        return without_local_csvs(design)
+    size_gib = volume_size_gib(_grown(design, sum(vm.disk_gib or 0 for vm in vms)), shared=False)
+    count = min(ceil(size_gib / USUAL_CSV_GIB), len(vms), _MOST_USUAL_VOLUMES)
+    ids, names = free_ids(LOCAL_CSV_PREFIX, set(design.by_id)), free_ids("CSV-Local-", {it.name for it in design.luns})
+    luns, copy = list(old.values())[:count], LunCopy(array=home, size_gib=1)
+    luns += [LunPair(id=next(ids), name=next(names), r1=copy, csv=True) for _ in range(count - len(luns))]
+    placed = balance(weights(vms, lambda vm: vm.disk_gib or 1), {lun.id: 1 for lun in luns}, {})
+    merged = without_local_csvs(design)
+    moved = tuple(vm.evolve(luns=(placed[vm.id],)) if vm.id in placed else vm for vm in merged.vms)
+    rest = [lun for lun in design.luns if lun.id not in old]
+    end = rest.index(csvs[-1]) + 1
+    return with_parts(design, luns=(*rest[:end], *luns, *rest[end:]), vms=moved)
 
 
 def _own_luns(design: Design) -> frozenset[str]:
@@ -67,7 +106,7 @@ def _of_unknown_use(design: Design) -> set[str]:
 
 def _equal_csvs(design: Design) -> Sequence[LunPair]:
     """Return the CSVs among which VMs may move. One with a name, a write rate or settings of its own keeps its VMs."""
-    unknown = _of_unknown_use(design)
+    unknown = _of_unknown_use(design).union(local_csvs(design))
     alike = multimap(
         ((lun.arrays, lun.technology, lun.mode, lun.domino), lun)
         for lun in design.luns
@@ -87,7 +126,7 @@ def _packed(design: Design) -> Design:
     count, is_automatic = len(csvs), design.cluster.automatic_csvs
     if is_automatic:
         size_gib = _grown(design, sum(vm.disk_gib or 0 for vm in vms)) * 100 / VOLUME_FILL_PERCENT
-        others = sum(lun.csv for lun in design.luns) - count
+        others = sum(lun.csv for lun in design.luns) - count - len(local_csvs(design))
         count = min(max(ceil(size_gib / USUAL_CSV_GIB / 2) * 2, USUAL_VOLUMES - others), _MOST_USUAL_VOLUMES)
     homes: dict[str, dict[str, int]] = {key: {} for key in ("", *(site.id for site in design.sites))}
     is_one_sided = kind_of(design, csvs[0]).has_one_source
@@ -138,10 +177,12 @@ def _with_sizes(design: Design) -> Design:
     """A volume whose use is not fully known only grows. Its share of a VM on several follows its size, so repeat."""
     unknown, own, equal = _of_unknown_use(design), _own_luns(design), {lun.id for lun in _equal_csvs(design)}
     sites = {key: design.node(vm.node).site for vm in design.vms for key in vm.luns if key in own}
+    is_coarse = not local_csvs(design)  # large steps could cost more than the dropped copies save
 
     def fitted(lun: LunPair) -> LunPair:
         if lun.id in usage or lun.id in equal:
-            size_gib = volume_size_gib(_grown(design, usage[lun.id].used_gib if lun.id in usage else 0), shared=lun.csv)
+            used_gib = _grown(design, usage[lun.id].used_gib if lun.id in usage else 0)
+            size_gib = volume_size_gib(used_gib, shared=lun.csv and is_coarse)
             lun = resized(lun, min(max(size_gib, lun.r1.size_gib if lun.id in unknown else 0), _MAX_GIB))
         return _written_at(design, lun, sites.get(lun.id, ""))
 

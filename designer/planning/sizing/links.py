@@ -1,11 +1,14 @@
 """Give the links between the sites the usual size above their need. The sizes are assumptions (docs/model/links.md)."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from math import ceil
 
 from designer.base.grouping import group_by
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
+from designer.model.policy import FailureCase
+from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import bandwidth_need
@@ -25,7 +28,7 @@ _FIBRE_CHANNEL_SPAN = 8
 def with_sized_links(design: Design) -> Design:
     """Size replication links, the routes that carry storage traffic, rack links and the WAN between two clusters."""
     if design.replica is not None:
-        return with_link_rate(design, usual_mbit(replica_load(design).needed_mbit))
+        return with_link_rate(design, _wan_mbit(design))
     rates = dict(_rack_rates(design))
     for links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).values():
         for link_id, mbit in _mirror_rates(design, links):
@@ -64,6 +67,16 @@ def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int
     """Return the lowest size that is enough, or a multiple of the highest."""
     fitting = (size for size in sizes if size >= needed_mbit)
     return next(fitting, min(ceil(needed_mbit / sizes[-1]) * sizes[-1], _MOST_MBIT))
+
+
+def _wan_mbit(design: Design) -> int:
+    """A slower link makes the replicas older, so it also meets each tier's RPO that a usual size can meet."""
+    load = replica_load(design)
+    rates = [usual_mbit(load.needed_mbit)]
+    for group in tier_groups(design):
+        if (targets := tier_targets(design, group.tier, FailureCase.SITE)) and targets.rpo_s:
+            rates += [mbit for mbit in _ETHERNET_MBIT if replace(load, link_mbit=mbit).rpo_s <= targets.rpo_s][:1]
+    return max(rates)
 
 
 def _mirror_rates(design: Design, links: Sequence[ReplicationLink]) -> Iterator[tuple[str, int]]:

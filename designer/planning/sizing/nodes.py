@@ -3,8 +3,9 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import reduce
 
-from designer.base.grouping import multimap
+from designer.base.grouping import group_by, multimap
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -13,6 +14,7 @@ from designer.model.requirements import USUAL_VCPUS_PER_CORE
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.planning.structure.local_vms import confined_vms
 from designer.replica.clusters import clusters_of, each_cluster
 
 
@@ -26,6 +28,10 @@ class NodeNeed:
 
     def cores(self, threads: int = THREADS_PER_CORE) -> float:
         return max(self.shared_cores, self.widest / threads)
+
+    def joined(self, other: "NodeNeed") -> "NodeNeed":
+        memory_mib, cores = max(self.memory_mib, other.memory_mib), max(self.shared_cores, other.shared_cores)
+        return NodeNeed(memory_mib, cores, max(self.widest, other.widest))
 
     def size(self, era: Era, reserve_mib: int | None = None, threads: int = THREADS_PER_CORE) -> NodeSize:
         """Return the smallest usual size that does, or else the largest that the Windows version supports."""
@@ -53,16 +59,18 @@ class Margins:
         return replace(self, headroom_percent=0).need(vms, nodes - 1).memory_mib if nodes > 1 else 0
 
 
-def node_needs(design: Design) -> dict[str, NodeNeed]:
-    """Return each node's need, which is the same throughout a cluster. A standby need not survive a node."""
+def margins_of(design: Design) -> Margins:
     wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
-    margins = Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
-    cluster = each_cluster(design)[0]
-    each = list(_needs(cluster, margins))
-    needs = {
-        node.id: NodeNeed(max(it.memory_mib for it in each), max(it.shared_cores for it in each), each[0].widest)
-        for node in cluster.nodes
-    }
+    return Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
+
+
+def node_needs(design: Design) -> dict[str, NodeNeed]:
+    """Return each node's need, equal within a cluster unless VMs are kept local. A standby need not survive a node."""
+    cluster, margins, local = each_cluster(design)[0], margins_of(design), confined_vms(design)
+    needs: dict[str, NodeNeed] = {}
+    for nodes in group_by(cluster.nodes, lambda node: node.site if local else "").values():
+        alike = frozenset(node.id for node in nodes)
+        needs |= dict.fromkeys(alike, reduce(NodeNeed.joined, _needs(cluster, margins, alike, local)))
     if standby := design.node_ids - cluster.node_ids:
         needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
     return needs
@@ -70,16 +78,20 @@ def node_needs(design: Design) -> dict[str, NodeNeed]:
 
 def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
     needs = node_needs(design)
+    nodes = [fitted_node(node, needs[node.id], memory=memory, cpu=cpu) for node in design.nodes]
+    if cpu and confined_vms(design):  # live migration needs one CPU family
+        family = max(nodes, key=lambda node: size_of(node).cores).cpu_family
+        nodes = [
+            it.evolve(cpu_family=family) if {family, it.cpu_family} <= {*cpu_families(it.os)} else it for it in nodes
+        ]
+    return design.evolve(nodes=tuple(nodes))
 
-    def fitted(node: Node) -> Node:
-        need, pool_mib = needs[node.id], node.pool_reserve_mib if node.reserve_mib is None else 0
-        size = replace(need, memory_mib=need.memory_mib + pool_mib).size(
-            node.os, node.reserve_mib, node.threads_per_core
-        )
-        node = _with_cpus(node, size) if cpu else node
-        return node.evolve(memory_mib=size.memory_mib) if memory else node
 
-    return design.evolve(nodes=tuple(map(fitted, design.nodes)))
+def fitted_node(node: Node, need: NodeNeed, *, memory: bool = True, cpu: bool = True) -> Node:
+    pool_mib = node.pool_reserve_mib if node.reserve_mib is None else 0
+    size = replace(need, memory_mib=need.memory_mib + pool_mib).size(node.os, node.reserve_mib, node.threads_per_core)
+    node = _with_cpus(node, size) if cpu else node
+    return node.evolve(memory_mib=size.memory_mib) if memory else node
 
 
 def size_of(node: Node) -> NodeSize:
@@ -98,15 +110,18 @@ def _with_cpus(node: Node, size: NodeSize) -> Node:
     return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
 
 
-def _needs(cluster: Design, margins: Margins) -> Iterator[NodeNeed]:
+def _needs(cluster: Design, margins: Margins, alike: frozenset[str], local: frozenset[str]) -> Iterator[NodeNeed]:
     """Yield the need of all VMs, of those that are confined to some nodes, and of those that restart at their site."""
-    yield margins.need(cluster.vms, _survivors(cluster, cluster.node_ids))
+    elsewhere = {key for key in local if cluster.vm(key).node not in alike}
+    vms = [vm for vm in cluster.vms if vm.id not in elsewhere]
+    yield margins.need(vms, len(alike) if local else _survivors(cluster, alike))
     confined = multimap((group.hosts, cluster.vm(group.vm)) for group in cluster.groups if group.hosts)
-    for hosts in confined.keys() - {cluster.node_ids}:
+    for hosts in filter(alike.intersection, confined.keys() - {cluster.node_ids}):
         vms = [vm for others, members in confined.items() if others <= hosts for vm in members]
         yield margins.need(vms, _survivors(cluster, hosts))
-    for site in cluster.sites if cluster.cluster.targets.restart_on_site else ():
-        nodes = cluster.nodes_in(site.id)
+    # The other VMs of a failed node start first, and must leave room for those that cannot change sites.
+    for site in cluster.sites if cluster.cluster.targets.restart_on_site or local - elsewhere else ():
+        nodes = [node for node in cluster.nodes_in(site.id) if node.id in alike]
         yield NodeNeed(margins.local_mib([vm for node in nodes for vm in cluster.vms_on(node.id)], len(nodes)), 0, 0)
 
 

@@ -5,10 +5,13 @@ from collections.abc import Collection, Mapping
 
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
-from designer.planning.sizing.capacity import writable_at_both_sites
+from designer.planning.sizing.capacity import movable_volumes, writable_at_both_sites
+from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
+from designer.planning.structure.local_vms import confined_vms
 from designer.replica.clusters import each_cluster
 
 
@@ -19,7 +22,9 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     nodes' present sizes do not count.
     """
     loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
-    if is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
+    if confined_vms(design) and primary_outlasts_components(design):
+        sites = PrimaryRoom(design, _fixed_sites(design, sites), memory=on_equal_nodes).sites()
+    elif is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
         sites = dict(zip(loads, apportion(Counter(node.site for node in design.nodes), len(loads)), strict=True))
     present: dict[str, set[str]] = {node.id: set() for node in design.nodes}
     held, used, hosts = Counter[str](), Counter[str](), {}
@@ -44,6 +49,19 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     vms = {vm.id: vm if vm.node == hosts[vm.id] else vm.evolve(node=hosts[vm.id]) for vm in design.vms}
     groups = _groups(design, vms, loads, {} if is_mix(design.vms) else held)
     return design.evolve(vms=tuple(vms.values()), groups=groups)
+
+
+def confinable_vms(design: Design, *, memory: bool, cpu: bool) -> set[str]:
+    if not any(is_from_backup(design, vm) for vm in design.vms) or not primary_outlasts_components(design):
+        return set()
+    sites = _fixed_sites(design, _sites(design, movable_volumes(design)))
+    return PrimaryRoom(design, sites, memory=memory, cpu=cpu).confinable()
+
+
+def _fixed_sites(design: Design, sites: dict[str, str]) -> dict[str, str]:
+    """Add the VMs to which the user gave owners at one site."""
+    owned = {vm.id: {design.node(key).site for key in _owners(design, vm)} for vm in design.vms if not vm.kept_local}
+    return sites | {key: min(at) for key, at in owned.items() if len(at) == 1}
 
 
 def _holds(node: Node, vm: VirtualMachine, memory_mib: int) -> bool:

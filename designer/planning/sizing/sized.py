@@ -2,17 +2,26 @@
 
 from collections.abc import Collection
 from enum import StrEnum
+from functools import partial
 
 from designer.model.design import Design
-from designer.planning.sizing.capacity import movable_volumes, with_sized_volumes
+from designer.model.tiers import tier_groups
+from designer.planning.sizing.capacity import movable_volumes, separable_vms, with_sized_volumes
 from designer.planning.sizing.links import with_sized_links
 from designer.planning.sizing.nodes import with_sized_nodes
-from designer.planning.sizing.placement import with_balanced_vms
+from designer.planning.sizing.placement import confinable_vms, with_balanced_vms
+from designer.planning.structure.by_architecture import structure_of
+from designer.planning.structure.local_vms import local_vms
+from designer.replica.clusters import clusters_of
 
 
 class SizedPart(StrEnum):
-    """``VOLUMES`` includes the drives of pools and the capacity of arrays. ``PLACEMENT`` changes no hardware."""
+    """``VOLUMES`` includes the drives of pools and the capacity of arrays. ``PLACEMENT`` changes no hardware.
 
+    ``COPIES`` decides by their tiers which VMs use the second site. The volumes and the placement follow a change.
+    """
+
+    COPIES = "copies"
     MEMORY = "memory"
     CPU = "cpu"
     VOLUMES = "volumes"
@@ -30,7 +39,12 @@ def sized(design: Design, parts: Collection[SizedPart] = ALL_PARTS) -> Design:
     """
     memory, cpu, volumes = (part in parts for part in (SizedPart.MEMORY, SizedPart.CPU, SizedPart.VOLUMES))
     start = design
-    if SizedPart.PLACEMENT in parts:
+    if SizedPart.COPIES in parts and (tier_groups(design) or local_vms(design)):
+        design = structure_of(design).with_copies(
+            design, partial(confinable_vms, memory=memory, cpu=cpu), separable_vms
+        )
+        volumes |= design.groups != start.groups or (design.vms != start.vms and clusters_of(design).copies_volumes)
+    if SizedPart.PLACEMENT in parts or design.groups != start.groups:
         design = with_balanced_vms(design, movable_volumes(design) if volumes else (), on_equal_nodes=memory)
     if volumes:
         design = with_sized_volumes(design)

@@ -11,12 +11,16 @@ from designer.model.design_platform import Platform
 from designer.model.policy import ClusterSettings, Targets
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
+from designer.model.tiers import is_from_backup, tier_groups
 from designer.planning.extent import main_sites, oldest_era
 from designer.planning.storage_choice import StorageChoice, is_unstretched
 from designer.planning.structure import unstretched
-from designer.replica.clusters import each_cluster
+from designer.planning.structure.local_vms import unmarked, with_confined
+from designer.replica.clusters import clusters_of, each_cluster
+from designer.replica.sizing import production_vms
 
 _OnStorage = Callable[[Design], Design]
+_Vms = Callable[[Design], set[str]]
 
 
 class StretchedStructure:
@@ -35,12 +39,31 @@ class StretchedStructure:
         changed = on_storage(unstretched.as_one_cluster(design))
         return _on_platform(changed, before, choice) if before.platform else changed
 
+    def with_copies(self, design: Design, confinable: _Vms, _separable: _Vms) -> Design:
+        """Give the second site to the VMs that must survive, and take it from the others where that is possible."""
+        return with_confined(design, confinable(design))
+
+    def released(self, design: Design) -> Design:
+        """Give it back to all from which it was taken."""
+        return with_confined(design, set())
+
     def with_usual_targets(self, cluster: ClusterSettings, *, has_cluster: bool = True) -> ClusterSettings:
         del has_cluster
         return cluster.evolve(targets=Targets(), quorum=cluster.quorum.evolve(automatic_failover_wanted=True))
 
 
 class TwoClusterStructure(StretchedStructure):
+    def with_copies(self, design: Design, _confinable: _Vms, separable: _Vms) -> Design:
+        if not tier_groups(design):
+            return self.released(design)
+        local = {vm.id for vm in production_vms(design) if vm.is_vm and is_from_backup(design, vm)}
+        local = local & separable(design) if clusters_of(design).copies_volumes else local
+        vms = (vm.evolve(kept_local=vm.id in local, replicated=vm.id not in local) for vm in design.vms)
+        return design.evolve(vms=tuple(vms))
+
+    def released(self, design: Design) -> Design:
+        return design.evolve(vms=tuple(map(unmarked, design.vms)))
+
     def converted(self, before: Design, design: Design, choice: StorageChoice, on_storage: _OnStorage) -> Design:
         """If it has two clusters already, its VMs and arrays stay."""
         changed = on_storage(design if design.replica else unstretched.with_vms_at(design, main_sites(design)[0]))

@@ -35,10 +35,12 @@ from designer.planning.storage_choice import (
     MediatorPlace,
     StorageChoice,
     host_paths,
+    local_csvs,
     storage_choice_of,
 )
 from designer.planning.storage_plans import POOL_RESERVE_MIB, plan_for, plan_of
 from designer.planning.structure.by_architecture import structure_of
+from designer.planning.structure.local_vms import local_vms, without_local_csvs
 from designer.planning.structure.volumes import Stores, Volumes, volumes_on
 from designer.replica.clusters import each_cluster
 from designer.replica.own_disks import mirrored_gib, own_disks_gib
@@ -54,6 +56,12 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
     if choice.product.uses_csv and not 1 <= choice.volumes <= MAX_VOLUMES:
         message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
         raise DesignerError("storage-volumes", message)
+    if (
+        (local_vms(design) or local_csvs(design))
+        and (old := storage_choice_of(design))
+        and old.product != choice.product
+    ):
+        design = without_local_csvs(structure_of(design).released(design))
     structure = structure_of(choice.product)
     start = structure.with_sites(design, words)
     changed = structure.converted(design, start, choice, lambda ready: _Change(ready, choice, words).result())

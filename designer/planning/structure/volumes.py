@@ -11,7 +11,7 @@ from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, deal, volume_size_gib
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_choice import StorageChoice, local_csvs
 from designer.planning.storage_plans import free_ids, plan_for
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.kind import StorageKind
@@ -81,7 +81,8 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
     """
     used = {lun_id for vm in design.vms for lun_id in vm.luns}
     protected = [lun for lun in design.luns if kind_of(design, lun).is_protected]
-    protected = protected or [lun for lun in design.luns if lun.csv or lun.id in used]
+    local = local_csvs(design)
+    protected = protected or [lun for lun in design.luns if (lun.csv or lun.id in used) and lun.id not in local]
     replaced = _replaced(design, choice, protected)
     plan = plan_for(stores.product)
     logs = plan.needless_logs(design)
