@@ -15,7 +15,7 @@ from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
 
 
-def off_as_planned(design: Design) -> Iterator[Observation]:
+def planned_outage(design: Design) -> Iterator[Observation]:
     """SF04: VMs that are restored from backup may stay off after the loss of their site."""
     spared = {site.id: vms for site in cluster_sites(design) if (vms := backup_vms_of(design, site.id))}
     for failure in single_failures(design, map(design.site, spared)):
@@ -52,6 +52,6 @@ def needed_by_survivors(design: Design) -> Iterator[Observation]:
 
 _OURS = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
-    Rule("SF04", Severity.INFO, msg("VMs that stay off as planned"), off_as_planned, (), _OURS, heeds=VOTES | CAPACITY),
+    Rule("SF04", Severity.INFO, msg("VMs that stay off as planned"), planned_outage, (), _OURS, heeds=VOTES | CAPACITY),
     Rule("SF05", Severity.WARNING, msg("Infrastructure restored from backup"), needed_by_survivors, (), _OURS),
 )

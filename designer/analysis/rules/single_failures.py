@@ -43,8 +43,9 @@ from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
-from designer.resilience.evaluation.single_failures import failing_elements, left_down, losing_writes
+from designer.resilience.evaluation.single_failures import does_harm, failing_elements, left_down, losing_writes
 from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.failover.planned_off import off_as_planned
 from designer.topology.carriers import cable_routes
 
 _HEEDS = VOTES | CAPACITY
@@ -185,7 +186,7 @@ def _harms(
     reported = cache(lambda cause: _reported_subjects(own, cause, severity))
     by_cause: dict[tuple[Cause, bool], dict[str, tuple[SingleFailure, list[VmVerdict]]]] = {}
     for failure in failures:
-        planned = () if own is design else _off_as_planned(design, failure)
+        planned = _spared(design, failure)
         for vm in (vm for vm in harmed(failure.verdict) if vm.vm not in planned):
             cause = cause_of(own, failure.verdict, vm)
             involved = _places(failure.element) if cause is Cause.QUORUM else _parts(design, vm)
@@ -210,11 +211,12 @@ def _harms(
             yield _Harm(cause, named(design, by_element), len(by_element), tuple(by_element), harmed_vms, explanation)
 
 
-def _off_as_planned(design: Design, failure: SingleFailure) -> set[str]:
-    """Only the verdict of both clusters knows what stays off in a failover."""
-    if not (left_down(failure.verdict) and tier_groups(design)):
+def _spared(design: Design, failure: SingleFailure) -> set[str]:
+    """Return the VMs that need not survive the failure. Of two clusters, only the verdict of both knows them."""
+    if failure.route or not (does_harm(failure.verdict) and tier_groups(design)):
         return set()
-    return set(next(single_failures(design, (design.by_id[failure.element.id],))).verdict.left_out)
+    verdict = next(single_failures(design, (design.by_id[failure.element.id],))).verdict
+    return off_as_planned(design, verdict.after.down, ids(design.vms)).union(verdict.left_out)
 
 
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:

@@ -101,6 +101,11 @@ def test_one_site_misses_only_the_targets_of_tiers_that_must_survive():
     assert tiers_in(tiered(single_site(), (ERP, FIRST), (TEST, REST)), "SF02") == ["ERP"]
 
 
+def test_a_manual_start_after_a_lost_site_is_reported_only_for_vms_that_must_survive():
+    design = tiered(build(Blueprint(2, 1)), (STANDARD, slice(1)), (TEST, slice(1, None)))
+    assert any("site stops VM-01, with" in str(it.message) for it in found(design, "SF02"))
+
+
 def test_one_tier_can_demand_automatic_failover():
     design = with_settings(build(Blueprint(2, 2)), "quorum", automatic_failover_wanted=False)
     assert found(tiered(design, (Tier(name="Auto", site=TierTargets(is_automatic=True)), FIRST)), "QU01")
