@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.base.units import US_PER_MS
+from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import Plan, compile_design
 from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event
@@ -18,6 +19,7 @@ from designer.engine.transfer.bandwidth import sent_part
 from designer.model.design import Design
 from designer.model.scenario import MovementKind, Scenario
 from designer.resilience.cluster.fault_syntax import replica_needed
+from designer.resilience.failover.planned_off import off_as_planned
 from designer.storage.pair import COPYING
 
 STEP_LIMIT = 1_000_000
@@ -38,13 +40,15 @@ def run(design: Design, scenario: Scenario) -> Timeline:
         state = step.state
     rounds, sent = _memory_sent(plan, steps)
     total = max((step.end_us for step in steps), default=0)
+    planned = frozenset(simulation.planned_off(state))
     return Timeline(
         design=design.id,
         start=start,
         steps=tuple(steps),
-        outcome=outcome_of(scenario, start, state),
+        outcome=outcome_of(scenario, start, state, planned),
+        planned_off=planned,
         total_us=total,
-        blackout_us=_longest_outage(state, total),
+        blackout_us=_longest_outage(state, total, planned),
         sent_kib=sent,
         rounds=rounds,
         violations=tuple(broken),
@@ -58,9 +62,11 @@ def run(design: Design, scenario: Scenario) -> Timeline:
     )
 
 
-def _longest_outage(end: ClusterState, total_us: int) -> int:
+def _longest_outage(end: ClusterState, total_us: int, planned_off: frozenset[str]) -> int:
     """Return the longest downtime of any VM; an ongoing outage counts up to the end of the run."""
-    ongoing = [total_us - vm.down_since_us for vm in end.vms if vm.down_since_us is not None]
+    ongoing = [
+        total_us - vm.down_since_us for vm in end.vms if vm.down_since_us is not None and vm.id not in planned_off
+    ]
     return max([*(vm.outage_us for vm in end.vms), *ongoing], default=0)
 
 
@@ -89,6 +95,9 @@ class _OneCluster:
     def steps(self) -> Iterator[Step]:
         return _steps(self.plan, self.start, self._scenario)
 
+    def planned_off(self, end: ClusterState) -> set[str]:
+        return off_as_planned(self.plan.design, self.plan.down(end), beyond_recovery(self.plan, end))
+
     def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]:
         return violations(self.plan, before, step.state, step.n)
 
@@ -97,17 +106,20 @@ def _simulation(design: Design, scenario: Scenario) -> _OneCluster | TwoClusters
     return _OneCluster(design, scenario) if design.replica is None else TwoClusters(design, scenario, STEP_LIMIT)
 
 
-def outcome_of(scenario: Scenario, start: ClusterState, end: ClusterState) -> RunOutcome:
+def outcome_of(
+    scenario: Scenario, start: ClusterState, end: ClusterState, planned_off: frozenset[str] = frozenset()
+) -> RunOutcome:
     """Return the outcome of the migration or, in a scenario of faults only, of the VMs.
 
-    A run in which no VM ever ran counts as stopped, not as unaffected.
+    A run in which no VM ever ran counts as stopped, not as unaffected. So does one that affects only VMs which
+    stay off as planned.
     """
     if scenario.movement is not None:
         return _movement_outcome(end)
-    affected = _affected_vms(start, end)
+    affected = [vm for vm in _affected_vms(start, end) if vm.id not in planned_off]
     if not affected:
         all_off = bool(end.vms) and all(vm.condition is VmCondition.OFF for vm in end.vms)
-        return RunOutcome.STOPPED if all_off else RunOutcome.UNAFFECTED
+        return RunOutcome.STOPPED if all_off or planned_off else RunOutcome.UNAFFECTED
     recovered = not end.quorum.by_hand and all(
         vm.condition is VmCondition.RUNNING and vm.down_since_us is None for vm in affected
     )

@@ -105,6 +105,7 @@ def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
                 "restarted": vm.restarted,
                 "outage_s": _seconds(vm.outage_us) if vm.down_since_us is None else None,
                 "sessions_dropped": vm.id in dropped,
+                **({"off_as_planned": True} if vm.id in timeline.planned_off else {}),
             }
             for vm in end.vms
         },

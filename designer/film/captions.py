@@ -27,6 +27,7 @@ from designer.help.role_texts import counted, has_only_vms
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.misfit_texts import LACKS
+from designer.resilience.failover.planned_off import planned_off_text
 from designer.topology.links import links_in
 
 _NAMES_LISTED = 4
@@ -63,10 +64,14 @@ def closing_caption(design: Design, timeline: Timeline) -> Caption:
     downtime = _downtime(timeline, roles=roles)
     if (failover := failover_ending(design, timeline, downtime)) is not None:
         return failover
-    if timeline.still_down:
-        count = len(timeline.still_down)
+    planned = len(timeline.planned_off)
+    if timeline.left_down:
+        count = len(timeline.left_down)
         title = msg_n("{who} stays down", "{who} stay down", count, who=counted(count, roles=roles))
-        return title, sentences(*_why_down(timeline), lost)
+        return title, sentences(*_why_down(timeline), planned_off_text(planned) if planned else None, lost)
+    if planned:
+        others = downtime if timeline.blackout_us else None
+        return _running(end, roles=roles), sentences(others, planned_off_text(planned), lost)
     volume = _volume_ending(design, timeline)
     if volume is not None:
         return volume, sentences(downtime, lost)
@@ -91,7 +96,7 @@ def closing_caption(design: Design, timeline: Timeline) -> Caption:
 
 
 def _why_down(timeline: Timeline) -> Iterator[Message]:
-    reasons = {timeline.end.vm(vm_id).waits_for for vm_id in timeline.still_down}
+    reasons = {timeline.end.vm(vm_id).waits_for for vm_id in timeline.left_down}
     lacks = [text for misfit, text in LACKS.items() if Waiting(misfit) in reasons]
     yield from lacks
     if not lacks or len(lacks) < len(reasons):

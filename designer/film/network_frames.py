@@ -44,7 +44,7 @@ class NetworkFrames:
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
         whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))
-        self._strip = CountStrip(whole, self._lettering) if has_counters else None
+        self._strip = CountStrip(whole, self._lettering, timeline.planned_off) if has_counters else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:

@@ -106,7 +106,7 @@ class _Recovery:
 
     def fail_over(self) -> NextAction | None:
         """Start the Hyper-V replicas of the VMs that stay down at the primary."""
-        replica, down = self._state.replica, set(self.timeline.still_down)
+        replica, down = self._state.replica, set(self.timeline.left_down)
         if replica is None or not replica.standby.living:
             return None
         at_standby = dict(replica.standby.votes)

@@ -57,7 +57,7 @@ class FilmOverview:
             compose(design, ruler, translator, options=self._options, condition=condition).bounds
             for condition in conditions
         )
-        self._strip = CountStrip(whole, self._lettering) if has_counters else None
+        self._strip = CountStrip(whole, self._lettering, timeline.planned_off) if has_counters else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
         self._still = lru_cache(maxsize=_CACHED_STILLS)(self._compose)
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from functools import lru_cache
 
+from designer.base.texts import msg_in
 from designer.base.units import duration_text
 from designer.drawing.graphics.geometry import Point, Rect, rectangle
 from designer.drawing.graphics.ink import Face, Role
@@ -10,7 +11,7 @@ from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
 from designer.drawing.overlays.overlay import vm_statuses
-from designer.drawing.symbols.display_state import STATUS_ROLE
+from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 from designer.drawing.symbols.vm_tally import StatusCount, tally
 from designer.engine.kernel.state import ClusterState
 
@@ -19,23 +20,27 @@ _WIDTH, _HEIGHT, _GAP, _BETWEEN = 620.0, 34.0, 6.0, 24.0
 _FIGURE, _NAME = 21.0, 13.0
 
 
-def counts_in(state: ClusterState) -> tuple[StatusCount, ...]:
+def counts_in(state: ClusterState, planned_off: frozenset[str] = frozenset()) -> tuple[StatusCount, ...]:
     """Return the counters, which add up to the number of VMs."""
-    return tally(vm_statuses(state).values())
+    statuses = vm_statuses(state)
+    off = {vm_id for vm_id in planned_off if statuses[vm_id] in {VmStatus.FAILED, VmStatus.OFFLINE}}
+    counts = tally(status for vm_id, status in statuses.items() if vm_id not in off)
+    planned = StatusCount(VmStatus.OFFLINE, len(off), msg_in("count of VMs", "off as planned"))
+    return (*counts, planned) if off else counts
 
 
 class CountStrip:
     """A line above a diagram, with the counters at the left and the clock at the right."""
 
-    def __init__(self, diagram: Rect, lettering: Lettering) -> None:
-        self._lettering = lettering
+    def __init__(self, diagram: Rect, lettering: Lettering, planned_off: frozenset[str] = frozenset()) -> None:
+        self._lettering, self._planned_off = lettering, planned_off
         width, height = max(diagram.width, _WIDTH * lettering.weight), _HEIGHT * lettering.weight
         self.bounds = Rect(diagram.centre.x - width / 2, diagram.y - height, width, height)
         self._baseline = self.bounds.y + _FIGURE * lettering.weight
 
     def counts(self, state: ClusterState) -> Iterator[SceneItem]:
         lettering, weight, x = self._lettering, self._lettering.weight, self.bounds.x
-        for count in counts_in(state):
+        for count in counts_in(state, self._planned_off):
             style = Style(_FIGURE * weight, Face.SEMIBOLD, STATUS_ROLE[count.status])
             figure = lettering.line(str(count.number), Point(x, self._baseline), style)
             at = Point(x + figure.width + _GAP * weight, self._baseline)

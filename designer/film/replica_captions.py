@@ -10,6 +10,7 @@ from designer.engine.narration.replica import backlog_text, lost_text, replica_w
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of
+from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.failover.replica_failover import network_change_us
 from designer.resilience.failover.switch_order import switch_order
 
@@ -45,11 +46,12 @@ def failover_ending(design: Design, timeline: Timeline, downtime: Message) -> Ca
         return None
     clusters = clusters_of(design)
     running = [vm for vm in end.vms if vm.condition is VmCondition.RUNNING and vm.id in clusters.primary.by_id]
-    moved, down = sum(vm.node in clusters.standby.node_ids for vm in running), len(timeline.still_down)
+    moved, down = sum(vm.node in clusters.standby.node_ids for vm in running), len(timeline.left_down)
     left = len(running) - moved
     title = msg_n("{n} VM now runs at {site}", "{n} VMs now run at {site}", moved, site=clusters.standby.sites[0].name)
     return title, sentences(
         msg_n("{n} VM stays down.", "{n} VMs stay down.", down) if down else downtime,
+        planned_off_text(len(timeline.planned_off)) if timeline.planned_off else None,
         msg_n("{n} VM stays at the primary site.", "{n} VMs stay at the primary site.", left) if left else None,
         None if end.replica.lost else msg("No data was lost."),
         *protection_texts(end),

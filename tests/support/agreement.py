@@ -14,11 +14,12 @@ from designer.engine.scripted_failover import with_failover
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.scenario import Action
+from designer.model.tiers import tier_groups, tier_rank
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, worst_outcome
+from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict, apply_instant
 from designer.resilience.failover.options import keeps_storage
@@ -119,6 +120,35 @@ def two_cluster_differences(design: Design, event: str) -> list[str]:
     return [f"{name}: {played}, {judged}" for name, (played, judged) in equal.items() if played != judged]
 
 
+def tier_differences(design: Design, event: str) -> list[str]:
+    """For each tier after one failure: which VMs recover, which stay off and why, and when the last is back."""
+    verdict, scenario = row(design, event).verdict, script(None, fails(event))
+    timeline = run(design, with_failover(design, scenario))
+    unattended = run(design, scenario)
+    if design.replica is None and (actions := _administer(design, event, verdict, _until_settled(timeline), 0)):
+        timeline = run(design, script(None, fails(event), *actions))
+    elif any(vm.outcome.startswith("Q") for vm in verdict.vms):
+        return []
+    broken = []
+    for group in tier_groups(design):
+        ids = {vm.id for vm in group.vms}
+        vms = [vm for vm in verdict.vms if vm.vm in ids and not vm.never_ran]
+        equal = {
+            "by hand": (
+                ids & {*unattended.still_down} - {*timeline.still_down},
+                {vm.vm for vm in vms if vm.started and vm.outcome in MANUAL},
+            ),
+            "off": (ids & {*timeline.still_down}, {vm.vm for vm in vms if vm.stays_down}),
+            "as planned": (ids & timeline.planned_off, ids & {*verdict.left_out}),
+        }
+        broken += [f"{group.name} {name}: {both}" for name, both in equal.items() if both[0] != both[1]]
+        played_us = _rto_us(timeline, timeline.steps[:1], ids)
+        judged_us = max((vm.rto_us or 0 for vm in vms if vm.started), default=0)
+        if not -ROUNDING_US <= judged_us - played_us <= rto_bound_us(design) + ROUNDING_US:
+            broken.append(f"{group.name} RTO: {played_us}, {judged_us}")
+    return broken
+
+
 def _until_settled(timeline: Timeline) -> tuple[Step, ...]:
     """The steps until nothing is left but the hourly retries of groups that have used up their failovers."""
 
@@ -160,7 +190,7 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
         actions.append(repairs(f"quorum:{waiting[0].node}", (decided_ms - timings.regroup_ms) / 1000))
         steps = play()
     queued, turn_ms, promotions = Counter[int](), {}, {}
-    for vm in sorted(waiting, key=lambda vm: design.vm(vm.vm).luns):
+    for vm in sorted(waiting, key=lambda vm: (tier_rank(design, design.vm(vm.vm)), design.vm(vm.vm).luns)):
         reached = reachable_arrays(design, verdict.after.down, design.node(vm.node))
         lun_ids = [
             lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_writable}
@@ -197,9 +227,9 @@ def _changes(timeline: Timeline) -> Iterator[tuple[ClusterState, Step]]:
     return zip((timeline.start, *(step.state for step in timeline.steps)), timeline.steps, strict=False)
 
 
-def _rto_us(timeline: Timeline, failures: Sequence[Step]) -> int:
+def _rto_us(timeline: Timeline, failures: Sequence[Step], only: set[str] | None = None) -> int:
     """The longest time from a failure until a VM runs again, of the VMs that run in the end."""
-    places = _places(timeline.end)
+    places = {vm_id: node if only is None or vm_id in only else None for vm_id, node in _places(timeline.end).items()}
 
     def is_back(old: VmState, new: VmState) -> bool:
         was_down = old.condition is not VmCondition.RUNNING or new.outage_us > old.outage_us

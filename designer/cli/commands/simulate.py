@@ -20,6 +20,7 @@ from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind
 from designer.replica.clusters import clusters_of
 from designer.report.terms import PHASE, RUN_OUTCOME
+from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook.timing.resync_time import resync_time
 from designer.storage.io_pause import crossing_text, io_pause_text
@@ -78,7 +79,10 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
             if has_roles
             else msg("The migration completed, but a later failure took VMs down.")
         )
-    off = tuple(design.name_of(vm.id) for vm in timeline.end.vms if vm.condition is not VmCondition.RUNNING)
+    if timeline.planned_off:
+        console.say(planned_off_text(len(timeline.planned_off)))
+    stopped = (vm.id for vm in timeline.end.vms if vm.condition is not VmCondition.RUNNING)
+    off = tuple(design.name_of(vm_id) for vm_id in stopped if vm_id not in timeline.planned_off)
     if off:
         console.say(_not_running(off, has_roles=has_roles))
     if timeline.dropped_sessions:
@@ -163,9 +167,10 @@ def _dropped(names: tuple[str, ...], *, has_roles: bool) -> Message:
 
 def _totals(timeline: Timeline, *, has_roles: bool) -> Message:
     total = _time(timeline.total_us)
-    if timeline.is_lasting and has_roles:
+    is_open = bool(timeline.left_down) or (timeline.is_lasting and not timeline.blackout_us)
+    if is_open and has_roles:
         times = msg("The simulation ends after {total}; roles are still down.", total=total)
-    elif timeline.is_lasting:
+    elif is_open:
         times = msg("The simulation ends after {total}; VMs are still down.", total=total)
     elif has_roles:
         times = msg(

@@ -3,6 +3,7 @@
 :mod:`designer.resilience` evaluates storage roles and memory; this module turns the result into procedures.
 """
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n
@@ -11,12 +12,14 @@ from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.pausing import fail_volumes_over, resume_paused
 from designer.engine.cluster.placement import claim_against, failover_options, with_room
 from designer.engine.cluster.restart_policy import hold_without_target, release, resume_held, roles_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.queries import most_free_mib, replicates, storage_case, vms_on
 from designer.engine.kernel.restart_limits import failovers_allowed, failovers_left, retry_us, tried_nodes
 from designer.engine.kernel.stages import restart, retry
 from designer.engine.kernel.state import (
+    ClusterState,
     GroupState,
     Phase,
     Procedure,
@@ -33,6 +36,7 @@ from designer.engine.narration.waiting import (
     explain_incompatible_hosts,
     explain_local_disks,
     explain_memory_shortage,
+    explain_planned_off,
     explain_restart_in_place,
     explain_resync_wait,
     explain_storage_claim,
@@ -47,7 +51,10 @@ from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOpti
 from designer.resilience.cluster.host_fit import Misfit, why_off
 from designer.resilience.cluster.misfit_texts import incompatibility_text
 from designer.resilience.failover.options import choose_with_anti_affinity, is_started_by_hand, options, owners_of
+from designer.resilience.failover.planned_off import off_as_planned
 from designer.storage.failover_table import RoleAction
+
+_WITHOUT_NODE = frozenset({Waiting.STORAGE, Waiting.OWNERS, Waiting.ENABLER, *map(Waiting, Misfit)})
 
 
 def recover_groups(context: EventContext) -> None:
@@ -70,6 +77,16 @@ def recover_groups(context: EventContext) -> None:
         place = on_node.get(option.node, 0)
         on_node[option.node] = place + 1
         _start(context, vm, option, position=position, place=place)
+
+
+def beyond_recovery(plan: Plan, state: ClusterState) -> Iterator[str]:
+    """Yield the VMs that are known to be down until a repair, whatever an administrator does."""
+    down, design = plan.down(state), plan.design
+    has_storage = not design.arrays or any(array.id not in down.arrays for array in design.arrays)
+    is_lost = design.node_ids <= down.nodes or not has_storage
+    for vm in state.vms:
+        if vm.down_since_us is not None and (is_lost or vm.waits_for in _WITHOUT_NODE or vm.id not in plan.group_index):
+            yield vm.id
 
 
 def _waiting_vms(context: EventContext) -> list[VirtualMachine]:
@@ -271,6 +288,8 @@ def _wait_for(context: EventContext, vm: VirtualMachine, reason: Waiting, option
     context.put_vm(replace(state, waits_for=reason))
     phase = Phase.MANUAL if reason is Waiting.PERSON else Phase.RESTART
     narration = _explain_storage(context, vm, reason) or _explain_waiting(context, vm, reason, option)
+    if reason in _WITHOUT_NODE and off_as_planned(context.plan.design, context.down, (vm.id,)):
+        narration = explain_planned_off(msg("{vm} stays off as planned", vm=vm.name))
     context.record(narration, phase=phase, subject=vm.id)
 
 

@@ -132,7 +132,8 @@ class Timeline:
     ``blackout_us`` is the longest interruption of any VM; an ongoing one counts up to the end of the run. ``sent_kib``
     covers the memory rounds and the remainder sent during the blackout. ``violations`` is empty unless the engine has a
     bug. ``tcp_tolerance_us`` is the longest interruption that guest TCP sessions survive. ``further`` lists the
-    additional resources of groups as (VM, id, name).
+    additional resources of groups as (VM, id, name). ``planned_off`` are those of ``still_down`` that stay off as
+    their tier plans; ``blackout_us`` leaves them out.
     """
 
     design: str
@@ -146,6 +147,7 @@ class Timeline:
     violations: tuple[Violation, ...]
     tcp_tolerance_us: int = 20_000_000
     further: tuple[tuple[str, str, str], ...] = ()
+    planned_off: frozenset[str] = frozenset()
 
     def resource_name(self, vm_id: str, key: str) -> str:
         """Return a resource's display name: its type, or its own name if it is an additional resource."""
@@ -160,6 +162,11 @@ class Timeline:
     def still_down(self) -> tuple[str, ...]:
         """The VMs that were running and are still down at the end of the run, in design order."""
         return tuple(vm.id for vm in self.end.vms if vm.down_since_us is not None)
+
+    @property
+    def left_down(self) -> tuple[str, ...]:
+        """Those of ``still_down`` that should run."""
+        return tuple(vm_id for vm_id in self.still_down if vm_id not in self.planned_off)
 
     @cached_property
     def dropped_sessions(self) -> tuple[str, ...]:

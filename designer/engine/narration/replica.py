@@ -18,6 +18,7 @@ MISFITS = {
     Misfit.PROCESSORS: msg("the standby nodes have too few logical processors"),
     Misfit.VERSION: msg("the standby nodes do not accept the VM configuration version"),
 }
+ALL_FROM_BACKUP = msg("all replicated VMs are in tiers that are restored from backup")
 NOT_CURRENT = msg("a failure has interrupted replication")
 NOTHING_DOWN = msg("no replicated VM is down")
 NOTHING_REPLICATED = msg("no running VM is replicated")

@@ -118,6 +118,16 @@ def explain_failover_threshold(vm: str, time_us: int) -> Narration:
     )
 
 
+def explain_planned_off(text: Message) -> Narration:
+    return Narration(
+        text,
+        msg("The tier is restored from backup, which is not simulated."),
+        msg("Recovery would need memory and a copy of the disks at another site."),
+        "docs/tiers.md",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
 STAYS_OFF = {
     Waiting.ENABLER: Narration(
         msg("{vm} stays off: no surviving node with access to its storage runs the Cluster Enabler service"),

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 
 from designer.base.record import evolve
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -25,6 +25,7 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration import replica as narration
 from designer.engine.narration.group import explain_boot, explain_running
+from designer.engine.narration.waiting import explain_planned_off
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.protection import Protection, is_serving
 from designer.resilience.failover.planned_off import not_failed_over
@@ -76,6 +77,11 @@ class ReplicaFailovers:
             run.tell(narration.explain_failover_rejected(narration.SUBNET_IN_USE), Phase.MANUAL)
             return
         starts = self._starts(vm.id for vm in down) if run.standby.quorum.living else ()
+        if count := len(self.planned_off()):
+            text = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", count)
+            run.tell(explain_planned_off(text), Phase.MANUAL)
+            if not down:
+                return
         if not starts:
             reason = narration.STANDBY_DOWN if down else narration.NOTHING_DOWN
             run.tell(narration.explain_failover_rejected(reason), Phase.MANUAL)
@@ -95,7 +101,7 @@ class ReplicaFailovers:
         self._tell_misfits(starts, Phase.MANUAL)
 
     def planned(self) -> None:
-        """Move every running replicated VM, or refuse."""
+        """Move every running VM that a failover recovers, or refuse."""
         run, stages = self._run, planned_failovers(self._run.clusters, self._protection.current_load())
         vms = [run.primary.vm(vm.id) for vm in run.clusters.recovered]
         starts = self._starts(vm.id for vm in vms if is_serving(vm))
@@ -141,6 +147,7 @@ class ReplicaFailovers:
         misfits = [narration.MISFITS[start.misfit] for start in starts if start.misfit]
         obstacles = (
             (any(vm.down_since_us is not None for vm in vms), self._protection.while_vms_are_down),
+            (not vms and bool(self._run.replicated), narration.ALL_FROM_BACKUP),
             (not any(map(is_serving, vms)), narration.NOTHING_REPLICATED),
             (not starts or not self._run.standby.quorum.living, narration.STANDBY_DOWN),
             (not self._protection.reaching().issuperset(start.vm for start in starts), narration.LINK_DOWN),
@@ -153,15 +160,17 @@ class ReplicaFailovers:
         clusters, primary = self._run.clusters, self._run.primary
         return clusters.moves_subnet and any(is_serving(primary.vm(vm.id)) for vm in clusters.replicated)
 
-    def _planned_off(self) -> set[str]:
+    def planned_off(self) -> set[str]:
+        """Return the primary's VMs that a failover would now leave off as planned."""
         run = self._run
         off = {vm.id for vm in run.primary.state.vms if not is_serving(vm)}
-        return not_failed_over(run.clusters, run.primary.plan.down(run.primary.state), off)
+        planned = not_failed_over(run.clusters, run.primary.plan.down(run.primary.state), off) - run.failed_over
+        return {vm_id for vm_id in planned if run.primary.vm(vm_id).down_since_us is not None}
 
     def _down_vms(self) -> list[VmState]:
         primary = self._run.primary
         moving = {move.subject for move in primary.state.procedures if move.kind in MOVEMENTS}
-        spared = moving | self._planned_off()
+        spared = moving | self.planned_off()
         vms = (primary.vm(vm.id) for vm in self._run.clusters.replicated if vm.id not in spared)
         leaving = VmCondition.STOPPING
         return [vm for vm in vms if vm.down_since_us is not None and not vm.is_held_off and vm.condition is not leaving]

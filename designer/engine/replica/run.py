@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from heapq import heappop
 
 from designer.base.units import US_PER_MS
+from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.event_queue import QueuedEvent
 from designer.engine.kernel.events import CancelMovement, Event, Fail, Repair, RequestMovement
@@ -25,6 +26,7 @@ from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.replica.clusters import is_single_host
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
+from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.replica_failover import in_cluster
 from designer.resilience.network.link_quality import NO_DEGRADATION
 
@@ -67,6 +69,14 @@ class TwoClusters:
 
     def violations(self, _before: ClusterState, step: Step) -> tuple[Violation, ...]:
         return tuple(violation for violation in self._run.violations if violation.step == step.n)
+
+    def planned_off(self, end: ClusterState) -> set[str]:
+        run = self._run
+        off = {vm_id for side in run.sides for vm_id in beyond_recovery(side.plan, side.state)}
+        planned = off_as_planned(run.design, down_of(end), off)
+        if run.failed_over or run.primary.quorum.living or off:  # or else forcing quorum could bring them back
+            planned |= self._failovers.planned_off()
+        return planned - run.failed_over
 
     def _outline(self) -> tuple[object, ...]:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
