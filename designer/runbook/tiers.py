@@ -56,7 +56,7 @@ def originals_note(design: Design, stopped: Iterable[VirtualMachine]) -> Iterato
 def restart_note(design: Design, stayed: Iterable[VirtualMachine]) -> Iterator[Message]:
     """The script cannot know which of them now run elsewhere."""
     if names := backup_names(design, stayed):
-        yield msg("Start those that are off and were not restored elsewhere: {vms}.", vms=names)
+        yield msg("Bring their volumes online, and start those that were not restored elsewhere: {vms}.", vms=names)
 
 
 def restart_step(design: Design, stayed: Iterable[VirtualMachine]) -> Iterator[RunbookStep]:

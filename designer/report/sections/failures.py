@@ -29,6 +29,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.sections.tier_texts import outage_note
 from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.resilience.cluster.outcome import affected
@@ -62,7 +63,7 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     design = variant.design
     rows: list[Row] = []
     for group, row, effect in _effects(variant):
-        if effect.rto_s or effect.is_harmful:
+        if effect.rto_s or effect.is_harmful or effect.planned_off_count:
             rows.append((*_row(variant, group, row, leaves_off=False)[:-1], _procedure(design, row.verdict, effect)))
     columns = (
         Column(msg("Failure"), share=3),
@@ -74,6 +75,7 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     intro = sentences(
         msg("These failures stop VMs or can lose data. The Excel export lists all failures, with explanations."),
         msg("Outage is the time until the last affected VM is running again."),
+        outage_note(variant.assessment),
         caveats_note(design, Result.RECOVERY),
     )
     table = Table(msg("Failure modes of variant {label}", label=design.label), columns, tuple(rows))

@@ -10,6 +10,7 @@ from designer.report.content import Align, Cell, Column, Paragraph, Row, Section
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
+from designer.runbook.tiers import backup_names
 
 
 def planned_failover_section(assessment: Assessment) -> Section | None:
@@ -38,6 +39,7 @@ def planned_failover_section(assessment: Assessment) -> Section | None:
     text = sentences(
         msg("A running VM can move only within its cluster.") if real_clusters(design) else None,
         switch.reason,
+        msg("VMs that are restored from backup are not moved.") if backup_names(design, design.vms) else None,
         writer_of(design).failback,
     )
     columns = (

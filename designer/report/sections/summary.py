@@ -22,6 +22,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -83,6 +84,10 @@ def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Sectio
     while _word_count(blocks, evidence.translator) > MOST_WORDS and most >= _LEAST_WORDS:
         shown = _OwnTexts(_cut(whole.need, most), _cut(whole.reason, most), _cut(whole.decision, most))
         blocks, most = page.blocks(shown, is_brief=True), min(most, MOST_WORDS) - 4
+    fewest_risks = 1 if tier_groups(evidence.chosen.design) else _RISKS
+    while page.brief_risk_count > fewest_risks and _word_count(blocks, evidence.translator) > MOST_WORDS:
+        page.brief_risk_count -= 1
+        blocks = page.blocks(shown, is_brief=True)
     labelled = (
         (msg("The need."), whole.need, shown.need),
         (msg("Rationale:"), whole.reason, shown.reason),
@@ -124,23 +129,18 @@ class _Page:
         self._suggestion = evidence.compared.suggestion if evidence.is_comparison else suggestion_for((chosen,))
         self._phrases = writer_of(chosen.design).phrases(chosen.design)
         self._variants = tuple(_variants(evidence))
-        self._brief_risk_count = _RISKS - len(_ranking_caveats(evidence))
+        self.brief_risk_count = _RISKS - len(_ranking_caveats(evidence))
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
         design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
+        need, backup = own.need or tiered_need(design) or self._phrases.need, backup_text(self._chosen)
         lacks_figures = set(case).isdisjoint(drawbacks(self._chosen))
         return (
-            Paragraph(own.need or tiered_need(design) or self._phrases.need),
+            Paragraph(sentences(msg("{name}", name=need), backup) if backup else need),
             Paragraph("", Look.LEAD, label=self._headline()),
-            Paragraph(
-                sentences(
-                    writer_of(design).site_loss(self._chosen, with_figures=lacks_figures),
-                    *case,
-                    backup_text(self._chosen),
-                )
-            ),
+            Paragraph(sentences(writer_of(design).site_loss(self._chosen, with_figures=lacks_figures), *case)),
             *self._variants,
-            *_risks(self._chosen, self._brief_risk_count if is_brief else _RISKS),
+            *_risks(self._chosen, self.brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
 
@@ -208,7 +208,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     )
     rows = [_variant_row(variant, variants) for variant in variants]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
-    is_safe = not any(effect.rpo_s for effect in chosen.singles.of())
+    is_safe = not any(effect.rpo_s or effect.planned_off_count for effect in chosen.singles.of())
     note = sentences(
         writer_of(chosen.design).phrases(chosen.design).times_note,
         msg("The prices are examples.") if cost is not None and cost.is_example else None,

@@ -42,6 +42,11 @@ def capacity_note(variant: Assessment) -> Message | None:
     return note if loss and loss.memory.nodes else None
 
 
+def outage_note(variant: Assessment) -> Message | None:
+    note = msg("Outage and data loss are not given for VMs that stay off as planned; they depend on the backup.")
+    return note if any(effect.planned_off_count for effect in variant.singles.of()) else None
+
+
 def backup_text(variant: Assessment) -> Message | None:
     """A stretched cluster may restart such VMs all the same."""
     if not (count := sum(is_from_backup(variant.design, vm) for vm in variant.design.vms)):

@@ -56,11 +56,12 @@ _LOCAL_RULES = msg(
 
 def rules_of(design: Design) -> Message:
     """Return the conditions that apply to every test of the design."""
+    tiers = msg("Measure one VM of each tier that has a limit.") if tier_groups(design) else None
     if design.is_stretched:
-        return RULES
+        return sentences(RULES, tiers) if tiers else RULES
     healthy = msg("That VM has a replica, and replication from the primary to the standby site is healthy.")
     repaired = msg("Before the next test, wait until every volume is Healthy and no repair job is running.")
-    return sentences(_LOCAL_RULES, healthy if design.replica else None, repaired if design.pool_nodes else None)
+    return sentences(_LOCAL_RULES, healthy if design.replica else None, repaired if design.pool_nodes else None, tiers)
 
 
 @record

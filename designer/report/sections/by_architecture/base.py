@@ -18,7 +18,7 @@ from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.cluster_texts import controller_sentences, domain_sentences
-from designer.report.sections.inventory.products import explained_products, product_names
+from designer.report.sections.inventory.products import explained_products, local_volumes_note, product_names
 from designer.report.sections.inventory.storage import storage_intro, storage_section
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.topics import Topic
@@ -148,6 +148,7 @@ def _principle(design: Design) -> Iterator[Message | None]:
     for product in explained:
         yield texts_for(product).principle(product)
         yield from citations(product.sources)[:1]
+        yield local_volumes_note(design)
     if not explained or explained != products_of(design):
         if not explained and (names := product_names(design)):
             yield msg("The data is protected by {products}.", products=names)

@@ -17,6 +17,7 @@ from designer.report.content import Block, Cell, Column, Paragraph, Row, Section
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
+from designer.report.sections.tier_texts import outage_note
 from designer.storage.failover_table import DataLoss
 
 _LEAST_MINUTES = 0.1
@@ -31,6 +32,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         msg("Each row is the worst case of its kind in {label}.", label=design.label),
         writer_of(design).outages_note(assessment),
         arbiter_note(design),
+        outage_note(assessment),
     )
     tables = (
         _table(design, msg("One failure"), [failure for failure in classes if failure.is_single]),

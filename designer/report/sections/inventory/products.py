@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.bom.licences import replication_label
-from designer.base.texts import msg
+from designer.base.texts import Message, msg, sentences
 from designer.base.units import (
     milliseconds_text,
 )
@@ -11,6 +11,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
+from designer.planning.storage_choice import local_csvs
 from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
@@ -37,6 +38,11 @@ def replication_names(design: Design, product: StorageProduct) -> tuple[str, ...
     return tuple(dict.fromkeys(replication_label(product, mode) for mode in modes)) or (product.label,)
 
 
+def local_volumes_note(design: Design) -> Message | None:
+    names = tuple(lun.name for lun in local_csvs(design).values() if lun not in protected_volumes(design))
+    return msg("This does not apply to {volumes}, which only one site holds.", volumes=names) if names else None
+
+
 def product_blocks(design: Design) -> Iterator[Block]:
     """Yield the principle, key facts and sources of each product that works without a Cluster Enabler."""
     for product in products_of(design):
@@ -44,7 +50,7 @@ def product_blocks(design: Design) -> Iterator[Block]:
         if principle := texts.principle(product):
             luns = [lun for lun in protected_volumes(design) if product_of(design, lun) == product]
             facts = (*texts.facts(design, product, luns), *_latency(product, luns))
-            yield Paragraph(principle)
+            yield Paragraph(sentences(principle, local_volumes_note(design)))
             yield Facts(((msg("Product"), product.label), *facts))
             if cited := citations(product.sources):
                 yield Paragraph(msg("Vendor documentation: {sources}.", sources=cited), Look.NOTE)
