@@ -314,6 +314,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ),
         ("S14",),
     ),
+    "VirtualMachine.tier": Meaning(
+        msg("Gives the VM its recovery targets and its place in the start order. Tiers are defined in Requirements.")
+    ),
     "VirtualMachine.priority": Meaning(
         msg(
             "The start order after a failure, available from Windows Server 2012 on. A VM without auto start must be "

@@ -5,6 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.undo.command import Command
 from designer.model.design import Design
+from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
@@ -126,6 +127,13 @@ TARGETS: Section = (
         _flag(table.COVERS_SITE_LOSS, "Targets.covers_site_loss"),
     ),
 )
+RECOVERY_FACTS = {
+    FailureCase.COMPONENT: (table.RTO, table.RPO, table.AUTOMATIC_RECOVERY),
+    FailureCase.SITE: (table.SITE_RTO, table.SITE_RPO, table.AUTOMATIC_SITE_RECOVERY),
+}
+BELOW_TIERS: Section = ((TARGETS[0][2], TARGETS[1][2], TARGETS[3][0]),)
+IN_TIER_TABLE = {it.name: 2 + at for fields in TARGETS for at, it in enumerate(fields) if it not in BELOW_TIERS[0]}
+"""The fields that the table of tiers replaces, each with its column there."""
 SITES: Section = (
     (_site("primary"), _site("secondary"), PageField(table.DISTANCE, quantity=q.DISTANCE)),
     (PageField(table.SITE_PLACE, key="primary"), PageField(table.SITE_PLACE, key="secondary"), _site("third")),

@@ -10,6 +10,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
+from designer.analysis.figures.survivors import backup_vms_of
 from designer.app import layouts
 from designer.app.document.document_controller import CheckResult, DocumentChange, DocumentController
 from designer.app.layouts import STRETCH, container, scroll_area
@@ -17,7 +18,7 @@ from designer.app.panels.sizing_table import SizingTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.lazy_refresh import LazyRefresh
-from designer.base.texts import msg, msg_in
+from designer.base.texts import msg, msg_in, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.drawing.graphics.ink import Role
 from designer.help.role_texts import role_counts
@@ -128,6 +129,10 @@ class CapacityTable(QWidget):
         shares, waiting = carried_after_loss(design, node, lost)
         worst = max((share.pressure_percent for share in shares), default=0)
         here = msg("{roles} here", roles=role_counts(design.vm(share.vm) for share in shares))
+        if count := len(backup_vms_of(design, lost)):
+            here = msg(
+                "{here}, {waiting}", here=here, waiting=msg_n("{n} VM from backup", "{n} VMs from backup", count)
+            )
         if waiting:
             unplaced = msg("{roles} not placed", roles=role_counts(map(design.vm, waiting)))
             message = msg("{here}, {waiting}", here=here, waiting=unplaced)

@@ -114,6 +114,7 @@ class SearchIndex(QObject):
         designs, note = self._controller.project.designs, self._context.text(msg("Requirements"))
         titles = {field.name: field.title for field in FIELDS if any(map(field.values, designs))}
         titles |= {"networks": NETWORKS_TITLE} if any(design.networks for design in designs) else {}
+        titles["tiers"] = msg("New tier")
         for name, title in titles.items():
             words = " ".join(translator(language).render(title) for language in LANGUAGES)
             go = partial(self.requirement_wanted.emit, name)

@@ -5,7 +5,7 @@ from types import MappingProxyType
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell
-from designer.assessment.outcome_words import Judgement, impact_of, outcome_impact
+from designer.assessment.outcome_words import Judgement, impact_of, left_out_note, outcome_impact, planned_off_count
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.comparison.criterion import CriterionValue
@@ -50,6 +50,8 @@ def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         time = msg("RTO: {time}", time=duration_text(verdict.rto_us))
     names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
     all_start = msg("All VMs start.") if has_only_vms(design) else msg("All roles start.")
+    if verdict.left_out:
+        all_start = left_out_note(len(verdict.left_out), planned_off_count(design, verdict))
     off = msg("Not started: {vms}", vms=names) if names else all_start
     return time, msg("Data: {loss}", loss=data_loss_text(verdict.data_loss)), off
 

@@ -4,13 +4,19 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QMenu
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
 from designer.app.modes.requirements.fit_cards import FitCards
 from designer.app.modes.requirements.requirements_page import RequirementsPage
+from designer.app.panels.properties.inspector_form import sections_for
+from designer.app.panels.tables.cell_grid import CellGrid
+from designer.app.panels.tables.cell_model import CellModel
+from designer.app.panels.tables.table_cells import Rows
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.project import Project
+from designer.model.requirements import Tier, TierTargets
 from designer.model.write_load import write_load
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, build
@@ -182,3 +188,67 @@ def test_search_finds_a_field_and_saving_takes_what_is_being_typed(open_window, 
     window.pages.requirements.edit_vms.click()
     assert workspace.controller.mode is Mode.DESIGN
     assert window.each.tables.isVisible()
+
+
+def opened(button):
+    QTest.keyClick(button, Qt.Key.Key_Return)
+    return QApplication.activeModalWidget()
+
+
+def add_erp(page, controller):
+    dialog = opened(page.tiers.add)
+    for line, text in ((dialog.name, "ERP"), (dialog.pattern, "*1"), (dialog.site.rpo, "0")):
+        QTest.keyClicks(line, text)
+    assert dialog.count.text() == f"1 VM matches: {controller.design.vms[0].name}"
+    dialog.buttons.main.click()
+
+
+def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(page, controller):
+    before = controller.project
+    add_erp(page, controller)
+    for design in controller.project.designs:
+        assert design.cluster.requirements.tiers == (Tier(name="ERP", site=TierTargets(rpo_s=0, is_automatic=True)),)
+        assert [vm.tier for vm in design.vms] == ["ERP", ""]
+    assert [cells[0].text() for cells in page.tiers.cells if cells[0].isVisible()] == ["ERP", "Other VMs"]
+    assert page.editors["site-rpo"].isHidden()
+    controller.undo()
+    assert (controller.project, page.tiers.isHidden(), page.editors["site-rpo"].isHidden()) == (before, True, False)
+
+
+def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page, controller):
+    add_erp(page, controller)
+    dialog = opened(page.tiers.cells[1][3])
+    for text in ("soon", "99999 h", "4 h"):
+        assert dialog.isVisible()
+        QTest.keyClicks(dialog.focusWidget(), text)
+        dialog.buttons.main.click()
+    assert [controller.design.cluster.recovery_targets(case).rto_s for case in FailureCase] == [None, 14_400]
+
+
+def test_a_tier_is_moved_and_deleted_from_its_name(page, controller, monkeypatch):
+    menus = []
+    monkeypatch.setattr(QMenu, "popup", lambda menu, _at: menus.append(menu))
+    add_erp(page, controller)
+    for line, action, order in ((0, 2, ["", "ERP"]), (1, 3, [""])):
+        page.tiers.cells[line][0].click()
+        menus.pop().actions()[action].trigger()
+        assert [list(design.cluster.requirements.tier_ranks) for design in controller.project.designs] == [order] * 2
+
+
+def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller, context, qtbot):
+    add_erp(page, controller)
+    cells = CellModel(controller, context)
+    cells.rows = Rows.VMS
+    cells.take(controller.design)
+    at = [spec.path for spec in cells.columns].index("tier")
+    assert cells.setData(cells.index(1, at), "erp")
+    cells.take(design := controller.design)
+    assert [cells.text_at(1, at), cells.text_at(1, at + 1)] == ["ERP", "High"]
+    assert not cells.setData(cells.index(1, at + 1), "Low")
+    entries = {spec.path: dict(spec.entries) for part in sections_for(design, design.vms) for spec in part.fields}
+    assert (list(entries["tier"]), str(entries["priority"]["medium"])) == (["ERP", ""], "High, set by the tier")
+    qtbot.addWidget(table := CellGrid(cells))
+    table.show()
+    table.scrollTo(cells.index(1, at))
+    assert cells.headerData(1, Qt.Orientation.Vertical) == design.vms[1].name
+    assert table.viewport().rect().contains(table.visualRect(cells.index(1, at)))

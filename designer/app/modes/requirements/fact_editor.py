@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QFocusEvent, QMouseEvent
-from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
+from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtGui import QFocusEvent
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.requirement_fields import PageField
@@ -38,7 +38,7 @@ class FactEditor(QWidget):
         self._value: object = None
         self._is_assumed = False
         label = context.text(field.label or field.fact.title)
-        self.input = QCheckBox(label) if field.is_flag else _ReplacedLine()
+        self.input = QCheckBox(label) if field.is_flag else CommitLine()
         named(self.input, f"fact:{field.name}", context.text(field.title))
         self.mark, self.error = styled_label(role="faint"), styled_label(role="error", wrap=True)
         self.note = DifferenceNote(controller, context, is_titled=False)
@@ -69,6 +69,7 @@ class FactEditor(QWidget):
     def _set_up_line(self, line: CommitLine) -> None:
         line.setLayout(row(STRETCH, self.mark, margins=(2 * UNIT, 0)))
         line.setPlaceholderText(self._context.text(msg("not set")))
+        line.installEventFilter(FirstClickSelects(line))
         line.wanted.connect(self._commit)
         line.textEdited.connect(self._hold)
         line.abandoned.connect(self._abandon)
@@ -134,17 +135,16 @@ class FactEditor(QWidget):
             restyle(self.input, "refused", bool(reason))
 
 
-class _ReplacedLine(CommitLine):
-    """The first click selects the value, so that typing replaces it."""
+class FirstClickSelects(QObject):
+    """An event filter for lines: the first click selects the value, so that typing replaces it."""
 
     _is_first_click = False
 
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        super().focusInEvent(event)
-        self._is_first_click = event.reason() is Qt.FocusReason.MouseFocusReason
-
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        super().mouseReleaseEvent(event)
-        if self._is_first_click and not self.hasSelectedText():
-            self.selectAll()
-        self._is_first_click = False
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if isinstance(event, QFocusEvent) and event.gotFocus():
+            self._is_first_click = event.reason() is Qt.FocusReason.MouseFocusReason
+        elif isinstance(watched, QLineEdit) and event.type() is QEvent.Type.MouseButtonRelease:
+            if self._is_first_click and not watched.hasSelectedText():
+                watched.selectAll()
+            self._is_first_click = False
+        return False

@@ -3,16 +3,17 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, QTimer
-from PySide6.QtWidgets import QLayout, QWidget
+from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.quantities import MEMORY, SPACE
-from designer.app.layouts import STRETCH, Part, column, gap, grid, grows, row, scroll_area
+from designer.app.layouts import LEFT, STRETCH, Part, column, gap, grid, grows, row, scroll_area
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
 from designer.app.modes.requirements.fit_cards import FitCards
 from designer.app.modes.requirements.network_table import NetworkTable
+from designer.app.modes.requirements.tier_table import TierTable
 from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -32,7 +33,16 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.write_load import write_load
 from designer.requirements.differences import VMS, differences
-from designer.requirements.table import AUTOMATIC_SITE_RECOVERY, SITE_RPO, SITE_RTO
+from designer.requirements.table import (
+    AUTOMATIC_SITE_RECOVERY,
+    COVERS_SITE_LOSS,
+    RESTART_ON_SITE,
+    SITE_RPO,
+    SITE_RTO,
+    TARGETS,
+    TIER_TARGETS,
+    TIERS,
+)
 from designer.requirements.update import source_text
 from designer.requirements.vms import memory_size_mib
 
@@ -52,6 +62,10 @@ class RequirementsPage(QWidget):
         self.import_vms = push_button(context, msg("Import…"))
         self.vm_note, self.other_note = DifferenceNote(controller, context), DifferenceNote(controller, context)
         self.networks, self.cards = NetworkTable(controller, context), FitCards(controller, context)
+        self.tiers, self.tier_note = TierTable(controller, context), DifferenceNote(controller, context)
+        self._heads = [plain_label(context, head, face=Face.SEMIBOLD) for head in requirement_fields.TARGET_HEADS]
+        self._targets = self._grid(requirement_fields.TARGETS, self._heads)
+        self._targets.addWidget(self.tiers.add)
         self._no_sites = styled_label(context.text(msg("Add the sites in Design, then name them here.")), role="dim")
         self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, column(self.networks))
         self._rare_fold = self._fold(msg("More requirements"), self._grid(requirement_fields.RARE))
@@ -70,6 +84,12 @@ class RequirementsPage(QWidget):
 
     def focus_field(self, name: str) -> None:
         """Go to the field of this name, or else to the table of networks."""
+        if name in requirement_fields.IN_TIER_TABLE and not self.tiers.isHidden():
+            self.tiers.edit("", requirement_fields.IN_TIER_TABLE[name])
+            return
+        if name == TIERS.id:
+            self.tiers.edit(None)
+            return
         widget = self.editors[name].input if name in self.editors else self.networks
         for fold in (self._network_fold, self._rare_fold):
             fold.open_around(widget)
@@ -81,13 +101,12 @@ class RequirementsPage(QWidget):
         QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget, 0, widget.height()))
 
     def _form(self) -> QLayout:
-        heads = [plain_label(self._context, head, face=Face.SEMIBOLD) for head in requirement_fields.TARGET_HEADS]
         return column(
             section_head(self._context, msg("Workload")),
             row(grows(column(self.totals, self.source, spacing=0)), self.edit_vms, self.update_vms, self.import_vms),
             self.vm_note,
             self._grid(requirement_fields.WORKLOAD),
-            *self._section(msg("Targets"), self._grid(requirement_fields.TARGETS, heads)),
+            *self._section(msg("Targets"), self.tiers, self.tier_note, self._targets),
             *self._section(msg("Sites"), self._no_sites, self._grid(requirement_fields.SITES)),
             *self._section(msg("Network and names"), self._grid(requirement_fields.NAMES)),
             column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
@@ -99,7 +118,7 @@ class RequirementsPage(QWidget):
     def _section(self, title: Message, *parts: Part) -> tuple[Part, ...]:
         return gap(2 * UNIT), separator(self._context), gap(UNIT), section_head(self._context, title), *parts
 
-    def _grid(self, section: requirement_fields.Section, heads: Sequence[QWidget] = ()) -> QLayout:
+    def _grid(self, section: requirement_fields.Section, heads: Sequence[QWidget] = ()) -> QGridLayout:
         rows = ([self.editors[field.name] for field in fields] for fields in section)
         return grid(heads, *rows, spacing=(2 * PADDING, 2 * UNIT), shares=(1, 1, 1))
 
@@ -112,8 +131,7 @@ class RequirementsPage(QWidget):
     def _refresh(self) -> None:
         project, shown = self._controller.project, self._controller.design_id
         designs = sorted(project.designs or FIRST_VARIANT.apply(project).designs, key=lambda design: design.id != shown)
-        for editor in self.editors.values():
-            editor.show_first_of(designs)
+        self._show_fields(designs)
         for fact in (SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY):
             self.editors[fact.id].setEnabled(any(design.cluster.targets.covers_site_loss for design in designs))
         self.totals.setText(" · ".join(map(self._context.text, _totals(designs, self._context.translator))))
@@ -128,16 +146,34 @@ class RequirementsPage(QWidget):
         self._network_fold.setVisible(any(design.networks for design in designs))
         self._show_differences(designs)
 
+    def _show_fields(self, designs: Sequence[Design]) -> None:
+        """With tiers, their table replaces the targets for recovery, and the other targets close up."""
+        self.tiers.show_design(next((design for design in designs if design.vms), designs[0]))
+        has_tiers = not self.tiers.isHidden()
+        for name, editor in self.editors.items():
+            editor.show_first_of(() if has_tiers and name in requirement_fields.IN_TIER_TABLE else designs)
+        for head in self._heads:
+            head.setHidden(has_tiers)
+        for line, fields in enumerate(requirement_fields.BELOW_TIERS if has_tiers else requirement_fields.TARGETS, 1):
+            for place, field in enumerate(fields):
+                self._targets.addWidget(self.editors[field.name], line, place)
+        self._targets.addWidget(self.tiers.add, 0 if has_tiers else len(requirement_fields.TARGETS) + 1, 0, LEFT)
+        self.setTabOrder(self.tier_note if has_tiers else self.editors[COVERS_SITE_LOSS.id].input, self.tiers.add)
+        self.editors[RESTART_ON_SITE.id].setContentsMargins(0, UNIT * has_tiers, 0, 0)
+
     def _show_differences(self, designs: Sequence[Design]) -> None:
         """Show each below its field, and those without a field below the networks."""
         rest = list(differences(self._controller.project.designs))
         for editor in self.editors.values():
             keys = {(editor.field.fact.id, key) for design in designs for key in editor.field.values(design)}
-            own = [difference for difference in rest if (difference.fact, difference.key) in keys]
+            own = [difference for difference in rest if (difference.fact, difference.key) in keys and editor.source]
             rest = [difference for difference in rest if difference not in own]
             editor.note.show_differences(own, designs)
             if own:
                 self._rare_fold.open_around(editor)
+        of_tiers = [it for it in rest if it.fact in {fact.id for fact in (*TARGETS, TIERS, *TIER_TARGETS)}]
+        rest = [difference for difference in rest if difference not in of_tiers]
+        self.tier_note.show_differences(of_tiers, designs)
         self.vm_note.show_differences([difference for difference in rest if difference.fact == VMS], designs)
         self.other_note.show_differences([difference for difference in rest if difference.fact != VMS], designs)
 

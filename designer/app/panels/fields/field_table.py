@@ -15,6 +15,7 @@ from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.switches import SetPeer, set_switch_speed
 from designer.editing.undo.command import Command
+from designer.help.choice_labels import name_of_choice
 from designer.help.role_texts import role_kind_name
 from designer.model.array import (
     Array,
@@ -57,6 +58,7 @@ from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
+from designer.model.tiers import start_priority, tier_of, tier_title
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import (
     MemoryKind,
@@ -82,7 +84,7 @@ _DYNAMIC = frozenset(
 
 _USUAL: dict[type, str] = {
     Node: "name site os memory_mib available sockets cores_per_socket drives drive_gib",
-    VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib priority replicated",
+    VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib tier priority replicated",
     Array: "name site family model usable_gib address",
     LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
     ResourceGroup: "name preferred_owners possible_owners auto_failback",
@@ -105,6 +107,7 @@ _GENERIC_ARRAYS = frozenset(
 """The description of another maker's arrays, which is also shown first if the design has them."""
 
 
+TIER_FIELD = FieldSpec("tier", EditorKind.TEXT)
 _ROLE_KIND = FieldSpec("kind", EditorKind.CHOICE, choices=WorkloadKind, label=msg("Role type"))
 
 
@@ -139,9 +142,10 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
         case VirtualMachine():
             unused = frozenset() if element.memory.is_dynamic else _DYNAMIC
             sections = _reduced(sections, unused) if element.is_vm else _role_sections(element)
-            fitted = partial(fields_of(design).vm_field, design)
+            fitted = partial(_vm_field, design, element)
             sections = tuple(replace(part, fields=tuple(map(fitted, part.fields))) for part in sections)
             sections = _relabelled(sections, product_fields.storage_labels(design))
+            sections = sections if design.cluster.requirements.tiers else _reduced(sections, frozenset({"tier"}))
         case ResourceGroup():
             sections = _group_sections(design.vm(element.vm))
         case Witness():
@@ -153,6 +157,20 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
     if isinstance(element, Array | Witness | Mediator):
         sections = _with_identity(sections, network_fields.address_fields(design, element))
     return sections
+
+
+def _vm_field(design: Design, vm: VirtualMachine, spec: FieldSpec) -> FieldSpec:
+    """A tier sets the priority, and leaves only the choice of no automatic start."""
+    if spec is TIER_FIELD:
+        entries = tuple((name, tier_title(name)) for name in design.cluster.requirements.tier_ranks)
+        return replace(spec, look=EditorKind.CHOICE, entries=entries)
+    if spec.path == "priority" and tier_of(design, vm):
+        never = StartPriority.NONE
+        started = vm.evolve(priority=StartPriority.MEDIUM) if vm.priority is never else vm
+        priority = start_priority(design, started)
+        by_tier = started.priority.value, msg("{priority}, set by the tier", priority=name_of_choice(priority))
+        return replace(spec, entries=(by_tier, (never.value, name_of_choice(never))), scope=priority.value)
+    return fields_of(design).vm_field(design, spec)
 
 
 def _with_network_fields(
@@ -199,7 +217,12 @@ def _role_sections(role: VirtualMachine) -> tuple[SectionSpec, ...]:
         _WRITES,
         SectionSpec(
             _CLUSTER_TITLE,
-            (_choice("priority", StartPriority), _amount("start_ms", q.DURATION, optional=True), _text("service")),
+            (
+                TIER_FIELD,
+                _choice("priority", StartPriority),
+                _amount("start_ms", q.DURATION, optional=True),
+                _text("service"),
+            ),
         ),
     )
 
@@ -597,6 +620,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         SectionSpec(
             _CLUSTER_TITLE,
             (
+                TIER_FIELD,
                 _choice("priority", StartPriority),
                 _text("service"),
                 _choice("service_role", ServiceRole),

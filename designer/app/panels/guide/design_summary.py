@@ -22,6 +22,7 @@ from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.tiers import tier_groups
 from designer.replica.sizing import production_vms, replicated_vms
 from designer.topology.carriers import is_on_routes
 
@@ -119,14 +120,7 @@ def _facts(design: Design) -> dict[str, tuple[Message | str, ...]]:
 def _targets(design: Design) -> Iterator[Message]:
     """Yield every target that Compare checks, including the default ones."""
     targets = design.cluster.targets
-    component, site = map(design.cluster.recovery_targets, FailureCase)
-    if component == site or not targets.covers_site_loss:
-        yield from _recovery(component)
-    else:
-        yield from (msg("Component: {target}", target=target) for target in _recovery(component, is_brief=True))
-        yield from (msg("Site: {target}", target=target) for target in _recovery(site, is_brief=True))
-    if not targets.covers_site_loss:
-        yield msg("Site: {target}", target=msg("not set"))
+    yield from _by_case(design)
     if targets.restart_on_site:
         yield msg("Restart on site")
     if targets.headroom_percent is not None:
@@ -137,8 +131,24 @@ def _targets(design: Design) -> Iterator[Message]:
     for title, time_ms in ((msg("Blackout"), targets.blackout_ms), (msg("Write latency"), targets.write_ms)):
         if time_ms is not None:
             yield msg("{name} {time}", name=title, time=duration_text(microseconds(time_ms / 1000)))
-    if design.cluster.has_default_targets:
+    if design.cluster.has_default_targets and not tier_groups(design):
         yield msg("(defaults)")
+
+
+def _by_case(design: Design) -> Iterator[Message]:
+    targets = design.cluster.targets
+    component, site = map(design.cluster.recovery_targets, FailureCase)
+    if groups := tier_groups(design):
+        yield msg_n("Recovery in {n} tier", "Recovery in {n} tiers", sum(bool(group.tier) for group in groups))
+        if count := sum(len(group.vms) for group in groups if group.is_from_backup):
+            yield msg_n("{n} VM from backup", "{n} VMs from backup", count)
+    elif component == site or not targets.covers_site_loss:
+        yield from _recovery(component)
+    else:
+        yield from (msg("Component: {target}", target=target) for target in _recovery(component, is_brief=True))
+        yield from (msg("Site: {target}", target=target) for target in _recovery(site, is_brief=True))
+    if not targets.covers_site_loss and not groups:
+        yield msg("Site: {target}", target=msg("not set"))
 
 
 def _recovery(targets: RecoveryTargets, *, is_brief: bool = False) -> Iterator[Message]:

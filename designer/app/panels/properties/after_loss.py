@@ -7,6 +7,7 @@ from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
+from designer.analysis.figures.survivors import not_counted_text
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.layouts import column
 from designer.app.runtime.background import JobOutcome
@@ -92,7 +93,8 @@ class AfterLoss(QWidget):
 
 def _node_load(design: Design, node: Node, lost: str) -> _NodeLoad:
     shares, waiting = carried_after_loss(design, node, lost)
-    return _NodeLoad(shares, node.available_mib, sentences(design, node, shares, waiting))
+    lines = *sentences(design, node, shares, waiting), not_counted_text(design, lost)
+    return _NodeLoad(shares, node.available_mib, tuple(filter(None, lines)))
 
 
 def sentences(design: Design, node: Node, shares: tuple[Share, ...], waiting: tuple[str, ...]) -> tuple[Message, ...]:

@@ -52,6 +52,14 @@ class CellGrid(QTableView):
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setTabKeyNavigation(True)
         self.setEditTriggers(TYPING_EDITS)
+        self.verticalHeader().setMaximumWidth(200)
+        self.horizontalScrollBar().valueChanged.connect(cells.name_rows)
+
+    def scrollTo(self, index: Index, hint: QTableView.ScrollHint = QTableView.ScrollHint.EnsureVisible) -> None:
+        """Scroll again, since the names that now head the rows take room."""
+        super().scrollTo(index, hint)
+        self.updateGeometries()
+        super().scrollTo(index, hint)
 
     def go(self, step: tuple[int, int], start: tuple[int, int] | None = None) -> bool:
         """Move by (rows, columns) from ``start`` or the current cell; return False beyond the last cell."""

@@ -51,6 +51,13 @@ class CellModel(QAbstractTableModel):
         self.rows = Rows.NODES
         self.elements: tuple[Element, ...] = ()
         self.columns: tuple[FieldSpec, ...] = ()
+        self._has_row_names = False
+
+    def name_rows(self, scrolled: int) -> None:
+        """Head the rows with their names while the first column is scrolled out of view."""
+        if self._has_row_names != bool(scrolled):
+            self._has_row_names = bool(scrolled)
+            self.headerDataChanged.emit(Qt.Orientation.Vertical, 0, self.rowCount() - 1)
 
     def take(self, design: Design | None) -> None:
         """Reset the model to this design."""
@@ -100,6 +107,8 @@ class CellModel(QAbstractTableModel):
             return names
         if spec.look is EditorKind.CHOICE and spec.choices is not None:
             return tuple(self._context.text(name_of_choice(choice)) for choice in spec.choices)
+        if spec.path == "tier" and self._design is not None:
+            return ("", *self._design.cluster.requirements.tier_by_name)
         if spec.entries:
             return tuple(map(self._context.text, (spec.unset or "", *(name for _, name in spec.entries))))
         if spec.look is EditorKind.YES_NO:
@@ -125,6 +134,8 @@ class CellModel(QAbstractTableModel):
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> object:
         if orientation is Qt.Orientation.Vertical:
             if role == Qt.ItemDataRole.DisplayRole:
+                if self._has_row_names and section < len(self.elements):
+                    return self.text_at(section, 0)
                 return str(section + 1) if section < len(self.elements) else "+"
             return None
         if role == Qt.ItemDataRole.TextAlignmentRole and section < len(self.columns):

@@ -8,7 +8,7 @@ from functools import cache, partial
 
 from designer.app.panels.fields.by_architecture import fields_of
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
-from designer.app.panels.fields.field_table import command_for, sections_of, value_at
+from designer.app.panels.fields.field_table import TIER_FIELD, command_for, sections_of, value_at
 from designer.app.panels.fields.network_fields import port_fields, switch_options
 from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries, storage_labels
 from designer.app.panels.fields.replica_fields import VM_FIELDS, VM_PATHS
@@ -23,6 +23,7 @@ from designer.model.design import Design, Element
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.products import product_of, products_of, words_of
+from designer.model.tiers import start_priority
 from designer.model.workload import MemoryKind, VirtualMachine, WorkloadKind
 from designer.planning.blueprint import Blueprint, build
 
@@ -78,6 +79,7 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         "vcpus",
         "dirty_mib_s",
         "luns",
+        "tier",
         "priority",
         "guest_os",
         "address",
@@ -126,6 +128,7 @@ def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
     """Return a table's columns without those of ports that no node has, and those that mean nothing in the design."""
     if rows is not Rows.PORTS:
         unused = (*fields_of(design).unused_columns, *("hbas",) * design.uses_iscsi)
+        unused += () if design.cluster.requirements.tiers else ("tier",)
         return tuple(fields_of(design).vm_field(design, spec) for spec in columns_of(rows) if spec.path not in unused)
     count = max((len(node.ports) for node in design.nodes), default=0)
     return spec_of(rows, "name"), *(spec for port in _PORT_COLUMNS[:count] for spec in port)
@@ -158,6 +161,8 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
     value = value_in(element, spec.path)
     if value is None or (isinstance(element, VirtualMachine) and not element.is_vm and spec.path in _VM_ONLY):
         return ""
+    if isinstance(element, VirtualMachine) and spec.path == "priority":
+        value = start_priority(design, element)
     if isinstance(element, LunPair) and isinstance(value, PairState):
         return words.render(dict(words_of(design, element).states).get(value) or name_of_choice(value))
     if spec.look is EditorKind.CHOICE and (isinstance(value, Enum) or value in dict(spec.entries)):
@@ -231,7 +236,11 @@ def edit(design: Design, element: Element, spec: FieldSpec, text: str, *, langua
     if isinstance(element, LunPair) and spec.choices is PairState:
         entries = state_entries(product_of(design, element), element.state)
         text = next((str(state) for state, name in entries if folded(name) == folded(text.strip())), text)
-    return command_for(design, element, spec.path, parsed(design, narrowed(element, spec), text, language))
+    value = parsed(design, narrowed(element, spec), text, language)
+    vm = element.evolve(priority=value) if spec.path == "priority" else None
+    if isinstance(vm, VirtualMachine) and start_priority(design, vm) is not value:
+        raise ValueError(msg("the VM's tier sets its priority"))
+    return command_for(design, element, spec.path, value)
 
 
 def value_in(element: Element, path: str) -> object:
@@ -261,7 +270,11 @@ def _specs(rows: Rows) -> dict[str, FieldSpec]:
     elif isinstance(element, Network):
         samples = (element.evolve(stretched=False),)
     sections = (section for sample in samples for section in sections_of(design, sample))
-    return {spec.path: spec for fields in (*(section.fields for section in sections), VM_FIELDS) for spec in fields}
+    return {
+        spec.path: spec
+        for fields in (*(section.fields for section in sections), VM_FIELDS, (TIER_FIELD,))
+        for spec in fields
+    }
 
 
 def _entry(spec: FieldSpec, text: str) -> object:
