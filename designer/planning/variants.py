@@ -9,6 +9,7 @@ from designer.model.node import Node
 from designer.model.products import product_named
 from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import StorageProduct
+from designer.model.tiers import tier_groups
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import with_advised_settings
 from designer.planning.extent import node_counts
@@ -72,7 +73,7 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
 
 def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, grows_nodes: bool) -> Design:
     """Size the parts. The user's sizes are those of ``before`` that sizing would not have given it."""
-    usual = sized(_with_plain_lan(before, ()), ALL_PARTS - {SizedPart.COPIES})
+    usual = _as_last_sized(before)
     rates = _rates(usual)
     chosen = dict(_rates(before).items() - rates.items())
     if _volumes_gib(usual) < _volumes_gib(before) <= _volumes_gib(design) and not before.cluster.automatic_csvs:
@@ -99,6 +100,15 @@ def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, gro
         if key in chosen
     }
     return with_enough_drives(with_rates(fresh, kept).evolve(nodes=tuple(map(node_of, design.nodes, fresh.nodes))))
+
+
+def _as_last_sized(design: Design) -> Design:
+    """Size it with or without its tiers, whichever it is closer to: they may have been set since."""
+    plain, parts = _with_plain_lan(design, ()), ALL_PARTS - {SizedPart.COPIES}
+    results = [sized(plain, parts)]
+    if tier_groups(design):
+        results.append(sized(plain.evolve(vms=tuple(vm.evolve(tier="") for vm in plain.vms)), parts))
+    return max(results, key=lambda it: (it.nodes == design.nodes, _rates(it) == _rates(design)))
 
 
 def _rates(design: Design) -> dict[str, int]:

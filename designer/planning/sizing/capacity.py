@@ -39,6 +39,8 @@ def with_sized_volumes(design: Design) -> Design:
         for array in design.arrays
     )
     with_drives = design.pool_by_node.keys() | own_disks_gib(design).keys()
+    if local_vms(design):  # a standby host may have lost its last replica
+        with_drives |= design.node_ids - each_cluster(design)[0].node_ids
     nodes = tuple(node.evolve(drives=0) if node.id in with_drives else node for node in design.nodes)
     return with_enough_drives(design.evolve(arrays=arrays, nodes=nodes))
 

@@ -11,7 +11,7 @@ from designer.planning.arithmetic.packing import apportion, balance, local_owner
 from designer.planning.arithmetic.vm_mix import is_mix
 from designer.planning.sizing.capacity import movable_volumes, writable_at_both_sites
 from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
-from designer.planning.structure.local_vms import confined_vms
+from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
 from designer.replica.clusters import each_cluster
 
 
@@ -22,7 +22,8 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     nodes' present sizes do not count.
     """
     loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
-    if confined_vms(design) and primary_outlasts_components(design):
+    if (local := confined_vms(design)) and primary_outlasts_components(design):
+        design = with_confined(design, local) if local == local_vms(design) else design  # the site may have new nodes
         sites = PrimaryRoom(design, _fixed_sites(design, sites), memory=on_equal_nodes).sites()
     elif is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
         sites = dict(zip(loads, apportion(Counter(node.site for node in design.nodes), len(loads)), strict=True))
