@@ -1,18 +1,26 @@
 """How a variant of each architecture takes part in a comparison."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from designer.assessment.effect import WorstCase
+from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, msg
 from designer.comparison.criteria import OF_TWO_SITES
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.model.architecture import Architecture
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.node import Node
-from designer.model.replica import ReplicaProduct
+from designer.model.policy import FailureCase
+from designer.model.products import on_pools, without_replication
+from designer.model.replica import INTERVALS_S, ReplicaProduct
 from designer.model.site import SiteRole
+from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
+from designer.planning.advice import products_for
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
+from designer.planning.extent import oldest_era
 from designer.planning.storage_plans import pooled_sites
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.storage.racks import SiteText
@@ -23,6 +31,7 @@ _S2D = msg("{name}", name="S2D")
 class Contender:
     """``flattering_topics`` are the rows that it would win only for lack of a site to fail over to."""
 
+    plain_counts = (2, 2)
     moot_criteria = frozenset[str]()
     flattering_topics = frozenset[OverviewTopic]()
     any_node: Mapping[SiteRole, Message] = {
@@ -60,6 +69,22 @@ class Contender:
         own = [vm for node in nodes for vm in design.vms_on(node.id)]
         return max(needed, self._restart_mib(design, own, len(nodes) - 1))
 
+    def survivors(self, primary: int, secondary: int, *, has_local_vms: bool) -> tuple[int, ...]:
+        """Return, for each site, the most nodes over which sizing divides its load."""
+        del has_local_vms
+        return tuple(filter(None, (max(primary - 1, 1), secondary)))
+
+    def voters(self, primary: int, secondary: int) -> tuple[int, int]:
+        return primary, secondary
+
+    def is_beyond_nodes(self, check: TargetCheck) -> bool:
+        """Whether no number of nodes would meet this missed target."""
+        return check.id == "write-latency"
+
+    def with_shorter_intervals(self, _design: Design) -> list[Design]:
+        """Return the design at each shorter replication interval that it is known to offer, the longest first."""
+        return []
+
     def _vms_for(self, design: Design, _node: Node) -> Sequence[VirtualMachine]:
         return design.vms
 
@@ -79,6 +104,10 @@ class _OneSite(Contender):
         }
     )
     any_node = dict.fromkeys(SiteRole, msg("any node"))
+    plain_counts = (2, 0)
+
+    def is_beyond_nodes(self, check: TargetCheck) -> bool:
+        return check.case is FailureCase.SITE or check.id == "availability"
 
 
 class _Stretched(Contender):
@@ -91,6 +120,13 @@ class _Stretched(Contender):
 
     def data_note(self, worst: WorstCase) -> Message | None:
         return msg("data may be lost") if worst.rpo_s else None
+
+    def survivors(self, primary: int, secondary: int, *, has_local_vms: bool) -> tuple[int, ...]:
+        return (primary, secondary) if has_local_vms else (min(primary, secondary),) * 2
+
+    def voters(self, primary: int, secondary: int) -> tuple[int, int]:
+        """With equal votes, either site and the witness are a majority."""
+        return min(primary, secondary), min(primary, secondary)
 
     def _restart_mib(self, _design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
         """The other site provides the headroom."""
@@ -108,6 +144,15 @@ class _TwoClusters(Contender):
         notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
         return super().data_note(worst) or next(filter(None, notes), None)
 
+    def is_beyond_nodes(self, check: TargetCheck) -> bool:
+        return check.case is FailureCase.SITE and check.id != "rto"
+
+    def with_shorter_intervals(self, design: Design) -> list[Design]:
+        settings = clusters_of(design).settings
+        has_choice = settings.product is ReplicaProduct.HYPER_V and oldest_era(design) is not Era.W2012
+        shorter = (each for each in reversed(INTERVALS_S) if has_choice and each < settings.interval_s)
+        return [design.evolve(cluster=design.cluster.evolve(replica=settings.evolve(interval_s=each))) for each in shorter]
+
     def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
         standby = clusters_of(design).failed_over
         return standby.vms if node.id in standby.node_ids else design.vms
@@ -120,8 +165,17 @@ _CONTENDERS = {
 }
 
 
-def contender_of(design: Design) -> Contender:
-    return _CONTENDERS[design.architecture]
+def contender_of(subject: Design | StorageProduct) -> Contender:
+    return _CONTENDERS[subject.architecture]
+
+
+def one_product_each(products: Iterable[StorageProduct | None], era: Era) -> tuple[StorageProduct, ...]:
+    """Return the first product of each architecture, or else its default."""
+    own = [product for product in products if product]
+    pooled = any(product.pooled_sites for product in own)
+    replica = on_pools(HYPER_V_REPLICA, SiteRole if pooled else ())
+    defaults = products_for(era)[0], replica, without_replication(replica)
+    return tuple(next((it for it in own if it.architecture is usual.architecture), usual) for usual in defaults)
 
 
 def moot_topics(designs: Sequence[Design]) -> set[OverviewTopic]:

@@ -92,6 +92,8 @@ class Draft:
     sizes: tuple[Sized, ...] = ()
     warnings: tuple[Message, ...] = ()
     questions: tuple[Question, ...] = ()
+    shortfalls: tuple[Message, ...] = ()
+    """Why proposed variants miss their targets."""
 
     @property
     def designs(self) -> tuple[Design, ...]:

@@ -48,6 +48,8 @@ class Target:
     product_name: str = ""
     others: tuple["Target", ...] = ()
     """The SAN and the product's options for variants on another ``storage``."""
+    products: tuple[StorageProduct, ...] = ()
+    """In place of ``nodes``: one variant is proposed for each."""
 
     def on(self, product: StorageProduct) -> "Target":
         return next((target for target in (self, *self.others) if target.storage == product), self)

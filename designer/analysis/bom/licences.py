@@ -111,6 +111,13 @@ def windows_licences(design: Design) -> tuple[LicenceCount, ...]:
     return tuple(_windows(design))
 
 
+def least_licences(design: Design, node: Node) -> int:
+    """Count the Windows Server licences that one of the design's nodes needs at this size, whatever its guests."""
+    edition = edition_in(node.os, node.edition)
+    is_free = edition is Edition.HYPERV or all(host.id != node.id for host in _licensed_hosts(design))
+    return 0 if is_free else _units(_windows_metric(node.os, edition), node)
+
+
 def quantity_text(metric: Metric, count: int) -> Message:
     """Name a number of licences in the unit that they are sold in."""
     match metric:

@@ -101,16 +101,18 @@ def target_of(arguments: Namespace) -> Target | None:
     is_implied = arguments.site_storage and not any(secondary for _, secondary in arguments.nodes)
     named = arguments.storage or ((without_replication(None),) if is_implied else ())
     products, usual = on_site_storage(named, arguments.site_storage) or (), Target()
-    nodes, product = variants_of(arguments.nodes, products), next(iter(products), None)
-    proposed = sizing_for(product).smallest(1)._replace(product=product)
+    nodes, product = variants_of(arguments.nodes, products) if arguments.nodes else (), next(iter(products), None)
+    distinct = tuple(dict.fromkeys(products))
+    proposed = tuple(sizing_for(each).smallest(1)._replace(product=each) for each in distinct or (None,))
     if product or arguments.replica_interval or arguments.product_name:
         shared = Namespace(**vars(arguments) | dict.fromkeys(_ONLY_OF_NEW) | {"storage": products or None})
-        refuse_misplaced(shared, nodes or (proposed,))
+        refuse_misplaced(shared, nodes or proposed)
     given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
     return Target(
         nodes=nodes,
         era=Era(arguments.era) if arguments.era else usual_era(products),
         storage=product,
+        products=distinct if len(distinct) > 1 and not nodes else (),
         witness=arguments.witness and WitnessPlace(arguments.witness),
         node_memory_mib=arguments.node_memory_mib,
         growth_percent=usual.growth_percent if arguments.growth is None else arguments.growth,
@@ -126,7 +128,7 @@ def target_of(arguments: Namespace) -> Target | None:
 
 
 def _parse_variants(text: str) -> tuple[tuple[int, int], ...]:
-    return () if text == "auto" else parse_variants(text)
+    return () if {part.strip() for part in text.split(",")} == {"auto"} else parse_variants(text)
 
 
 def sizing_document(draft: Draft) -> dict[str, object]:
@@ -176,4 +178,6 @@ def print_sizing(draft: Draft, console: Console) -> None:
             for design, sized in zip(draft.designs, draft.sizes, strict=True)
         ],
     )
+    for shortfall in draft.shortfalls:
+        console.say(shortfall)
     console.line("")

@@ -18,6 +18,7 @@ from designer.cli.commands.import_target import add_target_options, print_sizing
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs
+from designer.comparison.proposal.imported import proposed_draft
 from designer.editing.commands.importing import ImportDesign
 from designer.help.role_texts import role_counts
 from designer.inventory.diagrams.reading import DrawnReading
@@ -91,7 +92,7 @@ def run(arguments: Namespace, console: Console) -> int:
     if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
-    draft = reading.drafted(options)
+    draft = proposed_draft(reading, options)
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = _project(draft, file_format, title, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))

@@ -26,8 +26,13 @@ def plan_for(estate: Inventory, options: ImportOptions) -> TargetPlan:
     product = target.storage or products_for(target.era or list(Era)[-1])[0]
     era = target.era or product.usual_era
     demand = demand_of(estate, options, era)
-    counts = storage_plans.plan_for(product).site_nodes(era)
-    plan = TargetPlan(target, product, era, demand, NodeSizing(demand.vms, target, era, counts).variants())
+
+    def variants(wanted: Target) -> tuple[Sized, ...]:
+        counts = storage_plans.plan_for(wanted.storage or product).site_nodes(era)
+        return NodeSizing(demand.vms, wanted, era, counts).variants()
+
+    smallest = tuple(variants(replace(target.on(each), storage=each))[0] for each in target.products)
+    plan = TargetPlan(target, product, era, demand, smallest or variants(target))
     if mostly_unknown(estate, options):
         plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))
     for sized in plan.sizes:

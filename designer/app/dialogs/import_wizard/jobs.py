@@ -5,9 +5,11 @@ from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
 
+from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.comparison.proposal.imported import proposed_draft
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
@@ -96,7 +98,8 @@ def read_source(
 
 def propose_variants(reading: Reading, options: ImportOptions, plan: Callable[[], InventoryUpdate] | None) -> Proposal:
     """Draft the sized variants, if there is a target. Raises ``DesignerError`` if they cannot be built."""
-    return Proposal(reading.drafted(options) if options.target else None, update=plan() if plan else None)
+    draft = proposed_draft(reading, options, report_progress) if options.target else None
+    return Proposal(draft, update=plan() if plan else None)
 
 
 def propose_hosts(reading: Reading, choices: ImportOptions, lettering: Lettering) -> Proposal:

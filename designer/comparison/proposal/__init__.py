@@ -1,0 +1,1 @@
+"""The least costly sound variant of each architecture (docs/proposal.md)."""

@@ -1,0 +1,157 @@
+"""Propose a variant for each product, on the project's facts, and say why one falls short."""
+
+from collections.abc import Callable, Iterable, Sequence
+from itertools import count
+
+from designer.assessment.assess import Assessment, assess
+from designer.assessment.drawbacks import drawbacks
+from designer.assessment.effects import FailureKind, SingleEffects, evaluated
+from designer.assessment.remedies import with_outside_mediator
+from designer.assessment.targets import recovery_checks
+from designer.base.errors import DesignerError
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.base.units import milliseconds_text
+from designer.comparison.by_architecture import contender_of, one_product_each
+from designer.comparison.proposal.search import CountSearch, cheapest, sound_shape
+from designer.comparison.ranking.common_targets import have_different_targets
+from designer.comparison.ranking.order import is_too_far, standing
+from designer.editing.commands.distance import inter_site_links
+from designer.editing.commands.reshape import AddDerivedDesign
+from designer.editing.support.variant_labels import free_label
+from designer.editing.undo.macro import MacroCommand
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.storage.product import StorageProduct
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.extent import main_sites, node_counts, oldest_era
+from designer.planning.labels import label_beside
+from designer.planning.network.by_architecture import networking_of
+from designer.planning.sizing.sized import sized
+from designer.planning.storage_choice import storage_choice_of
+from designer.planning.variants import variant_of
+from designer.requirements.differences import has_same_vms
+from designer.requirements.inheritance import as_new_variant
+from designer.requirements.table import DISTANCE
+from designer.requirements.update import with_earlier_sizing
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.topology.fibre import usual_rtt_us
+
+
+@record
+class ProposedVariant:
+    """``design`` is None if the product cannot work at all. Unless it ``is_new``, it is one of the project's.
+
+    ``reason`` says why the product cannot meet the requirements.
+    """
+
+    product: StorageProduct
+    design: Design | None
+    reason: Message | None
+    is_new: bool = False
+
+
+def propose(
+    project: Project,
+    shown: str = "",
+    *,
+    products: Sequence[StorageProduct] = (),
+    witness: WitnessPlace | None = None,
+    words: DefaultNames = ENGLISH_NAMES,
+    progress: Callable[[float], None] = lambda _: None,
+) -> tuple[ProposedVariant, ...]:
+    """Return the least costly sound variant of each product; by default, one product for each architecture.
+
+    Where the variants differ, facts and product are those of the one ``shown``. Raises ``DesignerError`` without VMs.
+    """
+    project = with_earlier_sizing(project)
+    designs = sorted((it for it in project.designs if it.vms and node_counts(it)), key=lambda it: it.id != shown)
+    if not designs:
+        raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))
+    products = products or one_product_each(map(_product_of, designs), oldest_era(designs[0]))
+    agreeing = _agreeing(designs)
+
+    def best_of(place: int, product: StorageProduct) -> Assessment | Message:
+        own, steps = [design for design in agreeing if _product_of(design) == product], count()
+        try:
+            start = _with_sound_parts(own[0] if own else _converted(agreeing, product, words))
+            search = CountSearch(project, start, product, words=words, witness=witness)
+            best = search.best(lambda: progress((place + 1 - 0.8 ** next(steps)) / len(products)))
+        except DesignerError as refusal:
+            return refusal.message
+        if is_too_far(best):
+            return _too_far_text(best.design, product)
+        rivals = (assess(design, project) for design in own)
+        equals = [it for it in rivals if cheapest((it, best)) is it and standing(it) <= standing(best)]
+        return cheapest(equals or [best])
+
+    results = [best_of(*each) for each in enumerate(products)]
+    beside = [*project.designs, *(it.design for it in results if isinstance(it, Assessment))]
+
+    def proposed(product: StorageProduct, result: Assessment | Message) -> ProposedVariant:
+        if not isinstance(result, Assessment):
+            return ProposedVariant(product, None, result)
+        design = result.design
+        if is_new := design not in project.designs:
+            label = free_label(project, label_beside(design, beside, words))
+            design = design.evolve(label=label, description="", layout=arrange(design))
+        return ProposedVariant(product, design, _shortfall(result, design.label), is_new)
+
+    return tuple(map(proposed, products, results))
+
+
+def addition_of(proposal: Iterable[ProposedVariant]) -> MacroCommand:
+    added = (AddDerivedDesign(it.design, it.design.label) for it in proposal if it.design and it.is_new)
+    return MacroCommand(tuple(added), msg("Propose variants"))
+
+
+def _product_of(design: Design) -> StorageProduct | None:
+    choice = storage_choice_of(design)
+    return choice.product if choice else None
+
+
+def _agreeing(designs: Sequence[Design]) -> list[Design]:
+    """Keep those with the VMs, targets and distance of the first."""
+    same = [it for it in designs if has_same_vms(it, designs[0]) and not have_different_targets((it, designs[0]))]
+    distance = next(filter(None, map(DISTANCE.read, same)), None)
+    return [design for design in same if DISTANCE.read(design) in ({}, distance)]
+
+
+def _converted(designs: Sequence[Design], product: StorageProduct, words: DefaultNames) -> Design:
+    """Start from a design with two sites if there is one, since it knows the second site and the link."""
+    source = max(designs, key=lambda design: len(node_counts(design)))
+    shape = sound_shape(source, product, *contender_of(product).plain_counts)
+    return as_new_variant(variant_of(source, shape, words=words), designs, keeps_stated=False)
+
+
+def _with_sound_parts(design: Design) -> Design:
+    """Add a second route and a mediator where they belong, and replicate as often as the RPOs need."""
+    design = networking_of(design).with_routes(with_outside_mediator(design) or design)
+    faster = contender_of(design).with_shorter_intervals(design)
+    return min((design, *faster), key=_missed_rpos) if faster else design
+
+
+def _missed_rpos(design: Design) -> int:
+    design = sized(design)
+    loss = evaluated(design, parse_target(f"site:{main_sites(design)[0].id}", design))
+    checks = recovery_checks(design, SingleEffects(((FailureKind.SITE, loss),)))
+    return sum(check.id == "rpo" and check.is_met is False for check in checks)
+
+
+def _too_far_text(design: Design, product: StorageProduct) -> Message:
+    km, rtt_us = max((link.distance_km, link.rtt_us) for link in inter_site_links(design))
+    if rtt_us > usual_rtt_us(km):
+        return msg(
+            "A latency of {time} is too high for synchronous replication with {product}.",
+            time=milliseconds_text(rtt_us),
+            product=product.title,
+        )
+    return msg("{km}\u00a0km is too far for synchronous replication with {product}.", km=km, product=product.title)
+
+
+def _shortfall(variant: Assessment, label: str) -> Message | None:
+    if not variant.meets_targets:
+        return msg("{label} misses a target: {reason}", label=label, reason=drawbacks(variant)[0])
+    return msg("{label} has errors: {titles}.", label=label, titles=variant.errors) if variant.errors else None
