@@ -151,7 +151,9 @@ class _TwoClusters(Contender):
         settings = clusters_of(design).settings
         has_choice = settings.product is ReplicaProduct.HYPER_V and oldest_era(design) is not Era.W2012
         shorter = (each for each in reversed(INTERVALS_S) if has_choice and each < settings.interval_s)
-        return [design.evolve(cluster=design.cluster.evolve(replica=settings.evolve(interval_s=each))) for each in shorter]
+        return [
+            design.evolve(cluster=design.cluster.evolve(replica=settings.evolve(interval_s=each))) for each in shorter
+        ]
 
     def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
         standby = clusters_of(design).failed_over

@@ -3,16 +3,14 @@
 The user can edit the draft before it enters the register.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
 from designer.assessment.drawbacks import drawbacks
-from designer.base.texts import Message, Translator, msg, msg_in, msg_n
+from designer.base.texts import Message, Translator, msg, msg_in
 from designer.comparison.automatic_failover import FailoverAdvice
 from designer.comparison.compare import Comparison
 from designer.comparison.ranking import wording
 from designer.model.project_data.register import Option, Translation
-from designer.planning.blueprint import WitnessPlace
-from designer.planning.reshape import Shape
 
 
 def options_of(comparison: Comparison, chosen: str, translator: Translator) -> tuple[Option, ...]:
@@ -60,26 +58,6 @@ def takeover_label(label: str, takeover: FailoverAdvice) -> Message:
     """Return the label of a variant after the change for automatic failover is applied."""
     change = msg_in("variant with", "a witness") if takeover.adds_witness else msg_in("variant with", "other votes")
     return msg("{label} with {change}", label=label, change=change)
-
-
-def shape_label(shape: Shape, silent: tuple[str, ...]) -> Message | str:
-    """Return the label of a configuration: node counts, witness, and the nodes without a vote."""
-    named = _WITNESS_LABELS[shape.witness](shape.label)
-    if not silent:
-        return named
-    return msg_n(
-        "{label}, no vote for {nodes}", "{label}, no votes for {nodes}", len(silent), label=named, nodes=silent
-    )
-
-
-_WITNESS_LABELS: dict[WitnessPlace, Callable[[str], Message | str]] = {
-    WitnessPlace.NONE: lambda label: label,
-    WitnessPlace.THIRD: lambda label: msg("{label} with FSW", label=label),
-    WitnessPlace.PRIMARY: lambda label: msg("{label}, FSW at the primary site", label=label),
-    WitnessPlace.SECONDARY: lambda label: msg("{label}, FSW at the secondary site", label=label),
-    WitnessPlace.DISK: lambda label: msg("{label} with disk witness", label=label),
-    WitnessPlace.CLOUD: lambda label: msg("{label} with cloud witness", label=label),
-}
 
 
 def _pros_and_cons(comparison: Comparison, place: int) -> tuple[list[Message], list[Message]]:

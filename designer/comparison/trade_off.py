@@ -4,11 +4,8 @@ from collections.abc import Sequence
 
 from designer.base.record import record
 from designer.base.texts import msg
-from designer.comparison.compare import Comparison, figures
+from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion
-from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
-from designer.model.project_data.reliability import TypedReliability
 
 DOWNTIME, COST, SERVERS = "minutes-per-year", "cost", "nodes"
 PRICE_REASONS = {
@@ -39,33 +36,6 @@ class TradeOff:
     def label_of(self, design_id: str) -> str:
         """The label of a variant; its id where it has no figures."""
         return next((point.label for point in self.points if point.design == design_id), design_id)
-
-
-@record
-class VariantPoint:
-    """A project variant to plot among the points of a sweep; missing values are None."""
-
-    design: str
-    label: str
-    minutes: float | None
-    cost: float | None
-    servers: float | None
-
-    def price(self, measure: str) -> float | None:
-        """Return the cost or the server count, as ``measure`` selects."""
-        return self.cost if measure == COST else self.servers
-
-
-def variant_points(
-    designs: Sequence[Design], typed: TypedReliability, prices: PriceList = NO_PRICES
-) -> tuple[VariantPoint, ...]:
-    points = []
-    for design in designs:
-        minutes, cost, servers = (
-            _numbers(criterion)[0] for criterion in figures(design, (DOWNTIME, COST, SERVERS), typed, prices)
-        )
-        points.append(VariantPoint(design.id, design.label, minutes, cost, servers))
-    return tuple(points)
 
 
 def trade_of(comparison: Comparison) -> TradeOff:

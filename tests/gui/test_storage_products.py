@@ -12,7 +12,6 @@ from designer.app.dialogs.variants.new_variant import NewVariantDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.formatting.panel_names import PANELS
-from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.panels.fields.product_fields import unused_fields
 from designer.app.panels.model_tree import ModelTree
@@ -194,23 +193,6 @@ def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, work
     ]
     controller.run(RemoveElements(controller.design_id, (controller.design.vms[0].id,)))
     assert [len(design.vms) for design in controller.project.designs] == [3, 3, 3]
-
-
-@pytest.mark.slow
-def test_the_sweep_varies_the_storage_product(qtbot, controller, context):
-    controller.adopt(project_on(ACTIVECLUSTER), None)
-    dialog = SweepDialog(controller, context)
-    qtbot.addWidget(dialog)
-    dialog.show_design(controller.design)
-    dialog.primary.setValue(1)
-    dialog.secondary.setValue(1)
-    for action in dialog.products.actions():
-        action.setChecked(action.data() in {STORAGE_REPLICA.id, S2D_CAMPUS.id})
-
-    dialog.start()
-    qtbot.waitUntil(lambda: not dialog.job.is_running, timeout=120_000)
-
-    assert {row.cells[1].text for row in dialog.table.facts.rows} == {STORAGE_REPLICA.label, S2D_CAMPUS.label}
 
 
 @pytest.mark.slow

@@ -70,7 +70,7 @@ def test_the_plus_beside_the_tabs_offers_the_ways_to_one_more_variant(
         "Duplicate variant",
         "New empty variant",
         "New variant…",
-        "Explore configurations…",
+        "Propose variants",
     ]
     assert len(controller.project.designs) == 2
     assert len(controller.design.nodes) == nodes

@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.dialogs.ask_text import TextPrompt
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
-from designer.base.texts import msg, msg_n
+from designer.base.texts import msg, msg_n, sentences
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.variants import (
@@ -29,8 +29,8 @@ from designer.model.site import SiteRole
 
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog
-    from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
     from designer.app.runtime.background import JobOutcome
+    from designer.comparison.proposal.propose import ProposedVariant
     from designer.model.design import Design
     from designer.model.project import Project
     from designer.requirements.fit import VariantFit
@@ -42,7 +42,6 @@ class VariantHandlers(WindowPart):
     def __init__(self, controller: DocumentController, context: AppContext, window: QWidget) -> None:
         super().__init__(controller, context, window)
         self._dialog: NewClusterDialog | None = None
-        self._sweep: SweepDialog | None = None
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("variant.new", self.ask_new)
@@ -50,7 +49,7 @@ class VariantHandlers(WindowPart):
         actions.bind("variant.enabler", self.configure_enabler)
         actions.bind("variant.storage", self.change_storage)
         actions.bind("variant.resize", self.resize)
-        actions.bind("variant.sweep", self.sweep)
+        actions.bind("variant.propose", self.propose)
         actions.bind("variant.enter_prices", self.enter_prices)
         actions.bind("variant.reliability", self.show_reliability)
         actions.bind("variant.era", self.show_another_era)
@@ -119,17 +118,32 @@ class VariantHandlers(WindowPart):
 
         EnablerWizard(self._controller, self._context, self._window).open()
 
-    def sweep(self) -> None:
-        """Open the modeless dialog that explores configurations of the current variant."""
-        from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog  # noqa: PLC0415 - loads the engine
+    def propose(self) -> None:
+        """Search in the background; the status bar shows the progress, and cancels."""
+        from designer.app.runtime.worker import report_progress  # noqa: PLC0415 - used with the process pool only
+        from designer.comparison.proposal.propose import propose  # noqa: PLC0415 - loads the analysis
 
-        design = self._controller.design
-        if design is None:
-            return
-        if self._sweep is None:
-            self._sweep = SweepDialog(self._controller, self._context, self._window)
-        self._sweep.show_design(design)
-        self._sweep.bring_up()
+        project, shown = self._controller.project, self._controller.design_id
+        job = partial(propose, project, shown, words=self._context.wording, progress=report_progress)
+        done = partial(self._add_proposal, project)
+        self._context.tasks.submit("variant-proposal", job, done, name=msg("Proposing variants"), heavy=True)
+
+    def _add_proposal(self, asked: "Project", outcome: "JobOutcome[tuple[ProposedVariant, ...]]") -> None:
+        from designer.comparison.proposal.propose import addition_of, proposal_summary  # noqa: PLC0415 - loads the analysis
+
+        controller, proposal = self._controller, outcome.value
+        if proposal is None:
+            if outcome.refusal and not outcome.is_cancelled:
+                controller.notify(Notice(outcome.refusal.message))
+        elif asked is not controller.project:
+            text = msg("The project changed during the search, so no variant was added.")
+            controller.notify(Notice(text, action_text=msg("Propose variants"), action=self.propose, is_long=True))
+        elif not (addition := addition_of(proposal)).commands or controller.run(addition):
+            controller.set_mode(Mode.COMPARE)
+            designs, reasons = controller.project.designs, [it.reason for it in proposal if it.reason]
+            # With the same template, it replaces the notice of an earlier proposal.
+            text = msg("{items}", items=sentences(*proposal_summary(proposal), *reasons))
+            controller.notify(Notice(text, stands=True, holds=lambda: controller.project.designs is designs))
 
     def enter_prices(self) -> None:
         """Open the modeless table of prices, which all variants share."""

@@ -128,9 +128,9 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         (
             "insert arrange arrange.auto",
             "tools.properties edit.dependencies problems",
-            "variant.new variant",
+            "variant.propose variant.new variant",
             "variant.resize variant.storage variant.enabler variant.swap_sites",
-            "variant.sweep variant.era variant.enter_prices variant.reliability",
+            "variant.era variant.enter_prices variant.reliability",
         ),
     ),
     (
@@ -162,7 +162,7 @@ _ELEMENT_MENU = (
 )
 _CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit layers", "arrange.auto")
 _VARIANT_MENU = ("variant.rename variant.duplicate variant.recommend variant.document", "variant.delete")
-_ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.sweep",)
+_ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.propose",)
 
 
 class Menus(QWidget):

@@ -409,7 +409,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         needs_design,
         also=msg("sizing, capacity, rebalance VMs"),
     ),
-    ActionSpec("variant.sweep", msg("Explore configurations…"), (), "chart-bar", needs_design),
+    ActionSpec("variant.propose", msg("Propose variants"), (), "chart-bar", needs_design),
     ActionSpec(
         "variant.enter_prices", msg("Enter prices…"), (), "coin", needs_design, also=msg("cost, budget, currency")
     ),

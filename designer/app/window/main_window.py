@@ -153,7 +153,7 @@ class MainWindow(QMainWindow):
 
     def _connect_compare(self, page: "ComparePage") -> None:
         page.play_requested.connect(self._run.play_event)
-        page.sweep_requested.connect(self._variant.sweep)
+        page.proposal_asked.connect(self._variant.propose)
         page.baseline_asked.connect(self._variant.keep_baseline)
         page.prices_asked.connect(self._variant.enter_prices)
         page.new_asked.connect(self._variant.ask_new)
@@ -338,6 +338,7 @@ class MainWindow(QMainWindow):
         self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:
+        self.pages.proposal_asked.connect(self._variant.propose)
         self.pages.import_asked.connect(self.imports.ask_file)
         self.pages.update_asked.connect(self.actions_set.action("file.update").trigger)
         self.search.requirement_wanted.connect(self.pages.show_requirement)

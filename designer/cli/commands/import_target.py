@@ -166,7 +166,7 @@ def print_sizing(draft: Draft, console: Console) -> None:
         return
     console.say(load_title(draft.sizes))
     console.table(
-        (msg("variant"), msg("node size"), msg("memory in use"), msg("vCPUs per core"), msg("targets")),
+        (msg("variant"), msg("node size"), msg("memory in use"), msg("vCPUs per core"), msg("sizing targets")),
         [
             (
                 design.label,

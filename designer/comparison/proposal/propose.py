@@ -1,12 +1,13 @@
 """Propose a variant for each product, on the project's facts, and say why one falls short."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count
 
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import FailureKind, SingleEffects, evaluated
 from designer.assessment.remedies import with_outside_mediator
+from designer.assessment.target_texts import result_sentence
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -15,13 +16,14 @@ from designer.base.units import milliseconds_text
 from designer.comparison.by_architecture import contender_of, one_product_each
 from designer.comparison.proposal.search import CountSearch, cheapest, sound_shape
 from designer.comparison.ranking.common_targets import have_different_targets
-from designer.comparison.ranking.order import is_too_far, standing
+from designer.comparison.ranking.order import is_too_far, ranked, standing
 from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.variant_labels import free_label
 from designer.editing.undo.macro import MacroCommand
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.storage.product import StorageProduct
 from designer.planning.auto_layout import arrange
@@ -85,7 +87,7 @@ def propose(
             return _too_far_text(best.design, product)
         rivals = (assess(design, project) for design in own)
         equals = [it for it in rivals if cheapest((it, best)) is it and standing(it) <= standing(best)]
-        return cheapest(equals or [best])
+        return ranked(equals or [best])[0]
 
     results = [best_of(*each) for each in enumerate(products)]
     beside = [*project.designs, *(it.design for it in results if isinstance(it, Assessment))]
@@ -105,6 +107,14 @@ def propose(
 def addition_of(proposal: Iterable[ProposedVariant]) -> MacroCommand:
     added = (AddDerivedDesign(it.design, it.design.label) for it in proposal if it.design and it.is_new)
     return MacroCommand(tuple(added), msg("Propose variants"))
+
+
+def proposal_summary(proposal: Sequence[ProposedVariant]) -> Iterator[Message]:
+    """Labels can contain commas."""
+    if added := "; ".join(it.design.label for it in proposal if it.design and it.is_new):
+        yield msg("Added: {labels}.", labels=added)
+    if kept := "; ".join(it.design.label for it in proposal if it.design and not it.is_new):
+        yield msg("Already the best of its architecture: {labels}.", labels=kept)
 
 
 def _product_of(design: Design) -> StorageProduct | None:
@@ -153,5 +163,7 @@ def _too_far_text(design: Design, product: StorageProduct) -> Message:
 
 def _shortfall(variant: Assessment, label: str) -> Message | None:
     if not variant.meets_targets:
-        return msg("{label} misses a target: {reason}", label=label, reason=drawbacks(variant)[0])
+        of_component = any(check.case is FailureCase.COMPONENT for check in variant.missed_targets)
+        reasons = drawbacks(variant) or [*map(result_sentence, variant.missed_targets)]
+        return msg("{label} misses a target: {reason}", label=label, reason=reasons[0 if of_component else -1])
     return msg("{label} has errors: {titles}.", label=label, titles=variant.errors) if variant.errors else None

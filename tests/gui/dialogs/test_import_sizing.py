@@ -93,6 +93,16 @@ def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_wizar
     assert [(vm.name, vm.memory_mib) for vm in wizard.selection.taken] == [("web", 4096), ("sql", 32768)]
 
 
+def test_one_variant_of_each_architecture_is_proposed_on_request(open_wizard, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    click(wizard.next)
+    click(wizard.next)
+
+    wizard.target.each_architecture.click()
+
+    assert labels(wizard.target.variants) == ["2+2", "2+1 Replica", "2, one site"]
+
+
 def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
     wizard = open_wizard(inventory(tmp_path, 10))
     page = wizard.selection

@@ -4,7 +4,8 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.comparison.compare import Comparison, compare
-from designer.comparison.decision import options_of, shape_label
+from designer.comparison.decision import options_of
+from designer.compat.sweep_chart import shape_label
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape

@@ -22,6 +22,7 @@ from designer.app.widgets.parts import PADDING, compact_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, percent_text
+from designer.comparison.by_architecture import one_product_each
 from designer.drawing.graphics.ink import Role
 from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory
@@ -43,7 +44,7 @@ from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import layout_for
-from designer.planning.storage_choice import Variant
+from designer.planning.storage_choice import Variant, runs_on
 from designer.report.terms import WITNESS_PLACE
 from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
@@ -70,6 +71,7 @@ class TargetPage(QWidget):
         self._build_form()
         others = Form(context, label_width=130, field_width=250)
         others.heading(msg("Other variants"))
+        self.each_architecture = others.flag(msg("Propose one variant for each architecture"))
         self.other, self.other_options = others.setup_button(), ProductOptions(context, others)
         self._counts = CountsField(context, others, self.other)
         self.counts = self._counts.line
@@ -131,8 +133,14 @@ class TargetPage(QWidget):
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""
         target = self._target()
         other = _on_setup(target, self.other.setup, self.other_options)
-        typed = self._counts.variants() if self.counts.text().strip() else ()
         plain = replace(target, copies=None, interval_s=USUAL_INTERVAL_S, product_name="")
+        if self.each_architecture.isChecked():
+            era = Era(self.era.currentData())
+            products = tuple(it for it in one_product_each((target.storage, other.storage), era) if runs_on(it, era))
+            usual = (replace(plain, storage=product) for product in products)
+            self.variants.show_rows([], set())
+            return replace(target, others=(other, *usual), products=products)
+        typed = self._counts.variants() if self.counts.text().strip() else ()
         named = (replace(plain, storage=variant.product) for variant in typed if variant.product)
         target = replace(target, others=(other, *named))
         typed = tuple(variant._replace(product=variant.product or other.storage) for variant in typed)
@@ -166,6 +174,8 @@ class TargetPage(QWidget):
                 [self._context.text(assumption) for assumption in draft.assumptions[len(draft.warnings) :]]
             )
             self.disks.setText(self._context.text(_storage_text(draft)))
+            if self.each_architecture.isChecked():
+                self.variants.show_rows([self._row(sized, self._target()) for sized in draft.sizes], set())
 
     def _target(self) -> Target:
         era, size_at = Era(self.era.currentData()), self.node_size.currentIndex()
@@ -205,6 +215,8 @@ class TargetPage(QWidget):
         form.offer(self.volumes, applies=product is not None and product.uses_csv)
 
     def _on_form_changed(self) -> None:
+        for by_hand in (self.counts, self.variants):
+            by_hand.setDisabled(self.each_architecture.isChecked())
         self._offer_what_applies()
         self.changed.emit()
 

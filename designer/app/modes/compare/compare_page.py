@@ -59,8 +59,7 @@ class ComparePage(QWidget):
     play_requested = Signal(str, str)
     """Carries the design id and the event to simulate."""
 
-    sweep_requested = Signal()
-    """Requests a configuration sweep of the current variant."""
+    proposal_asked = Signal()
 
     baseline_asked = Signal()
     prices_asked = Signal()
@@ -210,7 +209,7 @@ class ComparePage(QWidget):
         self.variants.variant_toggled.connect(self._toggle_variant)
         for title, asked in (
             (msg("New variant…"), self.new_asked),
-            (msg("Explore configurations…"), self.sweep_requested),
+            (msg("Propose variants"), self.proposal_asked),
         ):
             self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
         self.again.hide()

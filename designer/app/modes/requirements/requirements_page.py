@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.quantities import MEMORY, SPACE
-from designer.app.layouts import LEFT, STRETCH, Part, column, gap, grid, grows, row, scroll_area
+from designer.app.layouts import LEFT, STRETCH, Part, column, container, gap, grid, grows, row, scroll_area
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
 from designer.app.modes.requirements.fit_cards import FitCards
@@ -72,9 +72,14 @@ class RequirementsPage(QWidget):
         self._area = scroll_area(Scrolled(self._form()), sideways=True, framed=False)
         side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
         side.setFixedWidth(_CARDS_WIDTH)
+        tip = msg("Adds the least costly sound variant of each architecture, and compares them")
+        self.propose = push_button(context, msg("Propose variants"), accent=True, tip=tip)
+        foot = container(column(self.propose, margins=PADDING + UNIT), "scrolled")
         for area in (self._area, side):
             area.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-        self.setLayout(row(grows(self._area), separator(context, vertical=True), side, spacing=0))
+        self.setLayout(
+            row(grows(self._area), separator(context, vertical=True), column(grows(side), foot, spacing=0), spacing=0)
+        )
         self.setStyleSheet(f"#scrolled {{ background: #{context.ink[Role.PANEL]}; }}")
         refresh = LazyRefresh(self)
         refresh.due.connect(self._refresh)

@@ -449,12 +449,12 @@ def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):
 
 
 def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_window, workspace):
-    """A copy stands beside it at once; from numbers or from a sweep of its shapes there is another way to one."""
+    """A copy stands beside it at once; from numbers or from a proposal there is another way to one."""
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
     offered = {widget.text(): widget for widget in window.pages.compare.findChildren(QPushButton) if widget.isVisible()}
     assert {"New variant…", "Duplicate variant"} <= offered.keys()
-    assert "Explore configurations…" in [action.text() for action in window.pages.compare.variants.menu().actions()]
+    assert "Propose variants" in [action.text() for action in window.pages.compare.variants.menu().actions()]
 
     qtbot.mouseClick(offered["Duplicate variant"], Qt.MouseButton.LeftButton)
 

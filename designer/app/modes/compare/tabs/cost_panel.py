@@ -11,17 +11,18 @@ from designer.analysis.bom.costs import CostFigure, money_text
 from designer.app.layouts import column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
-from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.trade_off import TradeOff, TradeOffPoint, trade_of
-from designer.drawing.charts.scatter import Dot, scatter
+from designer.comparison.trade_off import COST, SERVERS, TradeOff, TradeOffPoint, trade_of
+from designer.drawing.charts.axis import linear_axis, log_axis
+from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 
 _TITLE_WIDTH = 160
+_WIDE_SPAN = 20.0
 _NO_PRICES = (
     msg("No prices yet"),
     msg("Enter one price for each kind of part; it applies to all variants."),
@@ -70,7 +71,7 @@ class CostPanel(QWidget):
         dots, lettering = list(map(_dot, trade.points)), self._context.lettering
         self.dominance.setText(self._context.text(_dominance_text(trade)))
         self.chart.show_chart(
-            partial(scatter, lettering, dots, downtime_axes(dots, trade.price)), self.dominance.text()
+            partial(scatter, lettering, dots, _downtime_axes(dots, trade.price)), self.dominance.text()
         )
 
     def _rows(self, assessments: Sequence[Assessment]) -> Iterator[FactRow]:
@@ -114,3 +115,15 @@ def _amount(figure: CostFigure | None, what: Message) -> Message | None:
     if figure is None:
         return None
     return next((money_text(line.amount, figure.currency) for line in figure.lines if line.what == what), None)
+
+
+def _downtime_axes(dots: Sequence[Dot], price: str) -> PlotAxes:
+    """Return the axes for annual downtime against cost; downtime is logarithmic if its range is wide."""
+    lengths = [dot.y for dot in dots if dot.y > 0]
+    is_wide = bool(lengths) and max(lengths) > _WIDE_SPAN * min(lengths)
+    return PlotAxes(
+        linear_axis([dot.x for dot in dots], from_zero=False, whole=price == SERVERS, most=8),
+        log_axis(lengths) if is_wide else linear_axis(lengths),
+        msg("cost") if price == COST else msg("nodes"),
+        msg("downtime min/year, log scale") if is_wide else msg("downtime min/year"),
+    )

@@ -1,1 +1,0 @@
-"""The dialog that explores other configurations."""

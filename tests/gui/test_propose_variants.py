@@ -1,0 +1,46 @@
+"""The button that proposes variants."""
+
+from concurrent.futures import Future
+from dataclasses import replace
+
+import pytest
+
+from designer.app.document.document_controller import Mode
+from designer.model.project import Project
+from designer.planning.advice import todays_blueprint
+from designer.planning.blueprint import build
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def window(open_window):
+    return open_window(Project(designs=(build(replace(todays_blueprint(), vms=4, network=None)),)))
+
+
+def test_a_proposal_opens_compare_with_its_reasons_and_is_one_undo_step(window, workspace):
+    controller = workspace.controller
+    before = controller.project
+
+    window.pages.requirements.propose.click()
+    window.pages.requirements.propose.click()
+
+    assert controller.mode is Mode.COMPARE
+    assert [design.label for design in controller.project.designs[-2:]] == ["2+1 Replica", "2, one site"]
+    (notice,) = window.strip.persistent
+    assert "4 VMs stay off" in str(notice.message)
+    controller.undo()
+    assert controller.project == before
+    assert not window.strip.persistent
+
+
+def test_a_cancelled_proposal_adds_nothing(window, workspace, monkeypatch):
+    tasks, before, button = workspace.context.tasks, workspace.controller.project, window.pages.requirements.propose
+    monkeypatch.setattr(tasks._executors.executor(heavy=True), "submit", lambda _: Future())
+
+    button.click()
+    assert tasks.is_busy("variant-proposal")
+    tasks.cancel_shown()
+
+    assert not tasks.is_busy("variant-proposal")
+    assert workspace.controller.project is before

@@ -1,0 +1,107 @@
+"""Propose variants, on estates small enough to size by hand."""
+
+from dataclasses import replace
+
+import pytest
+
+from designer.analysis.bom.parts import PartGroup, parts_of
+from designer.assessment.assess import assess
+from designer.base.errors import DesignerError
+from designer.comparison.proposal.propose import addition_of, propose
+from designer.model.project import Project
+from designer.model.project_data.prices import ListedPrice, Price, PriceList
+from designer.model.requirements import Tier, TierTargets
+from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, NO_REPLICATION
+from designer.persistence.files import load
+from designer.planning.advice import advised
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.extent import node_counts
+from designer.planning.reshape import witness_place
+from designer.planning.storage_choice import MediatorPlace, mediator_place, usual_choice
+from designer.requirements.differences import differences
+from designer.requirements.revision import revise
+from tests.support.commands import in_process
+from tests.support.tiers import tiered
+
+
+def design_on(product=ACTIVECLUSTER, **options):
+    storage = replace(usual_choice(product, 3, 3), mediator=MediatorPlace.NONE)
+    secondary = 0 if product is NO_REPLICATION else 3
+    return build(advised(Blueprint(3, secondary, era=product.usual_era, storage=storage, **options)))
+
+
+def proposed(design, product, **fields):
+    return propose(Project(designs=(design,), **fields), products=(product,))[0]
+
+
+def test_a_stretched_cluster_gets_a_witness_a_mediator_equal_votes_and_two_routes():
+    """Two nodes restart the VMs on site, and one at the other site holds their 24 GiB."""
+    result = proposed(design_on(), ACTIVECLUSTER)
+
+    assert result.reason is None
+    assert node_counts(result.design) == (2, 1)
+    assert [node.votes for node in result.design.nodes] == [1, 0, 1]
+    assert (witness_place(result.design), mediator_place(result.design)) == (WitnessPlace.THIRD, MediatorPlace.THIRD)
+    assert len({link.route for link in result.design.network_links}) == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("product", CHOICES, ids=lambda product: product.id)
+def test_a_proposal_keeps_the_projects_variant_product_and_facts_and_is_added_once(product):
+    project = Project(designs=(design_on(product),))
+
+    proposal = propose(project)
+    after = revise(project, addition_of(proposal)).project
+
+    assert product in [it.product for it in proposal]
+    assert after.designs[0] == project.designs[0]
+    assert not differences(after.designs)
+    assert assess(proposal[0].design, project).meets_targets
+    assert not [error for design in after.designs[1:] for error in assess(design, after).errors]
+    assert not addition_of(propose(after)).commands
+
+
+def test_a_cluster_is_not_stretched_over_1400_km():
+    result = proposed(design_on(HYPER_V_REPLICA, distance_km=1400), ACTIVECLUSTER)
+
+    assert result.design is None
+    assert str(result.reason).startswith("1,400\u00a0km is too far for synchronous replication")
+
+
+@pytest.mark.parametrize(("rpo_s", "interval_s", "is_met"), [(900, 300, True), (120, 30, True), (0, 300, False)])
+def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
+    """Between one and two intervals are lost."""
+    design = tiered(design_on(), (Tier(name="ERP", site=TierTargets(rpo_s=rpo_s)), slice(None)))
+
+    result = proposed(design, HYPER_V_REPLICA)
+
+    assert (result.design.replica.interval_s, result.reason is None) == (interval_s, is_met)
+
+
+@pytest.mark.parametrize(("dear", "nodes"), [(None, 4), (PartGroup.LICENCES, 4), (PartGroup.SERVERS, 2)])
+def test_prices_choose_between_fewer_licences_and_fewer_servers(dear, nodes):
+    """192 vCPUs need 48 cores with a node down: 2 x 48, 3 x 32 or 4 x 16."""
+    design = design_on(NO_REPLICATION, vms=12)
+    design = design.evolve(vms=tuple(vm.evolve(vcpus=16) for vm in design.vms))
+    prices = {part.kind: Price(once=10_000 if part.group is dear else 1) for part in parts_of(design) if dear}
+    listed = PriceList(items=tuple(ListedPrice(kind=kind, price=price) for kind, price in prices.items()))
+
+    assert len(proposed(design, NO_REPLICATION, prices=listed).design.nodes) == nodes
+
+
+def test_a_project_without_vms_is_refused():
+    with pytest.raises(DesignerError, match="import VMs first"):
+        propose(Project(designs=(design_on(vms=0),)))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("nodes", ["auto", "auto,auto,auto"])
+def test_an_import_proposes_one_variant_for_each_product(tmp_path, nodes):
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,90\n", encoding="utf-8")
+    options = "--nodes", nodes, "--storage", "activecluster,hyper-v-replica,none", "--witness", "cloud"
+
+    in_process("import", "vms.csv", "-o", "plan.geocluster", *options, cwd=tmp_path).check_returncode()
+
+    designs = load(tmp_path / "plan.geocluster").designs
+    assert [design.label for design in designs] == ["2+2 stretched", "2+1 Replica", "2, one site"]
+    assert set(map(witness_place, designs)) == {WitnessPlace.CLOUD}
