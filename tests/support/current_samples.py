@@ -17,6 +17,7 @@ from designer.model.project_data.register import (
     RegisterKind,
     Translation,
 )
+from designer.model.requirements import Tier, TierTargets
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
@@ -27,6 +28,7 @@ from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import StorageChoice
+from tests.support.tiers import STANDARD, TEST, tiered
 
 _Text = tuple[str, str]
 """A text in English and in Czech."""
@@ -305,11 +307,8 @@ def stretch_or_replicate() -> Project:
         "req-01",
         RegisterKind.REQUIREMENT,
         (
-            (
-                "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes "
-                "of data."
-            ),
-            "Po ztrátě primární lokality všechny VM znovu běží do čtyř hodin a ztratí nejvýše 15 minut dat.",
+            "After the loss of the primary site, ERP runs again within one hour and the other production VMs in four.",
+            "Po ztrátě primární lokality běží ERP znovu do hodiny a ostatní produkční VM do čtyř.",
         ),
         ("The failover may be manual.", "Failover může být ruční."),
         priority="must",
@@ -331,8 +330,13 @@ def stretch_or_replicate() -> Project:
         ),
     )
     designs = distinguished(sorted(project.designs, key=lambda design: -len(design.nodes)), ENGLISH_NAMES)
-    project = project.evolve(designs=tuple(_with_manual_site_failover(design) for design in designs))
+    project = project.evolve(designs=tuple(_with_tiers(_with_manual_site_failover(design)) for design in designs))
     return project.evolve(prices=_example_prices(project))
+
+
+def _with_tiers(design: Design) -> Design:
+    erp = Tier(name="ERP", site=TierTargets(rto_s=3600, rpo_s=900))
+    return sized(tiered(design, (erp, slice(-6, None)), (STANDARD, slice(30, -6)), (TEST, slice(30))))
 
 
 def _with_manual_site_failover(design: Design) -> Design:
