@@ -4,6 +4,7 @@ from enum import IntEnum
 from itertools import chain
 
 from designer.analysis.figures.memory import NodeMemory, highest_pressure, node_memories
+from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.headroom import Pool, tightest_pool
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
@@ -63,7 +64,10 @@ class MemoryLeft:
 
 
 def memory_left(design: Design, verdict: Verdict) -> MemoryLeft:
-    """Compute memory use after the event, once all VMs that can start have started, automatically or manually."""
+    """Compute memory use after the event, once all VMs that can start have started, automatically or manually.
+
+    As for the headroom, a lost site's VMs that are restored from backup are not counted.
+    """
     nodes = sorted(
         _hosting_nodes(design, verdict), key=lambda node: (-node.highest_pressure_percent, -node.load, node.node)
     )
@@ -77,8 +81,9 @@ def memory_left(design: Design, verdict: Verdict) -> MemoryLeft:
 def _hosting_nodes(design: Design, verdict: Verdict) -> list[NodeMemory]:
     """Compute the memory use of each node that hosts VMs after the event."""
     hosted: dict[str, list[str]] = {}
+    spared = {vm_id for site_id in verdict.after.down.sites for vm_id in backup_vms_of(design, site_id)}
     for vm in verdict.vms:
-        if vm.started and vm.node is not None:
+        if vm.started and vm.node is not None and vm.vm not in spared:
             hosted.setdefault(vm.node, []).append(vm.vm)
     memory_of = node_memories(design)
     return [memory_of(node_id, tuple(vm_ids)) for node_id, vm_ids in hosted.items()]

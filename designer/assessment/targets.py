@@ -286,8 +286,11 @@ def _disk_space(design: Design) -> Iterator[TargetCheck]:
 def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCheck]:
     target = design.cluster.targets.availability_percent
     if downtime is not None:
-        spare = inf if target is None else (1 - target / 100) * MINUTES_PER_YEAR - downtime.total
-        result = nines_text(downtime.unavailability)
+        minutes = downtime.total - downtime.excused
+        spare = inf if target is None else (1 - target / 100) * MINUTES_PER_YEAR - minutes
+        result = nines_text(minutes / MINUTES_PER_YEAR)
+        if downtime.excused:
+            result = msg("{percent}, without the wait of VMs that are restored from backup", percent=result)
         if 0 <= spare < downtime.error:
             result = msg("{percent}, too close to the target to confirm", percent=result)
         yield TargetCheck(

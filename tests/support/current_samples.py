@@ -336,7 +336,8 @@ def stretch_or_replicate() -> Project:
 
 def _with_tiers(design: Design) -> Design:
     erp = Tier(name="ERP", site=TierTargets(rto_s=3600, rpo_s=900))
-    return sized(tiered(design, (erp, slice(-6, None)), (STANDARD, slice(30, -6)), (TEST, slice(30))))
+    test = ((TEST, third) for third in (slice(48, 84), slice(108, 112)))  # of each size
+    return sized(tiered(design, (erp, slice(114, None)), (STANDARD, slice(114)), *test))
 
 
 def _with_manual_site_failover(design: Design) -> Design:

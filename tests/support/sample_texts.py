@@ -145,8 +145,8 @@ _ACTIVE_ACTIVE: dict[str, _Text] = {
 _STRETCH_OR_REPLICATE: dict[str, _Text] = {
     "title": ("Hyper-V platform with a second site", "Platforma Hyper-V s druhou lokalitou"),
     "need": (
-        "120 virtual servers must survive the failure of a host, and the 90 in production the loss of their site.",
-        "120 virtuálních serverů musí přežít poruchu hostitele a 90 produkčních i ztrátu své lokality.",
+        "120 virtual servers must survive the failure of a host, and the 80 in production the loss of their site.",
+        "120 virtuálních serverů musí přežít poruchu hostitele a 80 produkčních i ztrátu své lokality.",
     ),
     "decision": (
         "Approve 3+2 Replica, and accept that failover is manual and loses the last few minutes of data.",
