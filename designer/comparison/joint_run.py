@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.run import run
@@ -12,6 +12,7 @@ from designer.engine.scripted_failover import with_failover
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.scenario import Scenario
+from designer.resilience.failover.planned_off import planned_off_text
 
 
 @record
@@ -29,7 +30,7 @@ class JointRun:
         spans: list[tuple[int, int]] = []
         since: int | None = None
         for step in self.timeline.steps:
-            is_down = any(vm.down_since_us is not None for vm in step.state.vms)
+            is_down = any(vm.down_since_us is not None for vm in step.state.vms if vm.id not in self._excused)
             if is_down and since is None:
                 since = step.time_us
             elif not is_down and since is not None:
@@ -40,9 +41,14 @@ class JointRun:
         return tuple(span for span in spans if span[1] > span[0])
 
     @property
+    def _excused(self) -> frozenset[str]:
+        """The VMs that stay off as planned, unless theirs is the only outage."""
+        return self.timeline.planned_off if self.timeline and self.timeline.blackout_us else frozenset()
+
+    @property
     def runs_again_us(self) -> int | None:
         """End of the last outage: 0 if there was none, None if it persists or there is no run."""
-        if self.timeline is None or self.timeline.is_lasting:
+        if self.timeline is None or not self._excused.issuperset(self.timeline.still_down):
             return None
         return max((end for _, end in self.outages_us(self.timeline.total_us)), default=0)
 
@@ -90,6 +96,9 @@ def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) ->
             return msg("Refused; the move did not start")
         case RunOutcome.UNAFFECTED:
             return msg("No VM is interrupted") if only_vms else msg("No role is interrupted")
+    if timeline.planned_off and not timeline.left_down:
+        longest = msg("The longest downtime of a VM was {time}.", time=duration_text(timeline.blackout_us))
+        return sentences(longest if runs_again_us else None, planned_off_text(len(timeline.planned_off)))
     if runs_again_us is not None:
         time = duration_text(runs_again_us)
         return (
@@ -97,7 +106,7 @@ def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) ->
             if only_vms
             else msg("All roles recovered after {time}", time=time)
         )
-    down = len(timeline.still_down)
+    down = len(timeline.left_down)
     return (
         msg_n("{n} VM is down until manual intervention", "{n} VMs are down until manual intervention", down)
         if only_vms

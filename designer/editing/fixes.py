@@ -126,6 +126,8 @@ def _make_storage_writable(steps: FixBuilder, subjects: tuple[str, ...]) -> Mess
 def _peer_owners(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     design = steps.design
     for group in subjects_of_type(steps, subjects, ResourceGroup):
+        if design.vm(group.vm).kept_local:  # it needs its mirror back too, which Resize gives it
+            continue
         home = _home(design, group)
         others = [node.id for node in design.nodes if node.site != home]
         if group.possible_owners:

@@ -224,7 +224,8 @@ def active_active() -> Project:
 
 
 _PRICES = {
-    "server/Xeon Gold 6500/2x16/": Price(once=21_000, yearly=2000),
+    "server/Xeon Gold 6500/2x16/393216/": Price(once=19_000, yearly=1800),
+    "server/Xeon Gold 6500/2x16/524288/": Price(once=21_000, yearly=2000),
     "server/Xeon Gold 6500/2x24/": Price(once=32_000, yearly=3000),
     "array/": Price(once=120_000, yearly=12_000),
     "switch/": Price(once=12_000),
