@@ -252,3 +252,13 @@ def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller
     table.scrollTo(cells.index(1, at))
     assert cells.headerData(1, Qt.Orientation.Vertical) == design.vms[1].name
     assert table.viewport().rect().contains(table.visualRect(cells.index(1, at)))
+
+
+@pytest.mark.parametrize("project", [Project()])
+def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, controller):
+    dialog = opened(page.tiers.add)
+    QTest.keyClicks(dialog.name, "Test")
+    dialog.site.exempt.click()
+    assert not dialog.site.follows.isChecked()
+    dialog.buttons.main.click()
+    assert controller.design.cluster.requirements.tiers == (Tier(name="Test", from_backup=True, after_others=True),)

@@ -126,7 +126,9 @@ class _CaseFields(QWidget):
             field.installEventFilter(FirstClickSelects(field))
             field.setAccessibleName(text(fact.title))
             self.exempt.toggled.connect(field.setDisabled)
-        self.exempt.toggled.connect(self.follows.setDisabled)
+        if is_tier:
+            self.exempt.toggled.connect(self._clear_or_follow)
+            self.follows.clicked.connect(lambda: self.exempt.setChecked(False))
         for edited in (self.rto.textEdited, self.rpo.textEdited, self.automatic.clicked):
             edited.connect(lambda: self.follows.setChecked(False))
         tier, usual = design.cluster.requirements.tier_by_name.get(name or ""), design.cluster.recovery_targets(case)
@@ -145,6 +147,11 @@ class _CaseFields(QWidget):
             return None
         rto_s, rpo_s, is_automatic = self.values()
         return TierTargets(rto_s=rto_s, rpo_s=rpo_s, is_automatic=is_automatic)
+
+    def _clear_or_follow(self) -> None:
+        self.follows.setChecked(not self.exempt.isChecked())
+        if self.exempt.isChecked():
+            self._show((None, None, False))
 
     def _show(self, values: Sequence[int | None]) -> None:
         for line, time_s in zip((self.rto, self.rpo), values, strict=False):
