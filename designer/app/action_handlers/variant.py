@@ -7,11 +7,11 @@ from PySide6.QtCore import QDate, Qt
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
-from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.widgets.ask_text import TextPrompt
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_n, sentences
 from designer.editing.commands.comparison import KeepBaseline

@@ -33,13 +33,13 @@ from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
-from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
 from designer.app.layouts import column, container, grows
 from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
+from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.notice_strip import NoticeStrip
 from designer.app.window.empty_canvas import EmptyCanvas
 from designer.app.window.mode_switch import ModeController

@@ -133,7 +133,8 @@ class _CaseFields(QWidget):
             edited.connect(lambda: self.follows.setChecked(False))
         tier, usual = design.cluster.requirements.tier_by_name.get(name or ""), design.cluster.recovery_targets(case)
         own = (tier.site if is_site else tier.component) if tier else None
-        self.follows.toggled.connect(lambda is_on: is_on and self._show((usual.rto_s, usual.rpo_s, usual.is_automatic)))
+        followed = usual.rto_s, usual.rpo_s, usual.is_automatic
+        self.follows.toggled.connect(lambda is_on: self._show(followed) if is_on else None)
         self._show((own.rto_s, own.rpo_s, own.is_automatic) if own else [it.read(design)[""] for it in self.facts])
         self.follows.setChecked(is_tier and own is None)
         is_exempt = bool(tier and tier.from_backup) if is_tier else not design.cluster.targets.covers_site_loss

@@ -6,12 +6,12 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
-from designer.app.dialogs.ask_text import TextPrompt
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.requirement_fields import TARGET_HEADS
 from designer.app.layouts import grid
 from designer.app.modes.requirements.tier_dialog import TierDialog
 from designer.app.services.context import AppContext
+from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.parts import PADDING, UNIT, push_button, separator, styled_label
 from designer.assessment.target_texts import required_text
 from designer.base.texts import msg
