@@ -401,6 +401,7 @@ _LABELS: dict[str, Message] = {
     "threads_per_core": msg("Threads per core"),
     "tier": msg("Tier"),
     "tiers": msg("Tiers"),
+    "where": msg("Scope"),
     "component": msg("A component fails"),
     "rto_s": msg("Recovery time (RTO)"),
     "rpo_s": msg("Data loss (RPO)"),

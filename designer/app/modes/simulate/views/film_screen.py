@@ -177,7 +177,9 @@ class FilmScreen(QWidget):
     def _show_counts(self, film: Film, cue: Cue) -> None:
         """Show the counters and the clock, except with a close-up, which has a stopwatch of its own."""
         timeline = film.timeline
-        self.counters.show_counts(counts_in(timeline.steps[cue.step].state if cue.step >= 0 else timeline.start))
+        self.counters.show_counts(
+            counts_in(timeline.steps[cue.step].state if cue.step >= 0 else timeline.start, timeline.planned_off)
+        )
         self.caption.clock.setText(self._context.text(duration_text(cue.time_us)))
         for widget in (self.counters, self.caption.clock):
             widget.setVisible(not film.is_closeup)

@@ -16,6 +16,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import PairWrites, VmState
 from designer.film.replica_captions import protection_texts
 from designer.help.role_texts import has_only_vms
+from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.network.migration_options import saving_percent
 
 _NONE = "–"
@@ -52,7 +53,9 @@ def _losses(facts: RunFacts) -> list[Message]:
     texts, only_vms = [*protection_texts(timeline.end)], has_only_vms(facts.design)
     if all(lost_us == 0 for lost_us in facts.lost_us.values()):
         texts.insert(0, _lost_text(lost, longest))
-    if (down := len(timeline.still_down)) > 0:
+    if timeline.planned_off and timeline.left_down:
+        texts.append(planned_off_text(len(timeline.planned_off)))
+    if (down := len(timeline.left_down)) > 0:
         texts.append(
             msg_n("{n} VM is down", "{n} VMs are down", down)
             if only_vms

@@ -36,6 +36,7 @@ from designer.film.chapters import told_phases
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
+from designer.resilience.failover.planned_off import planned_off_text
 
 KIB_PER_MIB = 1024
 _NONE = "–"
@@ -135,10 +136,11 @@ class RunFacts:
         return round(stage.volume_kib * share)
 
     def _blackout(self, moment: Moment) -> StripMetric:
-        outages = [vm.outage_us for vm in moment.state.vms]
-        outages += [moment.time_us - vm.down_since_us for vm in moment.state.vms if vm.down_since_us is not None]
+        vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off]
+        outages = [vm.outage_us for vm in vms]
+        outages += [moment.time_us - vm.down_since_us for vm in vms if vm.down_since_us is not None]
         longest = max(outages, default=0)
-        is_down = any(vm.down_since_us is not None for vm in moment.state.vms)
+        is_down = any(vm.down_since_us is not None for vm in vms)
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")
             shown = msg("over {length}", length=duration_text(longest))
@@ -258,6 +260,8 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
         return msg("There was nothing to move.")
     if timeline.outcome is not RunOutcome.COMPLETED and _is_planned_failover(timeline):
         return msg("The planned failover did not move every replicated VM.")
+    if timeline.planned_off and not timeline.left_down:
+        return planned_off_text(len(timeline.planned_off))
     if timeline.outcome is RunOutcome.STOPPED and not timeline.still_down:
         return (
             msg("All VMs run again after manual intervention or a repair.")
