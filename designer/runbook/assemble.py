@@ -112,7 +112,7 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield from _quorum_facts(design)
     targets = cluster.recovery_targets(procedures.worst_case)
     for group in (groups := tier_groups(design)):
-        title = msg("{name}: {value}", name=msg("Targets"), value=tier_count(group.name, len(group.vms)))
+        title = msg("{name}: {value}", name=msg("Recovery"), value=tier_count(group.name, len(group.vms)))
         yield title, required_text(design, group.tier, procedures.worst_case)
     if not groups:
         yield msg("RTO target"), _target_text(targets.rto_s)

@@ -177,7 +177,8 @@ def stop_balancing() -> RunbookCommand:
 
 def add_listed_disks(design: Design, dialect: Dialect) -> RunbookCommand | None:
     """Add every LUN as a cluster disk; None before 2016 if only one site sees a disk, which no cmdlet lists (S56)."""
-    if shares_disks(design):
+    has_local = {lun.r2 is None for lun in design.luns} == {True, False}
+    if shares_disks(design) and not (has_local and dialect is Dialect.W2016):
         return RunbookCommand("Get-ClusterAvailableDisk | Add-ClusterDisk")
     if dialect is Dialect.W2016:
         return RunbookCommand("Get-ClusterAvailableDisk -All | Add-ClusterDisk", ("S60", "S56"))

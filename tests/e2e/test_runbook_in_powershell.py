@@ -27,6 +27,7 @@ from designer.runbook.products.replica import has_replicas
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.sample_projects import article
+from tests.support.tiers import TEST, tiered
 
 pytestmark = [
     pytest.mark.slow,
@@ -333,3 +334,12 @@ def test_quorum_and_storage_are_forced_on_whichever_node_survives(product: str, 
 
     assert (run.results["quorum"].error, run.results["quorum"].changes) == (None, ["changed: quorum forced"])
     assert run.sites("storage") == {"site-s"}
+
+
+def test_a_vm_on_a_volume_without_a_mirror_is_built_and_left_at_its_site(tmp_path: Path) -> None:
+    design = changed(tiered(on("activecluster"), (TEST, slice(1, 2))), "luns", "lun-02", r2=None, writable=None)
+    design = changed(design, "groups", design.group_of("vm-02").id, possible_owners=("p1", "p2"), preferred_owners=())
+    acts = {word: {"Run": word} for word in ("Build", "Move", "Return")}
+    acts |= {"fail": {"Fail": "site-p", "IsStale": True}, "Loss": {"Run": "Loss"}}
+
+    assert [result.error for result in perform(design, acts, tmp_path).values() if result.error] == []

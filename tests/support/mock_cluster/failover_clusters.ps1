@@ -204,7 +204,9 @@ function Suspend-ClusterNode { [CmdletBinding()] param([string] $Name, [switch] 
     since 2012 $PSBoundParameters Drain, Wait
     if ($Nodes.Where({ $_.State -eq 'Draining' })) { throw 'Another node is still being drained.' }
     $node = target $Name
-    if (@(roles).Where({ $_.OwnerNode -eq $node })) { throw "Roles were left on $Name." }
+    # Without a drain, groups stay on a paused node (Microsoft, PauseClusterNode). Only those bound to its site should.
+    $bound = $Drain ? @() : $Resources.Where({ $_.Owners -and -not ($_.Owners | Where-Object Site -ne $node.Site) }).OwnerGroup
+    if (@(roles).Where({ $_.OwnerNode -eq $node -and $_ -notin $bound })) { throw "Roles were left on $Name." }
     if ($Drain) { drainPool }
     $node.State = $Drain -and -not $Wait ? 'Draining' : 'Paused'
 }

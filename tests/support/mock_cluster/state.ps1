@@ -116,6 +116,7 @@ function regroup {
     }
     foreach ($group in $Groups.Where({ $_.OwnerNode.State -ne 'Up' })) {
         $node = $up.Where({ allowed $group $_ })[0]
+        if (-not $node) { place $group $group.OwnerNode 'Failed'; continue }
         try { place $group $node $group.State } catch { place $group $node 'Failed' }
     }
 }
