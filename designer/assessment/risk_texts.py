@@ -22,24 +22,36 @@ _DATA_LOSSES = {
 def what_happens(design: Design, failure: FailureClass) -> Message:
     """Describe any class in a sentence or two, without its time and its loss of data."""
     worst, effect = failure.worst, failure.worst.gravest
+    most_off = max(worst.effects, key=lambda each: each.planned_off_count)
+    planned = left_out_text(most_off) if most_off.planned_off_count else None
     if failure.cause is not None:
         is_some = 0 < worst.off_count < len(design.vms)
         mechanisms = failure_words_of(design).mechanisms
         harm = sentences(
-            mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None, left_out_text(effect)
+            mechanisms[failure.cause],
+            _off_and_waiting(design, worst) if is_some else None,
+            planned or left_out_text(effect),
         )
         return _with_race(design, worst, harm)
     if effect.stopped_count:
         is_exposed = effect.needs_resync and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
-        return sentences(*_recoveries(design, effect), exposure)
+        return sentences(*_recoveries(design, effect), exposure, planned)
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
-    return sentences(
+    running = (
         msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
         if worst.io_pause_s
-        else msg("The VMs keep running."),
-        *(msg("{title}.", title=capitalised(note)) for note in notes),
+        else msg("The VMs keep running.")
     )
+    if planned:
+        running = (
+            msg("The others keep running; disks pause for {time}.", time=worst.io_pause_text)
+            if worst.io_pause_s
+            else msg("The others keep running.")
+        )
+    is_all_off = most_off.planned_off_count == len(design.vms)
+    notes_text = (msg("{title}.", title=capitalised(note)) for note in notes)
+    return sentences(planned, None if is_all_off else running, *notes_text)
 
 
 def consequence(design: Design, worst: WorstCase) -> Message:

@@ -63,6 +63,8 @@ def site_switch(design: Design) -> SiteSwitch | None:
         blackout, home = worst_blackout(design), design.site_with_role(SiteRole.PRIMARY)
         return SiteSwitch(True, blackout.time_s, blackout.reason, evacuation_s(design, home.id) if home else 0)
     stages = planned_failovers(clusters_of(design)).values()
+    if clusters_of(design).replicated and not clusters_of(design).recovered:
+        return SiteSwitch(False, None, msg("VMs that are restored from backup are not moved."))
     if not stages:
         return SiteSwitch(False, None, msg("No replica is kept current, so a planned failover is impossible."))
     longest_us, total_us = max(stage.downtime_us for stage in stages), max(stage.end_us for stage in stages)

@@ -10,10 +10,15 @@ from designer.topology.down import Down
 
 
 def off_as_planned(design: Design, down: Down, off: Iterable[str]) -> set[str]:
-    """Return those of the VMs that are ``off`` that may stay so, because their site or its storage is lost."""
-    if not (design.cluster.requirements.tiers and (down.sites or down.arrays)):
+    """Return those of the VMs that are ``off`` that may stay so, because their site or its storage is lost.
+
+    The loss of all of a site's nodes counts too, unless it has only one, which is a component.
+    """
+    if not (design.cluster.requirements.tiers and (down.sites or down.arrays or len(down.nodes) > 1)):
         return set()
     sites = down.sites.union(array.site for array in design.arrays if array.id in down.arrays)
+    nodes = {site.id: {node.id for node in design.nodes_in(site.id)} for site in design.sites}
+    sites |= {site_id for site_id, own in nodes.items() if len(own) > 1 and own <= down.nodes}
     stores = down.arrays.union(pool.id for pool in design.pools if pool.site in sites)
     return {
         vm.id

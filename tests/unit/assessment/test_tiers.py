@@ -4,16 +4,21 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
+from designer.assessment.effects import evaluated
+from designer.assessment.risk_texts import what_happens
 from designer.assessment.target_texts import result_sentence, targets_text
 from designer.assessment.tier_results import tier_results
+from designer.assets.samples import sample
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.summary import answers
 from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.requirements import Tier, TierTargets
 from designer.model.tiers import start_priority
+from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.admission import in_start_order
+from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
@@ -91,3 +96,24 @@ def test_no_variant_is_ahead_because_its_tiers_ask_less(replica, eased):
     assert not missed(lenient)
     assert have_different_targets((lenient.design, replica.design))
     assert [missed(it) for it in on_common_targets((lenient, replica))] == [{("ERP", "rto"), ("ERP", "rpo")}] * 2
+
+
+@pytest.fixture(scope="module")
+def stretched():
+    return decode(sample("stretch-or-replicate").content, "sample").design("three-plus-three")
+
+
+@pytest.mark.parametrize("event", ["site:site-p", "nodes:site-p", "array:array-p"])
+def test_vms_that_are_kept_local_stay_off_as_planned_and_the_others_recover(stretched, event):
+    effect = evaluated(stretched, parse_target(event, stretched))
+
+    assert effect.is_automatic
+    assert "40 VMs stay off as planned" in plain(effect.impact.text)
+
+
+@pytest.mark.slow
+def test_every_class_of_failures_tells_of_the_vms_that_stay_off_as_planned(stretched):
+    classes = [it for it in Assessment(stretched).failure_classes if it.worst.left_out_note]
+
+    assert len(classes) > 1
+    assert all("40 VMs stay off as planned" in plain(what_happens(stretched, it)) for it in classes)
