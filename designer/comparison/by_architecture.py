@@ -107,7 +107,7 @@ class _OneSite(Contender):
     plain_counts = (2, 0)
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
-        return check.case is FailureCase.SITE or check.id == "availability"
+        return check.case is FailureCase.SITE
 
 
 class _Stretched(Contender):

@@ -38,7 +38,9 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     """Return the least outlay first. Servers exceed the usual sizes only if those of the largest cluster do."""
     era, plan, margins, contender = oldest_era(design), plan_for(product), margins_of(design), contender_of(design)
     models = [design.nodes_in(site.id)[-1] for site in main_sites(design)]
-    loads = design.vms, [vm for vm in design.vms if vm.replicated and not is_from_backup(design, vm)]
+    pinned = {vm.id for vm in design.vms if vm.home_site and design.node(vm.node).site != models[0].site}
+    copied = (vm for vm in design.vms if vm.id in pinned or (vm.replicated and not is_from_backup(design, vm)))
+    loads = design.vms, tuple(copied)
 
     @cache
     def server(site: int, survivors: int) -> tuple[NodeSize, int]:

@@ -14,9 +14,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import milliseconds_text
 from designer.comparison.by_architecture import contender_of, one_product_each
-from designer.comparison.proposal.search import CountSearch, cheapest, sound_shape
+from designer.comparison.proposal.search import CountSearch, sound_shape
 from designer.comparison.ranking.common_targets import have_different_targets
-from designer.comparison.ranking.order import is_too_far, ranked, standing
+from designer.comparison.ranking.order import is_too_far
 from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.variant_labels import free_label
@@ -80,14 +80,11 @@ def propose(
         try:
             start = _with_sound_parts(own[0] if own else _converted(agreeing, product, words))
             search = CountSearch(project, start, product, words=words, witness=witness)
-            best = search.best(lambda: progress((place + 1 - 0.8 ** next(steps)) / len(products)))
+            rivals = [assess(design, project) for design in own]
+            best = search.best(rivals, lambda: progress((place + 1 - 0.8 ** next(steps)) / len(products)))
         except DesignerError as refusal:
             return refusal.message
-        if is_too_far(best):
-            return _too_far_text(best.design, product)
-        rivals = (assess(design, project) for design in own)
-        equals = [it for it in rivals if cheapest((it, best)) is it and standing(it) <= standing(best)]
-        return ranked(equals or [best])[0]
+        return _too_far_text(best.design, product) if is_too_far(best) else best
 
     results = [best_of(*each) for each in enumerate(products)]
     beside = [*project.designs, *(it.design for it in results if isinstance(it, Assessment))]

@@ -7,7 +7,7 @@ from operator import le
 from designer.assessment.assess import Assessment
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.candidates import CountCandidate, Outlay, count_candidates
-from designer.comparison.ranking.order import is_too_far, standing
+from designer.comparison.ranking.order import is_too_far, ranked, standing
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -32,12 +32,6 @@ def sound_shape(design: Design, product: StorageProduct, primary: int, secondary
     return Shape(primary, secondary, witness, primary - voters[0], secondary - voters[1], product.id)
 
 
-def cheapest(variants: Sequence[Assessment]) -> Assessment:
-    """Return the one that the ranking finds least costly, without assessing any; of equals, the first."""
-    order = sorted(variants, key=_outlay)
-    return next(it for it in order if not any(rival.purchase.is_cheaper(it.purchase) for rival in order))
-
-
 class CountSearch:
     """Reshapes ``start``, a design on this product, with the project's prices. A given ``witness`` is kept."""
 
@@ -55,14 +49,20 @@ class CountSearch:
         self._built: dict[CountCandidate, Assessment] = {}
         self._quoted = {size_of(node) for design in project.designs for node in design.nodes}
 
-    def best(self, step: Callable[[], None]) -> Assessment:
-        """Stop at the first that more nodes would not improve. ``step`` is called between the long parts."""
+    def best(self, own: Sequence[Assessment], step: Callable[[], None]) -> Assessment:
+        """Stop at the first that more nodes would not improve; the project's ``own`` variants win a tie.
+
+        ``step`` is called between the long parts.
+        """
         roomiest = max(self._waiting, key=lambda candidate: candidate.counts)
-        while variant := self._take_cheapest(step):
+        while True:
+            variant = self._take_cheapest(step) or self._variant(roomiest)
             step()
+            rivals = [it for it in own if _cheapest((it, variant)) is it]
+            if sound := [it for it in rivals if not any(standing(it))]:
+                return ranked(sound)[0]
             if _is_final(variant) or standing(variant) <= standing(self._variant(roomiest)):
-                return variant
-        return self._variant(roomiest)
+                return ranked([it for it in rivals if standing(it) <= standing(variant)] or [variant])[0]
 
     def _take_cheapest(self, step: Callable[[], None]) -> Assessment | None:
         front: list[CountCandidate] = []
@@ -73,7 +73,7 @@ class CountSearch:
                     front.append(candidate)
         if not front:
             return None
-        variant = cheapest([self._built[candidate] for candidate in front])
+        variant = _cheapest([self._built[candidate] for candidate in front])
         self._waiting = [candidate for candidate in self._waiting if self._built.get(candidate) is not variant]
         return variant
 
@@ -94,6 +94,12 @@ class CountSearch:
         return self._built[candidate]
 
 
+def _cheapest(variants: Sequence[Assessment]) -> Assessment:
+    """Return the one that the ranking finds least costly, without assessing any; of equals, the first."""
+    order = sorted(variants, key=_outlay)
+    return next(it for it in order if not any(rival.purchase.is_cheaper(it.purchase) for rival in order))
+
+
 def _outlay(variant: Assessment) -> Outlay:
     return Outlay(variant.hardware.licences, variant.hardware.memory_mib, variant.hardware.nodes)
 
@@ -105,7 +111,8 @@ def _strands_vms(design: Design) -> bool:
 
 
 def _is_final(variant: Assessment) -> bool:
-    is_beyond = contender_of(variant.design).is_beyond_nodes
-    return is_too_far(variant) or (
-        not variant.idle_count and not variant.errors and all(map(is_beyond, variant.missed_targets))
-    )
+    """No nodes are bought to shorten the outages of an architecture that misses a target anyway."""
+    is_beyond, missed = contender_of(variant.design).is_beyond_nodes, variant.missed_targets
+    excused = {"rto", "availability"} if any(map(is_beyond, missed)) else set()
+    is_settled = all(is_beyond(check) or check.id in excused for check in missed)
+    return is_too_far(variant) or (is_settled and not variant.idle_count and not variant.errors)
