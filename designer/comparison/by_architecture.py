@@ -12,10 +12,9 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Node
 from designer.model.policy import FailureCase
-from designer.model.products import on_pools, without_replication
+from designer.model.products import on_pools, unstretched_product, without_replication
 from designer.model.replica import INTERVALS_S, ReplicaProduct
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.advice import products_for
@@ -175,7 +174,7 @@ def one_product_each(products: Iterable[StorageProduct | None], era: Era) -> tup
     """Return the first product of each architecture, or else its default."""
     own = [product for product in products if product]
     pooled = any(product.pooled_sites for product in own)
-    replica = on_pools(HYPER_V_REPLICA, SiteRole if pooled else ())
+    replica = on_pools(unstretched_product(has_standby=True), SiteRole if pooled else ())
     defaults = products_for(era)[0], replica, without_replication(replica)
     return tuple(next((it for it in own if it.architecture is usual.architecture), usual) for usual in defaults)
 

@@ -34,6 +34,15 @@ def test_a_proposal_opens_compare_with_its_reasons_and_is_one_undo_step(window, 
     assert not window.strip.persistent
 
 
+def test_the_proposed_variants_get_the_columns_of_compare(open_window):
+    designs = (build(replace(todays_blueprint(), primary=n, secondary=n, vms=4, network=None)) for n in (1, 2, 3))
+    window = open_window(Project(designs=tuple(designs)))
+
+    window.pages.requirements.propose.click()
+
+    assert window.pages.compare.chosen == ("two-plus-two", "two-plus-one", "two-plus-zero")
+
+
 def test_a_cancelled_proposal_adds_nothing(window, workspace, monkeypatch):
     tasks, before, button = workspace.context.tasks, workspace.controller.project, window.pages.requirements.propose
     monkeypatch.setattr(tasks._executors.executor(heavy=True), "submit", lambda _: Future())

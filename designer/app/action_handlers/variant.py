@@ -3,7 +3,7 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QDate, Qt
+from PySide6.QtCore import QDate, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
@@ -38,6 +38,9 @@ if TYPE_CHECKING:
 
 class VariantHandlers(WindowPart):
     """Adds, renames, recommends and removes variants."""
+
+    proposed = Signal(object)
+    """The ids of the variants that Compare is to show."""
 
     def __init__(self, controller: DocumentController, context: AppContext, window: QWidget) -> None:
         super().__init__(controller, context, window)
@@ -140,9 +143,12 @@ class VariantHandlers(WindowPart):
             controller.notify(Notice(text, action_text=msg("Propose variants"), action=self.propose, is_long=True))
         elif not (addition := addition_of(proposal)).commands or controller.run(addition):
             controller.set_mode(Mode.COMPARE)
-            designs, reasons = controller.project.designs, [it.reason for it in proposal if it.reason]
+            designs = controller.project.designs
+            labels = {it.design.label for it in proposal if it.design}
+            self.proposed.emit(tuple(design.id for design in designs if design.label in labels))
+            lines = sentences(*proposal_summary(proposal)), *(it.reason for it in proposal if it.reason)
             # With the same template, it replaces the notice of an earlier proposal.
-            text = msg("{items}", items=sentences(*proposal_summary(proposal), *reasons))
+            text = msg("{items}", items="\n".join(map(self._context.text, lines)))
             controller.notify(Notice(text, stands=True, holds=lambda: controller.project.designs is designs))
 
     def enter_prices(self) -> None:

@@ -153,6 +153,7 @@ class MainWindow(QMainWindow):
 
     def _connect_compare(self, page: "ComparePage") -> None:
         page.play_requested.connect(self._run.play_event)
+        self._variant.proposed.connect(page.include)
         page.proposal_asked.connect(self._variant.propose)
         page.baseline_asked.connect(self._variant.keep_baseline)
         page.prices_asked.connect(self._variant.enter_prices)

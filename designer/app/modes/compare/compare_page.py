@@ -108,6 +108,11 @@ class ComparePage(QWidget):
         """Ids of the variants that are compared."""
         return self._chosen
 
+    def include(self, design_ids: tuple[str, ...]) -> None:
+        """Compare only these variants if one of them has no column."""
+        if not set(design_ids) <= set(self._chosen):
+            self.choose(design_ids)
+
     def choose(self, design_ids: tuple[str, ...]) -> None:
         """Compare these variants, at most four of them."""
         self._set_chosen(design_ids)
