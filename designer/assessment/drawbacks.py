@@ -45,6 +45,20 @@ def drawbacks(variant: Assessment) -> tuple[Message, ...]:
     return tuple(msg("{title}.", title=clause) for clause in clauses)
 
 
+def tier_miss(variant: Assessment) -> Message | None:
+    """Tell in a clause what the first tier with a missed target would suffer: staying off, lost data, then time."""
+    missed = [check for check in variant.missed_targets if check.tier]
+    own = {check.id: check.effect for check in missed if check.tier == missed[0].tier and check.effect}
+    if not own:
+        return None
+    tier, worst = missed[0].tier or "", WorstCase(tuple(own.values()))
+    if worst.rto_s == inf:
+        return msg("{tier} would be down until a repair", tier=tier)
+    if "rpo" in own and own["rpo"].rpo_s < inf:
+        return msg("{tier} would lose {time} of data", tier=tier, time=rpo_text(own["rpo"]))
+    return msg("{tier} would be down for {time}", tier=tier, time=rto_text(own["rto"])) if "rto" in own else None
+
+
 def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
     design = variant.design
     on_site = next((check for check in variant.missed_targets if check.id == "restart-on-site"), None)

@@ -23,7 +23,9 @@ def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
 def site_then_node(design: Design) -> Effect | None:
     """Return the loss of a site and then a node that leaves most VMs off; None without two sites."""
     effects = (evaluation.effect for evaluation in site_then_node_evaluations(design))
-    return max(effects, key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
+    return max(
+        effects, key=lambda effect: (len(effect.left_off), effect.planned_off_count, effect.gravity), default=None
+    )
 
 
 def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:

@@ -1,12 +1,11 @@
 """Whether a variant still fits the requirements, by its assessment, and what Resize would change."""
 
 from enum import Enum, auto
-from math import inf
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.drawbacks import drawbacks
+from designer.assessment.drawbacks import drawbacks, tier_miss
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, enlargements
@@ -124,19 +123,12 @@ def _failings(variant: Assessment) -> tuple[int, int]:
 
 
 def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
-    head = msg("Larger parts alone do not help.") if is_short else _missed_tier_text(variant)
+    head = msg("Larger parts alone do not help.") if is_short else msg("Large enough, but misses a target.")
+    if not is_short and (miss := tier_miss(variant)):
+        head = msg("Large enough, but {miss}.", miss=miss)
+        if len({check.tier for check in variant.missed_targets}) == 1:
+            return [head, *_errors(variant)]
     return [head, *drawbacks(variant), *_errors(variant)]
-
-
-def _missed_tier_text(variant: Assessment) -> Message:
-    """Tell of the first tier with a miss: lost data before time."""
-    missed = [check for check in variant.missed_targets if check.tier]
-    for check in (check for check in reversed(missed) if check.tier == missed[0].tier):
-        if check.id == "rpo" and check.effect and check.effect.rpo_s < inf:
-            return msg("Large enough, but {tier} would lose {time} of data.", tier=check.tier or "", time=check.result)
-        if check.id == "rto" and check.effect and check.effect.rto_s < inf:
-            return msg("Large enough, but {tier} would be down for {time}.", tier=check.tier or "", time=check.result)
-    return msg("Large enough, but misses a target.")
 
 
 def _unconfined_text(design: Design) -> Message | None:

@@ -145,7 +145,8 @@ class VariantHandlers(WindowPart):
             controller.set_mode(Mode.COMPARE)
             designs = controller.project.designs
             labels = {it.design.label for it in proposal if it.design}
-            self.proposed.emit(tuple(design.id for design in designs if design.label in labels))
+            own = asked.recommended or controller.design_id  # what the proposal is to be weighed against
+            self.proposed.emit(tuple(design.id for design in designs if design.label in labels or design.id == own))
             lines = sentences(*proposal_summary(proposal)), *(it.reason for it in proposal if it.reason)
             # With the same template, it replaces the notice of an earlier proposal.
             text = msg("{items}", items="\n".join(map(self._context.text, lines)))

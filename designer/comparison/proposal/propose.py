@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count
 
 from designer.assessment.assess import Assessment, assess
-from designer.assessment.drawbacks import drawbacks
+from designer.assessment.drawbacks import drawbacks, tier_miss
 from designer.assessment.effects import FailureKind, SingleEffects, evaluated
 from designer.assessment.remedies import with_outside_mediator
 from designer.assessment.target_texts import result_sentence
@@ -159,6 +159,8 @@ def _too_far_text(design: Design, product: StorageProduct) -> Message:
 
 
 def _shortfall(variant: Assessment, label: str) -> Message | None:
+    if miss := tier_miss(variant):
+        return msg("{label} misses a target: {reason}", label=label, reason=msg("{title}.", title=miss))
     if not variant.meets_targets:
         of_component = any(check.case is FailureCase.COMPONENT for check in variant.missed_targets)
         reasons = drawbacks(variant) or [*map(result_sentence, variant.missed_targets)]
