@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
+from designer.analysis.outage_causes import Cause
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
@@ -13,6 +14,7 @@ from designer.model.design import Design
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
+_OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -22,17 +24,17 @@ _DATA_LOSSES = {
 def what_happens(design: Design, failure: FailureClass) -> Message:
     """Describe any class in a sentence or two, without its time and its loss of data."""
     worst, effect = failure.worst, failure.worst.gravest
-    most_off = max(worst.effects, key=lambda each: each.planned_off_count)
-    planned = left_out_text(most_off) if most_off.planned_off_count else None
     if failure.cause is not None:
-        is_some = 0 < worst.off_count < len(design.vms)
-        mechanisms = failure_words_of(design).mechanisms
-        harm = sentences(
-            mechanisms[failure.cause],
-            _off_and_waiting(design, worst) if is_some else None,
-            planned or left_out_text(effect),
-        )
-        return _with_race(design, worst, harm)
+        is_some, most_off = 0 < worst.off_count < len(design.vms), _most_off(worst)
+        mechanism = failure_words_of(design).mechanisms[failure.cause]
+        if is_some and failure.cause in _OF_PLACE and all(design.vm(key).kept_local for key in most_off.left_off):
+            mechanism = msg("VMs that are kept at one site cannot fail over.")
+        counts = _off_and_waiting(design, worst) if is_some else None
+        return _with_race(design, worst, sentences(mechanism, counts, _left_out(design, worst, most_off)))
+    most_off = max(worst.effects, key=lambda each: each.planned_off_count)
+    planned = (
+        _left_out(design, worst, effect if effect.stopped_count else most_off) if most_off.planned_off_count else None
+    )
     if effect.stopped_count:
         is_exposed = effect.needs_resync and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
@@ -63,11 +65,24 @@ def consequence(design: Design, worst: WorstCase) -> Message:
         outage = msg("VMs are unreachable until the repair.")
     elif waiting := max(effect.down_count for effect in worst.effects):
         outage = _wait(design, waiting, rto_text(worst.slowest))
-    return _with_race(design, worst, sentences(outage, _data_loss(worst), left_out_text(worst.gravest)))
+    return _with_race(design, worst, sentences(outage, _data_loss(worst), _left_out(design, worst, _most_off(worst))))
 
 
 def left_out_text(effect: Effect) -> Message | None:
     return msg("{title}.", title=effect.left_out_note) if effect.left_out_note else None
+
+
+def _left_out(design: Design, worst: WorstCase, counted: Effect) -> Message | None:
+    """VMs that stay off as planned in another failure than the ``counted`` one must not seem to add to its counts."""
+    other = max(worst.effects, key=lambda effect: effect.planned_off_count)
+    if counted.planned_off_count or not other.planned_off_count:
+        return left_out_text(counted if counted.by_tier else worst.gravest)
+    site = design.name_of(design.node(design.vm(other.left_out[0]).node).site)
+    return msg("If {site} is hit instead, {harm}.", site=site, harm=other.left_out_note or "")
+
+
+def _most_off(worst: WorstCase) -> Effect:
+    return max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
 
 
 def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:
@@ -117,7 +132,7 @@ def _data_loss(worst: WorstCase) -> Message | None:
 
 
 def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
-    effect = max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
+    effect = _most_off(worst)
     waiting, cut_off = effect.waiting_count, effect.unreachable_count
     return sentences(
         _stay_off(design, worst.off_count),

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from operator import attrgetter, is_
 
 from designer.analysis.bom.costs import cost_terms, unit_price
+from designer.analysis.bom.materials import holds_only_survivors
 from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, array_kind, parts_of
 from designer.base.memoize import memoize
 from designer.editing.commands.prices import with_stored_price
@@ -51,7 +52,9 @@ def _refilled_arrays(
 ) -> Iterator[tuple[str, ListedPrice]]:
     """An array without an entered capacity is ordered for its volumes, which its kind does not spell out."""
     for design in (design for design in changed if design.id in old):
-        for array in (array for array in design.arrays if array.usable_gib is None):
+        for array in (
+            array for array in design.arrays if array.usable_gib is None and not holds_only_survivors(design, array)
+        ):
             was, now = (sum(lun.r1.size_gib for lun in it.luns_on(array.id)) for it in (old[design.id], design))
             if was and now and was != now and (item := listed.get(array_kind(array))):
                 origin = item.carried_from or array_kind(array, was)
@@ -83,11 +86,12 @@ def _stores_prices(design: Design) -> bool:
 
 
 def _may_differ(old: Design | None, design: Design, prices: PriceList) -> bool:
-    """Of all parts, only a single host's own disks follow the VMs."""
+    """Of all parts, only a single host's own disks and the array of a smaller second site follow the VMs."""
     if old is None or _equipment(old) != _equipment(design):
         return True
     has_own_disks = any(item.kind.startswith(OWN_DISKS) for item in prices.items)
-    return has_own_disks and (old.vms, old.cluster) != (design.vms, design.cluster)
+    follows_vms = has_own_disks or any(vm.kept_local for vm in old.vms + design.vms)
+    return follows_vms and (old.vms, old.cluster) != (design.vms, design.cluster)
 
 
 def _successions(before: Project, old: Design | None, design: Design) -> Iterator[tuple[BomItem, BomItem]]:

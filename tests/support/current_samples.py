@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from designer.analysis.bom.parts import parts_of
+from designer.analysis.bom.parts import SURVIVORS, parts_of
 from designer.assets.samples import sample
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
@@ -246,7 +246,7 @@ def _example_prices(project: Project) -> PriceList:
     prices = PriceList(currency="EUR", years=5, is_example=True)
     for kind in {part.kind for design in project.designs for part in parts_of(design)}:
         (price,) = (price for start, price in _PRICES.items() if kind.startswith(start))
-        prices = prices.with_price(kind, price)
+        prices = prices.with_price(kind, Price(once=95_000, yearly=9500) if kind.endswith(SURVIVORS) else price)
     return prices
 
 

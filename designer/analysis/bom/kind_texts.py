@@ -3,6 +3,7 @@
 from contextlib import suppress
 
 from designer.analysis.bom.licences import Metric, unit_name
+from designer.analysis.bom.parts import FOR_SURVIVORS, SURVIVORS
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.help.choice_labels import name_of_choice
@@ -29,7 +30,8 @@ def _details(kind: str) -> list[Message | str]:
             details.append(hbas and msg("{n} × HBA {rate}", n=count, rate=rate_text(int(rate))))
         case ["array", *model, count, gib]:
             processors = msg_n("{n} storage processor", "{n} storage processors", int(count))
-            details += ["/".join(model), processors, gib and memory_text(int(gib) * MIB_PER_GIB)]
+            size = FOR_SURVIVORS if gib == SURVIVORS else gib and memory_text(int(gib) * MIB_PER_GIB)
+            details += ["/".join(model), processors, size]
         case ["own-disks", gib]:
             details.append(memory_text(int(gib) * MIB_PER_GIB))
         case ["switch", ports, pfc, *model]:

@@ -13,7 +13,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.project_data.part_kinds import ethernet_rates
-from designer.model.site import Site
+from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
@@ -75,8 +75,24 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
     """Group the arrays by family, model and size."""
     return _lots(
         design.arrays,
-        lambda array: (array.family, array.model, array.usable_gib, array.storage_processors, array.preset, array.cost),
+        lambda array: (
+            array.family,
+            array.model,
+            array.usable_gib,
+            array.storage_processors,
+            array.preset,
+            array.cost,
+            holds_only_survivors(design, array),
+        ),
     )
+
+
+def holds_only_survivors(design: Design, array: Array) -> bool:
+    """Whether it is ordered for its volumes, and these are smaller than the other site's because of the tiers."""
+    if array.usable_gib is not None or not any(vm.kept_local for vm in design.vms):
+        return False
+    is_second = design.site(array.site).role is SiteRole.SECONDARY
+    return is_second and any(needed_gib(design, array) < needed_gib(design, other) for other in design.arrays)
 
 
 def lines(design: Design) -> tuple[Lot[ReplicationLink | NetworkLink], ...]:

@@ -5,7 +5,16 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, local_storage, servers, switches
+from designer.analysis.bom.materials import (
+    arrays,
+    fabric_sites,
+    holds_only_survivors,
+    host_circuits,
+    lines,
+    local_storage,
+    servers,
+    switches,
+)
 from designer.analysis.by_architecture import analysis_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
@@ -23,6 +32,8 @@ from designer.planning.network.fabrics import fabric_switches
 from designer.replica.clusters import each_cluster, used_witness_paths
 
 FABRIC, MEDIATOR, OTHER, OWN_DISKS = "fabric", "mediator", "other", "own-disks"
+SURVIVORS, FOR_SURVIVORS = "survivors", msg("for the VMs that must survive")
+"""In place of the capacity of an array."""
 
 
 class PartGroup(StrEnum):
@@ -151,8 +162,10 @@ def _servers(design: Design) -> Iterator[BomItem]:
 def _arrays(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
-        kind = array_kind(array)
-        yield BomItem(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
+        kind, title = array_kind(array), _array_text(array)
+        if holds_only_survivors(design, array):
+            kind, title = kind + SURVIVORS, _listed(title, FOR_SURVIVORS)
+        yield BomItem(kind, PartGroup.ARRAYS, title, len(lot.parts), lot.ids, Price(once=array.cost))
     yield from own_disk_parts(design)
 
 

@@ -161,13 +161,13 @@ def site_then_node(variant: Assessment) -> OverviewAnswer:
         return _blank(metrics.NOT_APPLICABLE.reason)
     if off := len(effect.left_off) + len(effect.left_out):
         planned = effect.planned_off_count
-        as_planned = msg("{count} of them as planned", count=planned) if planned else None
+        as_planned = msg("{count} more as planned", count=planned) if planned else None
         waiting = effect.waiting_count
         by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None
         if off == planned:
             return OverviewAnswer(left_out_note(off, off), effect.explanation, by_hand, None, effect.event)
         note = joined(as_planned, by_hand)
-        return OverviewAnswer(_off_text(off), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
+        return OverviewAnswer(_off_text(off - planned), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
     return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
 
@@ -224,7 +224,7 @@ def downtime(variant: Assessment) -> OverviewAnswer:
         return _blank(msg("Not compared"))
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
     if minutes := variant.downtime.excused:
-        note = msg("{time} of it in backup tiers", time=time_text(60 * minutes))
+        note = msg("{time} without VMs from backup", time=time_text(60 * max(variant.downtime.total - minutes, 0)))
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
     return OverviewAnswer(
         msg("{time} a year", time=time_text(downtime_s(variant))),

@@ -10,6 +10,7 @@ from designer.model.requirements import FactOrigin
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.planned_tests import planned_tests
+from designer.report.sections.tier_texts import members_note
 from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.storage.racks import SiteText, worded_for
@@ -65,7 +66,7 @@ def tiers_table(variant: Assessment) -> Table | None:
         Column(msg("Achieved in {label}", label=variant.design.label), share=4),
         Column(msg_in("requirement", "Status"), least=52),
     )
-    return Table("", columns, tuple(rows)) if rows else None
+    return Table("", columns, tuple(rows), members_note(variant.design)) if rows else None
 
 
 def errors_note(variant: Assessment) -> Message | None:

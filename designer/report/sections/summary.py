@@ -80,11 +80,14 @@ def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Sectio
     whole = _OwnTexts(*(render(text.strip()) for text in (details.summary, reason, details.decision_asked)))
     page = _Page(evidence, tuple(reasons))
     shown, blocks = whole, page.blocks(whole, is_brief=False)
+    has_tiers = bool(tier_groups(evidence.chosen.design))
+    if has_tiers and _word_count(page.blocks(whole, is_brief=True), evidence.translator) > MOST_WORDS:
+        page.brief_risk_count = max(page.brief_risk_count - 1, 1)  # makes room for the tiers
     most = max(len(text.split()) for text in (whole.need, whole.reason, whole.decision, " ".join("x" * _LEAST_WORDS)))
     while _word_count(blocks, evidence.translator) > MOST_WORDS and most >= _LEAST_WORDS:
         shown = _OwnTexts(_cut(whole.need, most), _cut(whole.reason, most), _cut(whole.decision, most))
         blocks, most = page.blocks(shown, is_brief=True), min(most, MOST_WORDS) - 4
-    fewest_risks = 1 if tier_groups(evidence.chosen.design) else _RISKS
+    fewest_risks = 1 if has_tiers else _RISKS
     while page.brief_risk_count > fewest_risks and _word_count(blocks, evidence.translator) > MOST_WORDS:
         page.brief_risk_count -= 1
         blocks = page.blocks(shown, is_brief=True)
@@ -133,7 +136,7 @@ class _Page:
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
         design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
-        need, backup = own.need or tiered_need(design) or self._phrases.need, backup_text(self._chosen)
+        need, backup = own.need or tiered_need(design) or self._phrases.need, backup_text(design)
         lacks_figures = set(case).isdisjoint(drawbacks(self._chosen))
         return (
             Paragraph(sentences(msg("{name}", name=need), backup) if backup else need),

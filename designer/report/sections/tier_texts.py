@@ -1,13 +1,12 @@
 """What the chapters say of recovery tiers."""
 
 from designer.assessment.assess import Assessment
-from designer.assessment.outcome_words import left_out_note
 from designer.assessment.targets import tier_text
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.model.tiers import is_from_backup, tier_groups, tier_targets
+from designer.model.tiers import tier_groups, tier_targets
 from designer.report.content import Column, Table
 from designer.report.row_grouping import rows_of_equals
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -19,8 +18,14 @@ def tiered_need(design: Design) -> Message | None:
     groups, count, tiers = tier_groups(design), 0, []
     for group in groups:
         if targets := tier_targets(design, group.tier, FailureCase.SITE):
-            name, time = tier_text(group.name), exact_duration_text((targets.rto_s or 0) * US_PER_S)
-            tiers.append(name if targets.rto_s is None else msg("{tier} within {time}", tier=name, time=time))
+            limits = (("RTO", targets.rto_s), ("RPO", targets.rpo_s))
+            stated = tuple(
+                msg("{name} {time}", name=name, time=exact_duration_text(time_s * US_PER_S))
+                for name, time_s in limits
+                if time_s is not None
+            )
+            name = tier_text(group.name)
+            tiers.append(msg("{value} ({origin})", value=name, origin=stated) if stated else name)
             count += len(group.vms)
     if not tiers:
         return msg("The design must run {vms}.", vms=msg_n("{n} VM", "{n} VMs", len(design.vms))) if groups else None
@@ -47,10 +52,18 @@ def outage_note(variant: Assessment) -> Message | None:
     return note if any(effect.planned_off_count for effect in variant.singles.of()) else None
 
 
-def backup_text(variant: Assessment) -> Message | None:
-    """A stretched cluster may restart such VMs all the same."""
-    if not (count := sum(is_from_backup(variant.design, vm) for vm in variant.design.vms)):
-        return None
-    off = max((effect.planned_off_count for effect in variant.singles.of()), default=0)
-    vms = left_out_note(off, off) if off else msg_n("{n} VM need not recover", "{n} VMs need not recover", count)
-    return msg("In a disaster, {vms}; backup is outside this design.", vms=vms)
+def backup_text(design: Design) -> Message | None:
+    groups = [group for group in tier_groups(design) if group.is_from_backup]
+    text = msg_n(
+        "{n} VM ({tiers}) relies on backup, which is outside this design.",
+        "{n} VMs ({tiers}) rely on backup, which is outside this design.",
+        sum(len(group.vms) for group in groups),
+        tiers=abbreviated_list([group.name for group in groups]),
+    )
+    return text if groups else None
+
+
+def members_note(design: Design) -> Message:
+    """Name the first VMs of each tier."""
+    named = ((it.name, abbreviated_list([vm.name for vm in it.vms])) for it in tier_groups(design) if it.name)
+    return sentences(*(msg("{title}: {value}.", title=name, value=vms) for name, vms in named))

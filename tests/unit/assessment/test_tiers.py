@@ -1,7 +1,10 @@
 """Each tier is judged by its own VMs, and a missed target names it."""
 
+import re
+
 import pytest
 
+from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import evaluated
@@ -13,10 +16,14 @@ from designer.comparison.ranking.common_targets import have_different_targets, o
 from designer.comparison.summary import answers
 from designer.model.era import Era
 from designer.model.policy import FailureCase
+from designer.model.project import Project
+from designer.model.project_data.prices import Price, PriceList
 from designer.model.requirements import Tier, TierTargets
 from designer.model.tiers import start_priority
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
+from designer.requirements.resize import Resize
+from designer.requirements.revision import revise
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -117,3 +124,23 @@ def test_every_class_of_failures_tells_of_the_vms_that_stay_off_as_planned(stret
 
     assert len(classes) > 1
     assert all("40 VMs stay off as planned" in plain(what_happens(stretched, it)) for it in classes)
+
+
+@pytest.mark.slow
+def test_the_counts_of_one_failure_never_exceed_the_vms(stretched):
+    for failure in Assessment(stretched).failure_classes:
+        own = plain(what_happens(stretched, failure)).partition("instead")[0]
+        assert sum(map(int, re.findall(r"(\d+) (?:VM|wait)", own))) <= len(stretched.vms), own
+
+
+def test_the_smaller_array_of_the_second_site_has_its_own_price_which_starts_as_the_former(replica):
+    (both,) = (part for part in parts_of(replica.design) if part.group is PartGroup.ARRAYS)
+    project = Project(designs=(replica.design,), prices=PriceList().with_price(both.kind, Price(once=900)))
+
+    resized = revise(project, Resize((replica.design.id,))).project
+
+    first, second = (part for part in parts_of(resized.designs[0]) if part.group is PartGroup.ARRAYS)
+    assert (both.count, first.count, second.count) == (2, 1, 1)
+    assert first.kind != second.kind
+    assert resized.prices.price_of(second.kind).once == 900
+    assert resized.prices.carried_from(second.kind)

@@ -43,7 +43,7 @@ def test_it_is_an_outage_when_all_vms_stay_off_as_planned(make):
     assert len(verdict.left_out) == len(timeline.planned_off) == 3
 
 
-def test_confined_vms_are_excused_after_a_lost_site_but_not_after_lost_nodes():
+def test_confined_vms_are_excused_after_the_loss_of_their_site_or_of_all_its_nodes():
     design = tiered(stretched(), *MEMBERS)
     confined = (group.evolve(possible_owners=("p1", "p2"), preferred_owners=()) for group in design.groups[:2])
     design = design.evolve(groups=(*confined, *design.groups[2:]))
@@ -52,7 +52,11 @@ def test_confined_vms_are_excused_after_a_lost_site_but_not_after_lost_nodes():
     assert (verdict.outcome, timeline.outcome) == (Outcome.T, RunOutcome.RECOVERED)
     assert set(verdict.left_out) == timeline.planned_off == {"vm-01", "vm-02"}
     verdict, timeline = both(design, "nodes:site-p")
-    assert (verdict.outcome, verdict.left_out, timeline.planned_off) == (Outcome.O, (), set())
+    assert (verdict.outcome, verdict.left_out, timeline.planned_off) == (
+        Outcome.X,
+        ("vm-01", "vm-02"),
+        {"vm-01", "vm-02"},
+    )
 
 
 def test_with_tiers_a_missing_replica_is_not_excused():

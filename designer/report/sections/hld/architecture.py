@@ -1,5 +1,6 @@
 """The architecture chapter: the design in a few sentences, its diagram and one table."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 from designer.analysis.bom.materials import arrays
@@ -43,11 +44,14 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
         msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]) for node in design.nodes
     )
     yield msg("Servers"), clauses(variant.assessment.hardware.size_text, *systems)
+    counts = Counter[Text]()
+    for lot in arrays(design):
+        counts[model_text(lot.example)] += len(lot.parts)
     stores: list[Text] = [
-        msg_n("{n} array: {model}", "{n} arrays: {model}", len(lot.parts), model=model)
-        if isinstance(model := model_text(lot.example), str)
-        else msg_n("{n} array", "{n} arrays", len(lot.parts))
-        for lot in arrays(design)
+        msg_n("{n} array: {model}", "{n} arrays: {model}", count, model=model)
+        if isinstance(model, str)
+        else msg_n("{n} array", "{n} arrays", count)
+        for model, count in counts.items()
     ]
     if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
         pooled = msg_n("{n} drive in the servers", "{n} drives in the servers", drives)

@@ -45,7 +45,10 @@ def bandwidth_table(design: Design, load: LinkLoad) -> Table:
         Column(msg("Result"), Align.RIGHT),
     )
     rows = tuple((Cell(name, strong=True), how, result) for name, how, result in steps)
-    basis = msg("The VMs write {rate} on average.", rate=write_load(design).of_luns(luns).text)
+    rate = write_load(design).of_luns(luns).text
+    basis = msg("The VMs write {rate} on average.", rate=rate)
+    if any(vm.kept_local for vm in design.vms):
+        basis = msg("The replicated VMs write {rate} on average.", rate=rate)
     return Table("", columns, rows, sentences(basis, _remark(design, load, links)))
 
 

@@ -113,6 +113,12 @@ def _downtime(assessment: Assessment) -> Iterator[Block]:
             percent=nines_text(minutes.unavailability),
         ),
         msg("By cause: {causes}.", causes=causes) if len(causes) > 1 else None,
+        msg(
+            "VMs that are restored from backup count as down until the repair; without that, it is {minutes}.",
+            minutes=minutes_text(minutes.total - minutes.excused),
+        )
+        if minutes.excused >= _LEAST_MINUTES
+        else None,
     )
     limits = sentences(
         msg(
