@@ -34,13 +34,15 @@ def test_a_proposal_opens_compare_with_its_reasons_and_is_one_undo_step(window, 
     assert not window.strip.persistent
 
 
-def test_the_shown_and_the_proposed_variants_get_the_columns_of_compare(open_window):
+def test_the_shown_and_the_proposed_variants_get_the_columns_of_compare(open_window, workspace):
     designs = (build(replace(todays_blueprint(), primary=n, secondary=n, vms=4, network=None)) for n in (1, 2, 3))
     window = open_window(Project(designs=tuple(designs)))
 
     window.pages.requirements.propose.click()
 
     assert window.pages.compare.chosen == ("one-plus-one", "two-plus-two", "two-plus-one", "two-plus-zero")
+    workspace.controller.undo()
+    assert window.pages.compare.chosen == ("one-plus-one", "two-plus-two", "three-plus-three")
 
 
 def test_a_cancelled_proposal_adds_nothing(window, workspace, monkeypatch):

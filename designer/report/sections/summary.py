@@ -257,7 +257,8 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
     if worst is None or not worst.rto_s:
         return Cell("–")
     if worst.off_count:
-        return Cell(msg_n("{n} VM stays off", "{n} VMs stay off", worst.off_count), Tone.BAD)
+        off = max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects)
+        return Cell(msg_n("{n} VM stays off", "{n} VMs stay off", off), Tone.BAD)
     effect = worst.gravest
     how = msg_n("{n} VM", "{n} VMs", effect.stopped_count) if with_count else msg_in("recovery", "automatic")
     text = msg(

@@ -432,7 +432,7 @@ class ComparePage(QWidget):
         if before != after:
             kept = [design_id for design_id, _ in after if design_id in self._chosen]
             self._set_chosen([*kept, *change.change_set.designs_added][:MAX_VARIANTS])
-            if not self._chosen:
+            if not self._chosen or len(after) <= MAX_VARIANTS < len(before):  # all have room again
                 self._choose_all_ids()
             self._list_variants()
         self._invalidate()
