@@ -35,7 +35,7 @@ def restore_step(design: Design, stopped: Iterable[VirtualMachine]) -> Iterator[
         yield RunbookStep(
             msg_n("Restore {n} VM from backup if needed", "Restore {n} VMs from backup if needed", len(names)),
             points=(
-                msg("Off as planned: {vms}.", vms=names),
+                msg("Off as planned: {vms}.", vms=", ".join(names)),
                 msg("Restore those that cannot wait for the repair, on hosts that have room."),
             ),
             notes=(msg("The backup, and the time and capacity for a restore, are outside this design."),),

@@ -81,6 +81,10 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
     loss = _loss_note(design, worst)
     left_out = worst.left_out_note
+    if left_out and count and worst.off_count + len(effect.left_out) == len(design.vms) and worst.off_count:
+        count, left_out = _off_text(len(design.vms)), None
+    elif time and loss and (planned := effect.planned_off_count) and left_out == left_out_note(planned, planned):
+        left_out = msg("{count} off as planned", count=planned)
     note = joined(
         None if left_out and not worst.off_count else count,
         time,

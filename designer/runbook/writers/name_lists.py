@@ -13,6 +13,7 @@ _STRING = r"'(?:[^']|'')*'"
 _STRINGS = re.compile(rf"{_STRING}(?:,\s*{_STRING})*")
 _ARRAY = re.compile(r"^(\$\w+ = @\()\n((?:    .*,\n)*    .*)\n\)$", re.MULTILINE)
 _LONGEST_JOINED = 200
+_LINE_LENGTH = 100
 _SEARCH = re.compile(
     re.escape(CLUSTER_HOSTS).replace(r"\$Of", f"({_STRING})") + rf"\n(\$\w+) = @\({re.escape(LISTED_VMS)}\)"
 )
@@ -62,9 +63,23 @@ def _substituted(command: RunbookCommand, variable_for: Callable[[str], str | No
         return match[0] if is_part or len(names) <= MOST_LINES else variable_for(", ".join(names)) or match[0]
 
     shorter = _SEARCH.sub(r"\2 = @(. Find-VM \1)", _STRINGS.sub(substitute, text))
-    return command if shorter == text else replace(command, text=_ARRAY.sub(_on_one_line, shorter))
+    if shorter != text:
+        shorter = _ARRAY.sub(_on_one_line, shorter)
+    return replace(command, text=_ARRAY.sub(_with_full_lines, shorter))
 
 
 def _on_one_line(array: re.Match[str]) -> str:
     line = f"{array[1]}{' '.join(row.strip() for row in array[2].splitlines())})"
     return line if len(line) <= _LONGEST_JOINED else array[0]
+
+
+def _with_full_lines(array: re.Match[str]) -> str:
+    """Put as many names, or whole rows of a table, on a line as the page holds."""
+    is_list = _STRINGS.fullmatch(array[2].strip())
+    lines: list[str] = []
+    for item in re.findall(f"{_STRING},?", array[2]) if is_list else map(str.strip, array[2].split("\n")):
+        if lines and len(lines[-1]) + len(item) < _LINE_LENGTH:
+            lines[-1] += f" {item}"
+        else:
+            lines.append(f"    {item}")
+    return "\n".join((array[1], *lines, ")"))

@@ -8,13 +8,16 @@ import pytest
 from designer.model.requirements import Tier, TierTargets
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.blueprint import Blueprint, build
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
+from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.plan import plan_tests
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.provisioning.groups import group_step, start_step
 from tests.support.designs import changed
 from tests.support.product_designs import design_on
+from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -96,3 +99,13 @@ def test_each_tier_passes_by_its_own_targets():
         "Standard: All VMs run within 4 h. At most 15 min of writes are lost. "
         "2 VMs stay off as planned. The design is expected to miss this limit."
     )
+
+
+@pytest.mark.parametrize(("site", "ports"), [("site-p", "1–3"), ("site-s", "1–5")])
+def test_the_fabric_test_leaves_an_array_with_the_only_copy_connected(site, ports):
+    """Three nodes take ports 1 to 3, and the array 4 and 5. Only the primary array has volumes without a mirror."""
+    design = sample_project("stretch-or-replicate").design("three-plus-three")
+
+    method = " ".join(str(fault_method(design, (parse_target(design, f"fabric:{site}"),))).split())
+
+    assert re.findall(r"ports (\S+)", method) == [ports, ports]
