@@ -71,7 +71,10 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         count = msg_n("{some} of {n} VM", "{some} of {n} VMs", effect.stopped_count, some=some)
     elif effect.stopped_count:
         count = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
-    if effect.down_count == len(design.vms) and worst.off_count in {0, len(design.vms)}:
+    are_all_off = bool(count) and 0 < worst.off_count == len(design.vms) - len(effect.left_out)
+    if are_all_off:
+        count = contender_of(design).count_of_all(_off_text(len(design.vms)))
+    elif effect.down_count == len(design.vms) and not worst.off_count:
         count = contender_of(design).count_of_all(count)
     time = time_text(worst.rto_s) if 0 < worst.rto_s < inf else None
     if time is not None and effect.is_race:
@@ -80,11 +83,7 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         text, time = msg("No restart"), msg("I/O pauses for {time}", time=worst.io_pause_text)
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
     loss = _loss_note(design, worst)
-    left_out = worst.left_out_note
-    if left_out and count and worst.off_count + len(effect.left_out) == len(design.vms) and worst.off_count:
-        count, left_out = _off_text(len(design.vms)), None
-    elif time and loss and (planned := effect.planned_off_count) and left_out == left_out_note(planned, planned):
-        left_out = msg("{count} off as planned", count=planned)
+    left_out = None if are_all_off else _left_out_note(worst, is_brief=bool(time and loss))
     note = joined(
         None if left_out and not worst.off_count else count,
         time,
@@ -93,6 +92,12 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         msg("misses the RTO") if is_late else None,
     )
     return OverviewAnswer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
+
+
+def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:
+    planned = worst.gravest.planned_off_count
+    is_all_planned = planned and worst.left_out_note == left_out_note(planned, planned)
+    return msg("{count} off as planned", count=planned) if is_brief and is_all_planned else worst.left_out_note
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:

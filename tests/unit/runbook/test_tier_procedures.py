@@ -106,6 +106,6 @@ def test_the_fabric_test_leaves_an_array_with_the_only_copy_connected(site, port
     """Three nodes take ports 1 to 3, and the array 4 and 5. Only the primary array has volumes without a mirror."""
     design = sample_project("stretch-or-replicate").design("three-plus-three")
 
-    method = " ".join(str(fault_method(design, (parse_target(design, f"fabric:{site}"),))).split())
+    method = " ".join(str(fault_method(design, *parse_target(f"fabric:{site}", design))).split())
 
     assert re.findall(r"ports (\S+)", method) == [ports, ports]
