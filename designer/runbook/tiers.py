@@ -45,7 +45,7 @@ def restore_step(design: Design, stopped: Iterable[VirtualMachine]) -> Iterator[
 
 def staying_note(design: Design, staying: Iterable[VirtualMachine]) -> Iterator[Message]:
     if names := backup_names(design, staying):
-        yield msg("Not moved, as planned: {vms}. Shut each down before its host or storage.", vms=names)
+        yield msg("Not moved, as planned: {vms}. Shut each down before its host or storage.", vms=", ".join(names))
 
 
 def originals_note(design: Design, stopped: Iterable[VirtualMachine]) -> Iterator[Message]:
@@ -56,7 +56,9 @@ def originals_note(design: Design, stopped: Iterable[VirtualMachine]) -> Iterato
 def restart_note(design: Design, stayed: Iterable[VirtualMachine]) -> Iterator[Message]:
     """The script cannot know which of them now run elsewhere."""
     if names := backup_names(design, stayed):
-        yield msg("Bring their volumes online, and start those that were not restored elsewhere: {vms}.", vms=names)
+        yield msg(
+            "Bring their volumes online, and start those that were not restored elsewhere: {vms}.", vms=", ".join(names)
+        )
 
 
 def restart_step(design: Design, stayed: Iterable[VirtualMachine]) -> Iterator[RunbookStep]:

@@ -68,7 +68,7 @@ def _columns() -> tuple[Column, ...]:
         Column(msg("ID"), share=0.2, least=34),
         Column(msg("Step"), share=7),
         Column(msg("Expected"), share=3),
-        Column(msg("Pass limit"), share=4),
+        Column(msg("Pass limit"), share=3),
     )
 
 

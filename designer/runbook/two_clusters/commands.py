@@ -21,7 +21,7 @@ LISTED_VMS = f"Get-VM -ComputerName $Hosts | {_IN_ORDER}"
 CLUSTER_HOSTS = "$Hosts = (Get-ClusterNode -Cluster $Of | Where-Object { 'Up', 'Paused' -contains $_.State }).Name"
 _SURELY = "-Confirm:$false -ErrorAction Stop"
 """A pasted loop must stop at an error too: a failover after a failed preparation would lose data."""
-_COLUMNS = "Name, ComputerName, State, ReplicationMode, ReplicationState, ReplicationHealth"
+SHOW_VMS = "$VMs | Format-Table Name, ComputerName, State, ReplicationMode, ReplicationState, ReplicationHealth"
 
 
 def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
@@ -103,7 +103,7 @@ def command(*lines: str, source: str = "S271", by_hand: bool = False) -> Runbook
 
 
 def show(cluster: Design) -> RunbookCommand:
-    return command(*find_vms(cluster), f"$VMs | Format-Table {_COLUMNS}")
+    return command(*find_vms(cluster), SHOW_VMS)
 
 
 def all_replicate(cluster: Design) -> str:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from designer.runbook.loops import MOST_LINES
 from designer.runbook.steps import Runbook, RunbookCommand, RunbookStep
-from designer.runbook.two_clusters.commands import CLUSTER_HOSTS, LISTED_VMS
+from designer.runbook.two_clusters.commands import CLUSTER_HOSTS, LISTED_VMS, SHOW_VMS
 
 _STRING = r"'(?:[^']|'')*'"
 _STRINGS = re.compile(rf"{_STRING}(?:,\s*{_STRING})*")
@@ -19,6 +19,8 @@ _SEARCH = re.compile(
 )
 _FUNCTION = f"function Find-VM($Of) {{\n    {CLUSTER_HOSTS}\n    {LISTED_VMS}\n}}"
 """It is dot-sourced, because later commands use ``$Hosts``."""
+_SHOW = re.compile(rf"\$VMs = @\(\. Find-VM ({_STRING})\)\n{re.escape(SHOW_VMS)}")
+_SHOW_FUNCTION = f"function Show-VM($Of) {{ $VMs = @(. Find-VM $Of); {SHOW_VMS} }}"
 
 
 def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
@@ -47,7 +49,7 @@ def with_named_lists(runbook: Runbook) -> tuple[Runbook, str]:
     )
     definitions = [f"{variable} = {names}" for names, variable in variables.items()]
     if any(_SEARCH.search(command.text) for command in every):
-        definitions.append(_FUNCTION)
+        definitions += (_FUNCTION, _SHOW_FUNCTION)
     return replace(runbook, procedures=procedures, blanks=blanks), "\n".join(definitions)
 
 
@@ -64,7 +66,7 @@ def _substituted(command: RunbookCommand, variable_for: Callable[[str], str | No
 
     shorter = _SEARCH.sub(r"\2 = @(. Find-VM \1)", _STRINGS.sub(substitute, text))
     if shorter != text:
-        shorter = _ARRAY.sub(_on_one_line, shorter)
+        shorter = _ARRAY.sub(_on_one_line, _SHOW.sub(r". Show-VM \1", shorter))
     return replace(command, text=_ARRAY.sub(_with_full_lines, shorter))
 
 
