@@ -12,6 +12,7 @@ from designer.runbook.loops import Row, array_of, repeated, unless_found
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep
+from designer.runbook.tiers import in_tier_order
 
 _SOURCES = ("S60", "S5")
 _ACTIONS = {RestartAction.NONE: 0, RestartAction.RESTART: 1, RestartAction.FAIL_OVER: 2}
@@ -20,7 +21,7 @@ _NO_RETRY = 0xFFFF_FFFF
 
 def resource_steps(design: Design) -> Iterator[RunbookStep]:
     """Built-in resources are found by type, so they are configured before others of their types are added."""
-    chains = [(group, group_chain(design, group)) for group in design.groups]
+    chains = [(group, group_chain(design, group)) for group in in_tier_order(design, design.groups)]
     yield RunbookStep(
         msg("Configure the restart policy and possible owners of the resources"),
         tuple(_built_in(design, chains)),
@@ -31,7 +32,11 @@ def resource_steps(design: Design) -> Iterator[RunbookStep]:
             )
         ),
     )
-    uses = Counter(resource.name.casefold() for group in design.groups for resource in group.further_resources)
+    uses = Counter(
+        resource.name.casefold()
+        for group in in_tier_order(design, design.groups)
+        for resource in group.further_resources
+    )
     for group, chain in chains:
         names = _names(design, group, chain, uses)
         if group.further_resources or any(settings.depends_on for settings in chain.settings.values()):
@@ -81,7 +86,8 @@ def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iter
         ]
     first = design.groups[0]
     lines = _assignments(
-        _row(design, first, first.vm_resource), is_restricted=any(group.hosts is not None for group in design.groups)
+        _row(design, first, first.vm_resource),
+        is_restricted=any(group.hosts is not None for group in in_tier_order(design, design.groups)),
     )
     text = repeated(
         rows,

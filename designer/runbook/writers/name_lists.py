@@ -11,7 +11,7 @@ from designer.runbook.two_clusters.commands import CLUSTER_HOSTS, LISTED_VMS, SH
 
 _STRING = r"'(?:[^']|'')*'"
 _STRINGS = re.compile(rf"{_STRING}(?:,\s*{_STRING})*")
-_ARRAY = re.compile(r"^(\$\w+ = @\()\n((?:    .*,\n)*    .*)\n\)$", re.MULTILINE)
+_ARRAY = re.compile(r"^((?:\$\w+ = )?@\()\n((?:    .*,\n)*    .*)\n\)$", re.MULTILINE)
 _LONGEST_JOINED = 200
 _LINE_LENGTH = 100
 _SEARCH = re.compile(

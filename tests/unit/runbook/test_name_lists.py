@@ -41,5 +41,6 @@ def test_the_search_for_replicated_vms_is_defined_once() -> None:
     runbook, definitions = with_named_lists(assemble(replicated(2, 2, vms=2)))
     health = next(procedure for procedure in runbook.procedures if procedure.word == "Health")
 
-    assert health.steps[0].looks[0].text.startswith("$VMs = @(. Find-VM 'HVCLUSTER')\n")
+    assert health.steps[0].looks[0].text == ". Show-VM 'HVCLUSTER'"
+    assert "function Show-VM($Of) { $VMs = @(. Find-VM $Of); $VMs | Format-Table Name," in definitions
     assert "function Find-VM($Of) {\n    $Hosts = (Get-ClusterNode -Cluster $Of |" in definitions

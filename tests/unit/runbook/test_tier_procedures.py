@@ -72,7 +72,7 @@ def test_nodes_whose_vms_cannot_leave_are_paused_without_a_drain():
     pausing = stretched_steps()["Move"][-1]
 
     assert commands(pausing) == "Suspend-ClusterNode -Name 'P1'\nSuspend-ClusterNode -Name 'P2'"
-    assert "Not moved, as planned: VM-01 and VM-02." in str(pausing.notes[0])
+    assert "Not moved, as planned: VM-01, VM-02." in str(pausing.notes[0])
 
 
 def test_a_lost_site_ends_with_a_restore_that_has_no_command_and_no_time():
