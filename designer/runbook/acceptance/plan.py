@@ -5,7 +5,6 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import effect_of
-from designer.assessment.risk_texts import left_out_text
 from designer.assessment.site_link import site_switch
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.grouping import multimap
@@ -269,7 +268,6 @@ def _tier_limits(design: Design, effect: Effect) -> Iterator[Message | None]:
     for (rto_s, rpo_s), names in multimap(limits).items():
         limit = sentences(_outage_limit(rto_s), _loss_limit(rpo_s))
         yield limit if len(names) == len(effect.by_tier) else msg("{name}: {value}", name=tuple(names), value=limit)
-    yield left_out_text(effect)
     if exceeds_rto(design, effect) or exceeds_rpo(design, effect):
         yield msg("The design is expected to miss this limit.")
 

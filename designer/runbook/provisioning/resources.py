@@ -32,11 +32,7 @@ def resource_steps(design: Design) -> Iterator[RunbookStep]:
             )
         ),
     )
-    uses = Counter(
-        resource.name.casefold()
-        for group in in_tier_order(design, design.groups)
-        for resource in group.further_resources
-    )
+    uses = Counter(resource.name.casefold() for group in design.groups for resource in group.further_resources)
     for group, chain in chains:
         names = _names(design, group, chain, uses)
         if group.further_resources or any(settings.depends_on for settings in chain.settings.values()):
@@ -86,8 +82,7 @@ def _built_in(design: Design, chains: list[tuple[ResourceGroup, Chain]]) -> Iter
         ]
     first = design.groups[0]
     lines = _assignments(
-        _row(design, first, first.vm_resource),
-        is_restricted=any(group.hosts is not None for group in in_tier_order(design, design.groups)),
+        _row(design, first, first.vm_resource), is_restricted=any(group.hosts is not None for group in design.groups)
     )
     text = repeated(
         rows,

@@ -117,8 +117,8 @@ def _broker_step(clusters: Clusters, cluster: Design) -> RunbookStep:
         "}",
         *when(
             "(Get-ClusterGroup -Name $Broker).State -ne 'Online'",
-            f"$Values = @{{ Network = $Network.Name; Address = {address}; SubnetMask = $Network.AddressMask }}",
-            "$Values.EnableDhcp = 0",
+            f"$Values = @{{ Network = $Network.Name; Address = {address}; "
+            "SubnetMask = $Network.AddressMask; EnableDhcp = 0 }",
             "Get-ClusterResource -Name ($Broker + ' IP Address') | Set-ClusterParameter -Multiple $Values",
             "$Values = @{ Name = $Broker; DnsName = $Broker }",
             "Get-ClusterResource -Name ($Broker + ' Network Name') | Set-ClusterParameter -Multiple $Values",

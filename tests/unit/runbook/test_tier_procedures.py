@@ -94,10 +94,11 @@ def test_each_tier_passes_by_its_own_targets():
     design = reversed_tiers(replicated(vms=6))
     *_, site = plan_tests(design, [row(design, "site:site-p")], None)
 
+    assert "2 VMs stay off as planned" in " ".join(str(site.expected).split())
     assert " ".join(str(site.limit).split()) == (
         "ERP: All VMs run within 15 min. No write is lost. "
         "Standard: All VMs run within 4 h. At most 15 min of writes are lost. "
-        "2 VMs stay off as planned. The design is expected to miss this limit."
+        "The design is expected to miss this limit."
     )
 
 
