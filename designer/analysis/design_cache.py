@@ -6,13 +6,13 @@ from itertools import compress, repeat
 from operator import attrgetter, is_, is_not
 
 from designer.base.frozen import Frozen
-from designer.model.design import COLLECTIONS, Design
+from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 
-_collections = attrgetter(*(name for name in COLLECTIONS if name != "notes"))
+_collections = attrgetter(*(name for name in COLLECTIONS if name not in ANNOTATIONS))
 
 
 def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = frozenset()) -> bool:
-    """Return whether two designs have the same elements and settings, ignoring layout, notes, waivers and labels.
+    """Return whether two designs have the same elements and settings, ignoring layout, annotations and waivers.
 
     Element fields named in ``ignoring`` may differ. Values are immutable and edits share untouched ones, so identity
     comparison nearly always suffices.

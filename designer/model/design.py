@@ -28,6 +28,7 @@ from designer.model.pool import StoragePool
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import NetworkLayout, Switch
 from designer.model.vm_devices import Device, devices_in
 from designer.model.witness import Witness
@@ -51,6 +52,8 @@ Element = (
     | WitnessPath
     | Witness
     | Note
+    | ExternalBox
+    | Arrow
 )
 _Kind = TypeVar("_Kind", bound=Frozen)
 Link = ReplicationLink | NetworkLink | SanLink | WitnessPath
@@ -72,9 +75,13 @@ COLLECTION_TYPES: dict[str, type[Frozen]] = {
     "san_links": SanLink,
     "witness_paths": WitnessPath,
     "notes": Note,
+    "boxes": ExternalBox,
+    "arrows": Arrow,
 }
 """The fields of :class:`Design` that hold elements in tuples, in the order the file and every listing use."""
 COLLECTIONS = tuple(COLLECTION_TYPES)
+ANNOTATIONS = ("notes", "boxes", "arrows")
+"""The collections that no rule and no simulation reads."""
 
 
 class Design(Frozen):
@@ -105,6 +112,8 @@ class Design(Frozen):
     witness: Witness | None = None
     cluster: ClusterSettings = ClusterSettings()
     notes: tuple[Note, ...] = Field(default=(), fail_fast=True)
+    boxes: tuple[ExternalBox, ...] = Field(default=(), fail_fast=True)
+    arrows: tuple[Arrow, ...] = Field(default=(), fail_fast=True)
     waivers: tuple[Waiver, ...] = Field(default=(), fail_fast=True)
     layout: Layout = Layout()
     platform: Platform | None = None
@@ -130,6 +139,21 @@ class Design(Frozen):
     def by_id(self) -> dict[str, Element]:
         """Every element of the design by its id, in listing order."""
         return {element.id: element for element in self.elements()}
+
+    @property
+    def shown_boxes(self) -> tuple[ExternalBox, ...]:
+        """The boxes that apply to this variant: all but those at a site that it lacks."""
+        return tuple(box for box in self.boxes if box.site is None or isinstance(self.find(box.site), Site))
+
+    @property
+    def shown_arrows(self) -> tuple[Arrow, ...]:
+        """The arrows between two different elements that this variant shows."""
+        hidden = {it.id for it in self.boxes + self.arrows} - {box.id for box in self.shown_boxes}
+        return tuple(
+            it
+            for it in self.arrows
+            if it.a != it.b and all(end in self.by_id and end not in hidden for end in (it.a, it.b))
+        )
 
     @property
     def pool(self) -> StoragePool | None:
@@ -538,9 +562,9 @@ def _setting_references(design: Design) -> Iterator[_Reference]:
     for site_id in (quorum.preferred_site, quorum.core_group_site):
         if site_id is not None:
             yield "quorum", _ITS_SITE, site_id, (Site,)
-    link_kinds = (ReplicationLink, NetworkLink, SanLink, WitnessPath)
+    link_kinds = (ReplicationLink, NetworkLink, SanLink, WitnessPath, Arrow)
     for place in design.layout.places:
-        yield "layout", _A_PLACE, place.element, (Site, Node, Array, StoragePool, Mediator, Witness, Note)
+        yield "layout", _A_PLACE, place.element, (Site, Node, Array, StoragePool, Mediator, Witness, Note, ExternalBox)
     for route in design.layout.routes:
         yield "layout", _A_ROUTE, route.link, link_kinds
 

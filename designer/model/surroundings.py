@@ -1,0 +1,45 @@
+"""What stands around the cluster: boxes and arrows. They are drawn and priced, but not simulated.
+
+They are facts of the client, so a variant also keeps those whose site or end it lacks, without showing them.
+"""
+
+from enum import StrEnum
+from typing import Annotated
+
+from pydantic import Field
+
+from designer.base.frozen import INDIVIDUAL, Frozen
+from designer.base.ids import IdText
+from designer.model.project_data.prices import Price
+
+
+class BoxIcon(StrEnum):
+    """The symbol beside a box's name."""
+
+    SERVER = "server"
+    BACKUP = "backup"
+    FIREWALL = "firewall"
+    ROUTER = "router"
+    USERS = "users"
+    CLOUD = "cloud"
+    PLAIN = "plain"
+
+
+class ExternalBox(Frozen):
+    """Something that is no part of the cluster. ``detail`` is its second line; ``site`` None is outside all sites."""
+
+    id: IdText
+    name: str = Field(min_length=1, max_length=120)
+    detail: Annotated[str, INDIVIDUAL] = Field(default="", max_length=120)
+    icon: BoxIcon = BoxIcon.PLAIN
+    site: IdText | None = None
+    price: Price = Price()
+
+
+class Arrow(Frozen):
+    """An arrow from the element ``a`` to the element ``b``. ``name`` is its label, and may be empty."""
+
+    id: IdText
+    name: str = Field(default="", max_length=120)
+    a: IdText
+    b: IdText
