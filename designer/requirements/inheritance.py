@@ -12,6 +12,7 @@ from designer.planning.platforms import platform_of
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import ClientFact, Values
+from designer.requirements.surroundings import with_inherited_surroundings
 from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS, TIER_TARGETS
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
@@ -28,7 +29,7 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     With ``keeps_stated``, as for an imported one, it also keeps its VMs, its hosts, what it was sized for, and what it
     alone states. Otherwise it is sized for what it inherits, except for servers that the user chose.
     """
-    made = design
+    made = design = with_inherited_surroundings(design, others)
     if others and not design.vm_networks:
         design = with_vlans_avoiding(design, others[0].vms)
     for fact in FACTS:

@@ -13,6 +13,7 @@ from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
 from designer.requirements.prices import with_kept_prices
+from designer.requirements.surroundings import with_edited_surroundings, without_unseen_surroundings
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.update import with_earlier_sizing, without_deleted_ids
@@ -53,9 +54,8 @@ def revise(
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
-    return RevisedProject(
-        before, alone, with_kept_prices(before, without_deleted_ids(shared)), reached, tuple(sharing.titles.values())
-    )
+    shared = without_unseen_surroundings(without_deleted_ids(shared))
+    return RevisedProject(before, alone, with_kept_prices(before, shared), reached, tuple(sharing.titles.values()))
 
 
 def _brings_facts(command: Command) -> bool:
@@ -103,6 +103,8 @@ class _Sharing:
             design = vms.applied_to(other)
             if design is not other:
                 self.titles[VMS] = msg("Workload")
+            if (surrounded := with_edited_surroundings(design, before, after)) is not design:
+                design, self.titles["surroundings"] = surrounded, msg("Boxes and arrows")
             for fact, old, new in () if was_rebuilt else changes:
                 own = fact.read(other)
                 agreed = {

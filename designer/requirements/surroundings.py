@@ -1,0 +1,63 @@
+"""Share boxes and arrows between variants. Two are the same if their ids and names are."""
+
+from collections.abc import Iterator, Sequence
+from typing import TypeVar
+
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.surroundings import Arrow, ExternalBox
+
+_Part = TypeVar("_Part", ExternalBox, Arrow)
+
+
+def with_edited_surroundings(design: Design, before: Design, after: Design) -> Design:
+    """Repeat in ``design`` what another variant's edit did to its boxes and arrows, where the two agreed."""
+    if _parts(before) == _parts(after):
+        return design
+    boxes = tuple(_edited(design, design.boxes, before, after.boxes))
+    return _with_parts(design, boxes, tuple(_edited(design, design.arrows, before, after.arrows)))
+
+
+def with_inherited_surroundings(design: Design, others: Sequence[Design]) -> Design:
+    """Give a new variant those of the first of the ``others``, unless it brings its own or copies one that has none."""
+    if not others or _parts(design) or (design.nodes and not all(map(_parts, others))):
+        return design
+    return with_edited_surroundings(design, design, others[0])
+
+
+def without_unseen_surroundings(project: Project) -> Project:
+    """Drop the boxes and arrows whose site or end no variant has."""
+    shown = {it.id for design in project.designs for it in design.shown_boxes + design.shown_arrows}
+    for design in project.designs:
+        if any(it.id not in shown for it in _parts(design)):
+            boxes = tuple(it for it in design.boxes if it.id in shown)
+            project = project.with_design(
+                _with_parts(design, boxes, tuple(it for it in design.arrows if it.id in shown))
+            )
+    return project
+
+
+def _parts(design: Design) -> tuple[ExternalBox | Arrow, ...]:
+    return design.boxes + design.arrows
+
+
+def _edited(design: Design, own: Sequence[_Part], before: Design, after: Sequence[_Part]) -> Iterator[_Part]:
+    edited = {it.id: it for it in after}
+    for part in own:
+        old = before.find(part.id)
+        if not isinstance(old, type(part)) or old.name != part.name:
+            yield part
+        elif (new := edited.get(part.id)) is not None:
+            agreed = (name for name in type(part).model_fields if getattr(part, name) == getattr(old, name))
+            yield part.evolve(**{name: getattr(new, name) for name in agreed})
+    yield from (it for it in after if it.id not in before.by_id and it.id not in design.by_id)
+
+
+def _with_parts(design: Design, boxes: tuple[ExternalBox, ...], arrows: tuple[Arrow, ...]) -> Design:
+    """A box that changes its site loses its position."""
+    if boxes + arrows == _parts(design):
+        return design
+    sites = {box.id: box.site for box in design.boxes}
+    placed = {box.id for box in boxes if sites.get(box.id) == box.site} | {arrow.id for arrow in arrows}
+    layout = design.layout.without(frozenset(it.id for it in _parts(design)) - placed)
+    return design.evolve(boxes=boxes, arrows=arrows, layout=layout)
