@@ -95,7 +95,7 @@ def test_the_copy_of_a_variant_without_them_has_none():
 
 
 def test_they_stay_through_resize():
-    design = edited(SetFact("replica", "growth", 200), Resize("replica")).design("replica")
+    design = edited(SetFact("replica", "growth", 200), Resize(("replica",))).design("replica")
 
     assert design.nodes != edited().design("replica").nodes
     assert shown(design) == ALL
