@@ -164,7 +164,7 @@ def tabulate(
 
 
 def with_priorities(comparison: Comparison, priorities: Priorities) -> Comparison:
-    """Record the project's dismissals in the recommendation. Neither they nor the weights change the ranking."""
+    """Record the project's dismissals in the recommendation. They do not change the ranking."""
     if comparison.recommendation is None:
         return comparison
     dismissed = dismissed_questions(priorities.dismissed)

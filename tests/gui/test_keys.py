@@ -70,7 +70,6 @@ KEYS = {
     "Ctrl+PgDown": "window.next_project",
     "Ctrl+PgUp": "window.previous_project",
     "Ctrl+.": "tools.fix",
-    "F9": "simulate.halt",
     "Ctrl+Shift+B": "simulate.fork",
     "Ctrl++": "view.zoom_in",
     "Ctrl+=": "view.zoom_in",
@@ -109,9 +108,7 @@ LETTERS = {
     "G": "view.grid",
     "Shift+G": "view.snap",
     "O": "view.minimap",
-    "R": "view.rulers",
     "C": "tool.join",
-    "Shift+L": "view.layers",
 }
 
 

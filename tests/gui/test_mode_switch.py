@@ -65,11 +65,11 @@ def test_the_panels_in_front_are_there_again_at_the_next_start(
     open_window: Callable[[Project], MainWindow], workspace: Workspace, project: Project
 ) -> None:
     window = open_window(project)
-    window.panels.show_panel("left", "model")
+    window.panels.show_panel("bottom", "votes")
     window.saved_layout.store()
-    window.panels.show_panel("left", "layers")
+    window.panels.show_panel("bottom", "notes")
 
     window.saved_layout.restore()
 
     assert window.sides["left"].current_name == "model"
-    assert window.sides["bottom"].current_name == "problems"
+    assert window.sides["bottom"].current_name == "votes"

@@ -76,8 +76,8 @@ def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays
 
 
 def test_a_passing_notice_covers_neither_the_canvas_nor_the_counter(window: MainWindow, qtbot) -> None:
-    window.strip.show_notice(Notice(msg("Show all layers"), stands=True))
-    window.strip.show_notice(Notice(msg("Show all layers"), NoticeSeverity.INFO, action_text=msg("Undo")))
+    window.strip.show_notice(Notice(msg("Select all"), stands=True))
+    window.strip.show_notice(Notice(msg("Select all"), NoticeSeverity.INFO, action_text=msg("Undo")))
     window.resize(1366, 768)
     qtbot.wait(20)
 

@@ -1,4 +1,4 @@
-"""Nothing is removed that a person did not mean: not from a panel, not by a band, not out of a locked layer."""
+"""Nothing is removed that a person did not mean: not from a panel, not by a band."""
 
 from collections.abc import Callable
 
@@ -14,9 +14,7 @@ from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.drawing.diagram.layers import Layer
 from designer.drawing.graphics.geometry import around
-from designer.editing.commands.connections import Disconnect
 from designer.editing.commands.elements import AddElement, ElementKind, RenameElement
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import SetProperty
@@ -80,66 +78,6 @@ def test_a_band_around_one_site_leaves_the_pairs_of_which_it_has_a_copy(window, 
     assert "lun-01" not in canvas.host.elements_in(secondary, touched=touched)
     assert "lun-01" in canvas.host.elements_in(around((primary, secondary)), touched=touched)
     assert canvas.host.elements_in(copy, touched=False) == ("lun-01",)
-
-
-@pytest.mark.sweep
-@pytest.mark.quick
-@pytest.mark.parametrize("action", ["edit.delete", "edit.cut"])
-def test_a_site_does_not_take_the_nodes_of_a_locked_layer_along(window, controller, action) -> None:
-    controller.layers.lock(Layer.COMPUTE, locked=True)
-    controller.select(("site-p",))
-
-    window.actions_set.trigger(action)
-
-    assert controller.is_clean
-    assert str(window.strip.notice.message) == "That would remove P1, whose layer “Nodes” is locked."
-
-    controller.layers.show_all()
-    window.actions_set.trigger(action)
-    assert "p1" not in controller.design.by_id
-
-
-def test_a_locked_layer_does_not_hold_a_node_by_its_line(window, controller) -> None:
-    controller.layers.lock(Layer.STORAGE, locked=True)
-    controller.select(("p2",))
-
-    window.actions_set.trigger("edit.delete")
-
-    assert "p2" not in controller.design.by_id
-
-
-def test_cutting_a_node_spares_the_vms_of_a_locked_layer_and_the_clipboard(window, controller) -> None:
-    controller.layers.lock(Layer.VMS, locked=True)
-    controller.select(("p1",))
-
-    window.actions_set.trigger("edit.cut")
-
-    assert controller.is_clean
-    assert not QGuiApplication.clipboard().text()
-
-
-def test_no_panel_removes_from_a_locked_layer(window, controller) -> None:
-    controller.layers.lock(Layer.STORAGE, locked=True)
-    controller.layers.lock(Layer.COMPUTE, locked=True)
-    tables = window.panels.show_panel("bottom", "tables")
-    tables.table.choose(0)
-
-    tables.delete_rows()
-
-    assert "“Nodes” is locked" in str(window.strip.notice.message)
-    assert not controller.run(Disconnect(controller.design_id, ("san-p1",)))
-    assert controller.is_clean
-
-
-def test_the_automatic_layout_leaves_a_locked_layer_where_it_is(window, controller) -> None:
-    controller.run(MoveElements(controller.design_id, ("p1", "array-p"), -40, 16))
-    before = bounds.boxes(controller.design)
-    controller.layers.lock(Layer.COMPUTE, locked=True)
-
-    window.actions_set.action("arrange.auto").trigger()
-
-    after = bounds.boxes(controller.design)
-    assert [after[key] == before[key] for key in ("p1", "p2", "s1", "array-p")] == [True, True, True, False]
 
 
 @pytest.mark.sweep
@@ -226,32 +164,6 @@ def test_a_second_paste_goes_where_the_first_one_went(window, controller) -> Non
     window.actions_set.trigger("edit.paste")
 
     assert [vm.node for vm in controller.design.vms[-2:]] == ["s1", "s1"]
-
-
-def test_a_locked_layer_is_let_go_and_passed_over_by_the_keyboard(window, controller) -> None:
-    controller.select(("p1", "array-p"))
-    controller.layers.lock(Layer.COMPUTE, locked=True)
-    assert controller.selection == ("array-p",)
-
-    controller.select(())
-    window.canvas.view.setFocus()
-    reached = set()
-    for _ in range(12):
-        QTest.keyClick(window.canvas.view, Qt.Key.Key_Tab)
-        reached.update(controller.selection)
-
-    assert len(reached) == 12
-    assert reached.isdisjoint(controller.design.node_ids)
-
-
-def test_a_node_of_a_locked_layer_moves_with_its_site_only(window, controller) -> None:
-    controller.layers.lock(Layer.COMPUTE, locked=True)
-    controller.select(("p1",))
-    assert not controller.run(MoveElements(controller.design_id, ("p1",), 0, 8))
-    assert str(window.strip.notice.message) == "That would move P1, whose layer “Nodes” is locked."
-
-    controller.select(("site-p",))
-    assert controller.run(MoveElements(controller.design_id, ("site-p",), 0, 8))
 
 
 @pytest.fixture

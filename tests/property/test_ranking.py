@@ -15,7 +15,7 @@ from designer.comparison.ranking.measures import OUTCOMES
 from designer.comparison.ranking.order import ranked, row_keys
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
-from designer.comparison.weights import weigh
+from designer.compat.weights import weigh
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets

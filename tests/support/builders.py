@@ -14,8 +14,6 @@ from designer.editing.commands.comparison import (
     KeepBaseline,
     RemoveBaseline,
     RestoreDesign,
-    SetWeight,
-    SetWeights,
 )
 from designer.editing.commands.connections import AttachLun, Connect, DetachLun, Disconnect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
@@ -391,8 +389,6 @@ PROJECT_COMMANDS = (
     "SetChapterText",
     "ArrangeChapters",
     "ExplainRecommendation",
-    "SetWeight",
-    "SetWeights",
     "AcceptReason",
     "SetPartFigures",
     "ResetPartFigures",
@@ -548,8 +544,6 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "TranslateText": st.builds(
             TranslateText, words, st.sampled_from(["cs", "en", ""]), st.sampled_from(["Jinak", " ", ""])
         ),
-        "SetWeight": st.builds(SetWeight, _criteria, st.integers(-1, 11)),
-        "SetWeights": st.builds(SetWeights, st.sampled_from([(), (Weight(criterion="cost", points=2),) * 2])),
         "AcceptReason": st.builds(AcceptReason, _criteria, st.booleans()),
         "SetPartFigures": st.builds(
             SetPartFigures,

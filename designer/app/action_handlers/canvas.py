@@ -1,8 +1,8 @@
-"""Action handlers for the canvas: layers, rulers, zoom to fit, image export, connecting by keyboard."""
+"""Action handlers for the canvas: views, zoom to fit, image export, connecting by keyboard."""
 
 from functools import partial
 
-from PySide6.QtCore import QPoint, Signal
+from PySide6.QtCore import QPoint
 from PySide6.QtGui import QCursor, QGuiApplication
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -16,7 +16,6 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.drawing.diagram.excerpt import site_of
-from designer.drawing.diagram.layers import Layer, layer_of
 from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.placement import (
@@ -46,9 +45,6 @@ from designer.model.witness import Witness
 class CanvasHandlers(WindowPart):
     """Handles the canvas actions. Each change to the document is a single command."""
 
-    layers_asked = Signal()
-    """Requests the Layers panel."""
-
     def __init__(
         self, controller: DocumentController, context: AppContext, canvas: DesignCanvas, window: QWidget
     ) -> None:
@@ -59,7 +55,6 @@ class CanvasHandlers(WindowPart):
 
     def bind(self, actions: ActionSet) -> None:
         self._actions = actions
-        layers = self._controller.layers
         actions.bind("file.export_view", self.pictures.ask_view)
         actions.bind("file.export_selection", self.pictures.ask_selection)
         actions.bind("edit.copy_picture", self.pictures.copy)
@@ -70,11 +65,6 @@ class CanvasHandlers(WindowPart):
         self._canvas.view_shown.connect(self.mark)
         actions.bind("view.fit_site", self.fit_site)
         actions.bind("view.fit_problem", self.fit_problem)
-        actions.bind("view.rulers", self._toggle_rulers)
-        actions.bind("view.layers", self.layers_asked.emit)
-        actions.bind("view.all_layers", layers.show_all)
-        for layer in Layer:
-            actions.bind(_action_of(layer), partial(self._toggle_layer, layer))
         actions.bind("tool.join", self.join)
         actions.bind("arrange.centres_across", partial(self._distribute, LayoutAxis.HORIZONTAL))
         actions.bind("arrange.centres_down", partial(self._distribute, LayoutAxis.VERTICAL))
@@ -82,18 +72,13 @@ class CanvasHandlers(WindowPart):
         actions.bind("arrange.straighten", self.straighten)
         actions.bind("arrange.unpoint", self.detach_notes)
         actions.bind("edit.paste_properties", self.paste_properties)
-        layers.changed.connect(self.mark)
-        self._context.preferences.changed.connect(self._follow_preference)
         self.mark()
 
     def mark(self) -> None:
         """Update the check marks of the toggle actions."""
         if self._actions is not None:
-            self._actions.action("view.rulers").setChecked(self._context.preferences.rulers)
             for view in View:
                 self._actions.action(f"view.{view.value}").setChecked(view is self._canvas.shown_view)
-            for layer in Layer:
-                self._actions.action(_action_of(layer)).setChecked(layer not in self._controller.layers.hidden)
 
     # Selection and view
 
@@ -127,27 +112,11 @@ class CanvasHandlers(WindowPart):
         chosen = set(self._controller.selection)
         near = [finding for finding in findings if chosen & set(finding.subjects)] or findings
         subjects = tuple(dict.fromkeys(subject for finding in near for subject in finding.subjects))
-        layers = {layer_of(design.find(subject)) for subject in subjects} - {None}
-        self._controller.layers.show_everything_of(frozenset(layer for layer in layers if layer is not None))
         self._canvas.fit_elements(subjects)
 
     def _show_view(self, view: View) -> None:
         self._canvas.show_view(view)
         self.mark()
-
-    def _toggle_layer(self, layer: Layer) -> None:
-        layers = self._controller.layers
-        layers.show(layer, shown=layer in layers.hidden)
-        self.mark()
-
-    def _toggle_rulers(self) -> None:
-        self._context.preferences.rulers = not self._context.preferences.rulers
-        self.mark()
-
-    def _follow_preference(self, name: str) -> None:
-        if name == "rulers":
-            self._canvas.show_rulers(shown=self._context.preferences.rulers)
-            self.mark()
 
     # Edits
 
@@ -241,10 +210,6 @@ class CanvasHandlers(WindowPart):
         if viewport.rect().contains(viewport.mapFromGlobal(QCursor.pos())):
             return QCursor.pos()
         return viewport.mapToGlobal(viewport.rect().center())
-
-
-def _action_of(layer: Layer) -> str:
-    return f"layer.{layer.value}"
 
 
 def _targets(design: Design, source: str) -> tuple[str, ...]:

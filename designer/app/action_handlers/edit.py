@@ -13,7 +13,6 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import msg, msg_n
-from designer.drawing.diagram.layers import elements_in_layers, layer_of
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import (
     AlignElements,
@@ -212,16 +211,10 @@ class EditHandlers(QObject):
             self._canvas.rename(chosen[0])
 
     def select_all(self) -> None:
-        """Select every placed element outside hidden and locked layers."""
+        """Select every placed element."""
         design = self._controller.design
         if design is not None:
-            layers = self._controller.layers.unpickable_layers
-            elements = (
-                element
-                for element in design.elements()
-                if bounds.has_place(element) and layer_of(element) not in layers
-            )
-            self._controller.select(element.id for element in elements)
+            self._controller.select(element.id for element in design.elements() if bounds.has_place(element))
 
     def select_none(self) -> None:
         self._controller.select(())
@@ -259,10 +252,9 @@ class EditHandlers(QObject):
             self._canvas.commit(SetLocked(design.id, tuple(bounds.places(design)), not bounds.is_fully_locked(design)))
 
     def arrange(self) -> None:
-        """Run the automatic layout, leaving elements in locked layers in place."""
         design = self._controller.design
         if design is not None:
-            self._canvas.commit(ArrangeDesign(design.id, elements_in_layers(design, self._controller.layers.locked)))
+            self._canvas.commit(ArrangeDesign(design.id))
             self._canvas.view.fit()
 
     def _align(self, edge: Edge) -> None:

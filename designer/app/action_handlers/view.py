@@ -53,7 +53,6 @@ class ViewHandlers(WindowPart):
         for name in ("grid", "snap", "minimap"):
             actions.bind(f"view.{name}", partial(self._toggle, name))
         actions.bind("view.full_screen", self._toggle_full_screen)
-        actions.bind("window.tools", self._choose_tools)
         for action_id, step in _SIZES.items():
             actions.bind(action_id, partial(self._context.preferences.step_size, step))
         for action_id, theme in _THEMES.items():
@@ -109,11 +108,6 @@ class ViewHandlers(WindowPart):
 
     def _toggle(self, setting: str) -> None:
         setattr(self._context.preferences, setting, not getattr(self._context.preferences, setting))
-
-    def _choose_tools(self) -> None:
-        from designer.app.dialogs.choose_tools import ToolsDialog  # noqa: PLC0415 - loads the command palette
-
-        ToolsDialog(self._context, self._window).open()
 
     def _toggle_full_screen(self) -> None:
         fill_screen(self._window, full=not self._window.isFullScreen())

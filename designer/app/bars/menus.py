@@ -41,18 +41,11 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         msg("Zoom"),
         ("view.zoom_in view.zoom_out view.actual_size", "view.fit view.fit_selection view.fit_site view.fit_problem"),
     ),
-    "canvas": (msg("Canvas tools"), ("tool.select tool.pan", "view.grid view.snap view.rulers view.minimap")),
-    "layers": (
-        msg_in("menu", "Layers"),
-        (
-            "view.layers view.all_layers",
-            "layer.compute layer.vms layer.storage layer.replication layer.heartbeat layer.notes",
-        ),
-    ),
+    "canvas": (msg("Canvas tools"), ("tool.select tool.pan", "view.grid view.snap view.minimap")),
     "panels": (msg("Panels"), (*_PANELS, "window.left window.right window.bottom window.reset")),
     "window": (
         msg_in("menu", "Window"),
-        ("window.next_pane window.previous_pane", "window.next_project window.previous_project", "window.tools"),
+        ("window.next_pane window.previous_pane", "window.next_project window.previous_project"),
     ),
     "theme": (msg("Theme"), ("view.theme_system view.theme_light view.theme_dark",)),
     "text_size": (msg("Text size"), ("view.text_larger view.text_smaller view.text_usual",)),
@@ -118,7 +111,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         msg_in("menu", "View"),
         (
             "mode.requirements mode.design mode.compare mode.simulate mode.document",
-            "panels diagram zoom layers canvas window",
+            "panels diagram zoom canvas window",
             "theme text_size language",
             "view.full_screen view.present",
         ),
@@ -138,7 +131,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         (
             "simulate.fail simulate.move",
             "simulate.play simulate.step simulate.back simulate.reset",
-            "simulate.halt simulate.fork",
+            "simulate.fork",
             "view.present file.export_animation",
         ),
     ),
@@ -160,7 +153,7 @@ _ELEMENT_MENU = (
     "edit.cut edit.copy edit.duplicate edit.delete",
     "more",
 )
-_CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit layers", "arrange.auto")
+_CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit", "arrange.auto")
 _VARIANT_MENU = ("variant.rename variant.duplicate variant.recommend variant.document", "variant.delete")
 _ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.propose",)
 
@@ -189,8 +182,7 @@ class Menus(QWidget):
         with_mnemonics(bar.actions())
 
     def build_tool_bar(self, search: QPushButton) -> ToolBar:
-        align, export = self._submenu("align"), self._submenu("export")
-        return ToolBar(self._context, self._actions, align=align, export=export, search=search)
+        return ToolBar(self._context, self._actions, export=self._submenu("export"), search=search)
 
     def element_menu(self) -> QMenu:
         """Build the context menu of the selection, without the actions that do not apply to it."""

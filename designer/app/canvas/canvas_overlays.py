@@ -1,4 +1,4 @@
-"""Owns what is shown over the diagram: adornments, hint bubble, tooltip, align bar, layer notice and view switch."""
+"""Owns what is shown over the diagram: adornments, hint bubble, tooltip, align bar and view switch."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -13,7 +13,6 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.overlays.adornments import Adornments
 from designer.app.canvas.overlays.align_bar import AlignBar
 from designer.app.canvas.overlays.bubble import Bubble, Tip
-from designer.app.canvas.overlays.layer_notice import LayerNotice
 from designer.app.canvas.view_switch import ViewSwitch
 from designer.app.canvas.zoom_buttons import ZoomButtons
 from designer.app.commands.actions import ActionSet
@@ -57,7 +56,6 @@ class CanvasOverlays(QObject):
         self.bubble = Bubble(view.viewport())
         self.tip = Tip(view.viewport())
         self.align_bar = AlignBar(context, actions, view.viewport())
-        self.layer_notice = LayerNotice(controller.layers, context, view.viewport())
         self.view_switch = ViewSwitch(context, actions, view)
         self.zoom_buttons = ZoomButtons(actions, view)
         self._flash_timer = QTimer(self, singleShot=True, interval=_FLASH_MS)
@@ -65,7 +63,6 @@ class CanvasOverlays(QObject):
         drawn.composed.connect(self._follow_scene)
         controller.selection_changed.connect(self.show_selection)
         view.resized.connect(self.align_bar.reposition)
-        view.resized.connect(self.layer_notice.reposition)
         view.tip_asked.connect(self._show_tip)
         view.tip_ended.connect(self.tip.hide)
         view.pointer_moved.connect(self._follow_pointer)

@@ -10,7 +10,6 @@ from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion, joinable
 from designer.app.canvas.navigator import Navigator
 from designer.app.canvas.placer import PLACEABLES, Placeable
-from designer.app.canvas.rulers import RULER, Ruler
 from designer.app.canvas.tool_host import CanvasToolHost
 from designer.app.canvas.tools.connect import ConnectTool
 from designer.app.canvas.tools.host import Creating
@@ -82,13 +81,11 @@ class DesignCanvas(QWidget):
             editor=self._editor,
         )
         self.placer = self.host.placer
-        self._rulers = [Ruler(view, context.ink, level=level) for level in (True, False)]
         self.tool_name = "select"
         self._tool: Tool = SelectTool(self.host)
         view.set_tool(self._tool)
         view.show_grid(shown=context.preferences.grid)
         view.show_minimap(shown=context.preferences.minimap)
-        self.show_rulers(shown=context.preferences.rulers)
         self._connect()
         self._drawn.compose()
         self.overlays.show_selection(controller.selection)
@@ -203,18 +200,13 @@ class DesignCanvas(QWidget):
         self._navigator.fit(element_ids)
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:
-        """Scroll the elements into view, and show any hidden layer that contains them."""
+        """Scroll the elements into view."""
         self._navigator.reveal(element_ids)
 
     def pointer_place(self) -> Point:
         """Return where a new element goes: at the pointer, else at the selection, else in the centre of the view."""
         self.show_view(View.OVERVIEW)
         return self._navigator.insertion_point()
-
-    def show_rulers(self, *, shown: bool) -> None:
-        self.view.reserve_ruler_margin(RULER if shown else 0)
-        for ruler in self._rulers:
-            ruler.show_ruler(shown=shown)
 
     def show_hint(self, message: Message | None, *, beside: str | None = None) -> None:
         """Show a hint at the pointer or below an element; None hides it."""
@@ -277,7 +269,6 @@ class DesignCanvas(QWidget):
         controller.design_shown.connect(self._show_document)
         controller.findings_changed.connect(self._drawn.show_findings)
         controller.came_back.connect(self._show_undo)
-        controller.layers.changed.connect(self._drawn.apply_layers)
         self._editor.edited.connect(self.host.commit)
         self._navigator.revealed.connect(self.overlays.reposition_align_bar)
         self.overlays.hint_changed.connect(self.hint_shown)

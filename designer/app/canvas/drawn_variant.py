@@ -1,4 +1,4 @@
-"""Composes the diagram of the current variant, or of a tool's preview, with finding badges and layer visibility."""
+"""Composes the diagram of the current variant, or of a tool's preview, with finding badges."""
 
 from dataclasses import replace
 from functools import partial
@@ -14,7 +14,6 @@ from designer.base.errors import EditRefused
 from designer.base.texts import Message
 from designer.drawing.diagram.compose import PictureOptions, details_among
 from designer.drawing.diagram.drag_preview import DragPreview
-from designer.drawing.diagram.layers import elements_in_layers, hidden_elements, without_layers
 from designer.drawing.diagram.legibility import LARGEST_TEXT, PRESENTED_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
@@ -112,14 +111,6 @@ class DrawnVariant(QObject):
         if self._composed is not self.design or self._shown_findings != self._findings_of(self.design):
             self.compose()
 
-    def apply_layers(self) -> None:
-        """Deselect the elements of hidden and locked layers, and redraw."""
-        design, layers = self._controller.design, self._controller.layers
-        if design is not None:
-            excluded = hidden_elements(design, layers.hidden) | elements_in_layers(design, layers.locked)
-            self._controller.select(key for key in self._controller.selection if key not in excluded)
-        self.compose()
-
     def preview(self, command: Command | None) -> Message | None:
         """Show the result of the command without applying it; return the reason if it would be refused."""
         refusal: Message | None = None
@@ -161,11 +152,9 @@ class DrawnVariant(QObject):
                 least_text=self._least_text if self.is_overview else 0.0,
             )
             scene = scene.with_items(badges)
-        layers = self._controller.layers
-        self._view.canvas.unpickable_layers = elements_in_layers(design, layers.locked)
         self._view.extent = self._extent(design, scene)
         self._view.is_composed_for_scale = self.is_overview
-        self._view.show_scene(without_layers(scene, design, layers.hidden))
+        self._view.show_scene(scene)
         self._view.canvas.raise_elements(self._controller.selection)
         self.composed.emit()
 

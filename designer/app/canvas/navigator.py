@@ -6,7 +6,6 @@ from PySide6.QtGui import QCursor
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.qt_marks import rect_f
 from designer.app.document.document_controller import DocumentController
-from designer.drawing.diagram.layers import layer_of
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SceneItem
 from designer.drawing.views.view import View
@@ -37,11 +36,7 @@ class Navigator(QObject):
             self.fitted = element_ids
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:
-        """Scroll the elements into view, and show any hidden layer that contains them."""
-        design = self._controller.design
-        if design is not None and self._controller.layers.hidden:
-            layers = {layer_of(design.find(element_id)) for element_id in element_ids}
-            self._controller.layers.show_everything_of(frozenset(layer for layer in layers if layer is not None))
+        """Scroll the elements into view."""
         if boxes := self._boxes(element_ids):
             self._view.reveal(around(boxes))
             self.revealed.emit()

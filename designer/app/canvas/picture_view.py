@@ -286,10 +286,6 @@ class PictureView(QGraphicsView):
         self.centerOn(self._minimap.place_at(position, self.viewport().rect(), self._visible_rect()))
         self.viewport().update()
 
-    def reserve_ruler_margin(self, margin: int) -> None:
-        """Reserve a pixel margin at the top and left edges for the rulers."""
-        self.setViewportMargins(margin, margin, 0, 0)
-
     def middle(self) -> Point:
         """Return the centre of the view in scene coordinates."""
         return self.point_at(self.viewport().rect().center())

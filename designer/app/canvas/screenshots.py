@@ -35,7 +35,7 @@ class ImageSubject(StrEnum):
 
 
 class ImageExport(WindowPart):
-    """Exports the diagram as displayed, without hidden layers, in the print palette."""
+    """Exports the diagram as displayed, in the print palette."""
 
     def __init__(
         self, controller: DocumentController, context: AppContext, canvas: DesignCanvas, window: QWidget

@@ -104,9 +104,6 @@ class CanvasToolHost(QObject):
     def elements_in(self, band: Rect, *, touched: bool) -> tuple[str, ...]:
         return self._view.canvas.elements_in(band, touched=touched)
 
-    def can_pick(self, element_id: str) -> bool:
-        return element_id not in self._view.canvas.unpickable_layers
-
     def element_at(self, point: Point) -> str | None:
         return self._view.canvas.element_at(point)
 

@@ -28,4 +28,4 @@ class ViewSwitch(ActionSegments):
         canvas.resized.connect(self._reposition)
 
     def _reposition(self) -> None:
-        self.move(self._canvas.viewport().pos() + QPoint(_GAP, _GAP))  # clear of the rulers
+        self.move(self._canvas.viewport().pos() + QPoint(_GAP, _GAP))

@@ -183,7 +183,6 @@ class ActionSpec:
 
 _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
-_BREAKPOINT = msg("breakpoint, stop")
 _TEXT_SIZE = msg("text size, font size, scale")
 _PICTURE_KINDS = msg("picture, PNG, SVG")
 _MINIMAP = msg("minimap, bird's eye view")
@@ -296,15 +295,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("view.grid", msg("Grid"), (), "grid-dots", needs_canvas, "G", is_checkable=True),
     ActionSpec("view.snap", msg("Snap"), (), "magnet", needs_canvas, "Shift+G", is_checkable=True),
     ActionSpec("view.minimap", msg("Minimap"), (), "map", needs_diagram, "O", is_checkable=True, also=_MINIMAP),
-    ActionSpec("view.rulers", msg("Rulers"), (), "ruler-2", needs_canvas, "R", is_checkable=True),
-    ActionSpec("view.layers", msg("Layers panel"), (), "stack-2", needs_canvas, "Shift+L"),
-    ActionSpec("view.all_layers", msg("Show all layers"), (), "eye", needs_canvas),
-    ActionSpec("layer.compute", msg_in("layer", "Nodes"), (), None, needs_canvas, is_checkable=True),
-    ActionSpec("layer.vms", msg("Virtual machines"), (), None, needs_canvas, is_checkable=True),
-    ActionSpec("layer.storage", msg("Storage and SAN"), (), None, needs_canvas, is_checkable=True),
-    ActionSpec("layer.replication", msg_in("layer", "Replication"), (), None, needs_canvas, is_checkable=True),
-    ActionSpec("layer.heartbeat", msg("Networks, heartbeat and witness"), (), None, needs_canvas, is_checkable=True),
-    ActionSpec("layer.notes", msg_in("layer", "Notes"), (), None, needs_canvas, is_checkable=True),
     ActionSpec("view.theme_system", msg("System theme"), (), "sun-moon", is_checkable=True),
     ActionSpec("view.theme_light", msg("Light theme"), (), "sun", is_checkable=True),
     ActionSpec("view.theme_dark", msg("Dark theme"), (), "moon", is_checkable=True),
@@ -458,7 +448,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("simulate.reset", msg("Go to start"), ("Shift+F5",), "player-skip-back", needs_run),
     ActionSpec("simulate.step", msg("Step forward"), ("F8",), "chevron-right", needs_run),
     ActionSpec("simulate.fork", msg("Inject fault…"), ("Ctrl+Shift+B",), "git-fork", needs_single_run),
-    ActionSpec("simulate.halt", msg("Toggle breakpoint"), ("F9",), None, needs_run, also=_BREAKPOINT),
     ActionSpec("simulate.back", msg("Step back"), ("Shift+F8",), "chevron-left", needs_run),
     ActionSpec("document.registers", msg("Requirements and risks…"), (), "checklist", needs_project),
     ActionSpec("tools.palette", msg("Search or run…"), ("Ctrl+K", "Ctrl+Shift+P"), "search"),
@@ -475,7 +464,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         for titles in PANELS.values()
         for name, title in titles.items()
     ),
-    ActionSpec("window.tools", msg("Customise toolbar…"), (), None, also=msg("tools, buttons")),
     ActionSpec("window.next_pane", msg("Next pane"), ("F6",), None),
     ActionSpec("window.previous_pane", msg("Previous pane"), ("Shift+F6",), None),
     ActionSpec("window.next_project", msg("Next project"), ("Ctrl+PgDown",), None),

@@ -11,7 +11,6 @@ _MENUS: tuple[tuple[str, Message], ...] = (
     ("file", msg_in("menu", "File")),
     ("edit", msg_in("menu", "Edit")),
     ("view", msg_in("menu", "View")),
-    ("layer", msg_in("menu", "Layers")),
     ("mode", msg("Modes")),
     ("tool", msg("Canvas tools")),
     ("insert", msg_in("menu", "Insert")),

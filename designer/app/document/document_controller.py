@@ -13,7 +13,6 @@ from PySide6.QtCore import QObject, Signal
 from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
 from designer.app.document.hardware_notices import hardware_notice
-from designer.app.document.layer_choice import LayerChoice
 from designer.app.document.outdated_notice import outdated_notices
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.document.shared_notice import shared_notice
@@ -125,8 +124,6 @@ class DocumentController(QObject):
         self._mode = Mode.DESIGN
         self._revision: RevisedProject | None = None
         self._release: WeakMethod[Callable[[], bool]] | None = None
-        self.layers = LayerChoice(self)
-        """The hidden and locked layers of the diagram."""
         self.open_field = PendingEdit(self)
         self.last_cut = LastCut()
 
@@ -221,7 +218,6 @@ class DocumentController(QObject):
         """Run an edit, raising :class:`DesignerError` on refusal, for forms that display the error themselves."""
         self.cancel_gesture()
         before, revision = self.project, self.revised(command)
-        self._check_locked_layers(revision.project)
         step = PrecomputedCommand(command, before, revision.project)
         if self._session.run(step, about=self._selection if makes is None else (makes,)):
             self._revision = revision
@@ -367,13 +363,6 @@ class DocumentController(QObject):
         if self.project is revision.project:
             self._session.amend(revision.unshared())
             self._emit_change(revision.project, None)
-
-    def _check_locked_layers(self, edited: Project) -> None:
-        if self.layers.locked and (shown := self.design) is not None:
-            for after in edited.designs:
-                if after.id == shown.id:
-                    self.layers.refuse_removal(shown, after)
-                    self.layers.refuse_move(shown, after, self._selection)
 
     def _emit_change(self, before: Project, initiator: object | None) -> None:
         after = self.project

@@ -8,7 +8,6 @@ OF_PANELS: dict[str, Message] = {
         "Every element of the variant, including those without a symbol. Enter opens its properties, Insert adds an "
         "element to it, and dragging moves it to another site or node."
     ),
-    "layers": msg("Controls what is visible and selectable on the canvas. Hiding a layer does not change the design."),
     "inspector": msg(
         "Properties of the selection; with nothing selected, the guide. Values accept units, such as 64 GB "
         "or 2 ms. F1 in a field shows its meaning, range and source."
@@ -24,8 +23,6 @@ OF_PANELS: dict[str, Message] = {
         "Nodes, VMs, LUNs, networks and ports as tables. Edit the cells or paste rows from a spreadsheet; each "
         "paste is one undo step."
     ),
-    "connections": msg("All connections between elements. Add and remove links here without using the canvas."),
-    "history": msg("Every edit since the project was opened. Select one to undo or redo up to it."),
 }
 """Keyed by the names in :data:`designer.app.formatting.panel_names.PANELS`."""
 

@@ -3,18 +3,13 @@
 from designer.base.texts import Message, msg, msg_in
 
 PANELS: dict[str, dict[str, Message]] = {
-    "left": {
-        "model": msg_in("panel", "Model"),
-        "layers": msg_in("panel", "Layers"),
-    },
+    "left": {"model": msg_in("panel", "Model")},
     "right": {"inspector": msg("Inspector")},
     "bottom": {
         "problems": msg("Problems"),
         "votes": msg("Vote table"),
         "capacity": msg_in("section", "Capacity"),
         "tables": msg("Tables"),
-        "connections": msg("Connections"),
         "notes": msg("Notes"),
-        "history": msg("History"),
     },
 }

@@ -13,12 +13,9 @@ if TYPE_CHECKING:
     from designer.app.panels.capacity import CapacityTable
     from designer.app.panels.findings.problems import ProblemsPanel
     from designer.app.panels.guide.guide_panel import GuidePanel
-    from designer.app.panels.history import HistoryPanel
-    from designer.app.panels.layers_panel import LayersPanel
     from designer.app.panels.model_tree import ModelTree
     from designer.app.panels.notes_panel import NotesPanel
     from designer.app.panels.properties.inspector import Inspector
-    from designer.app.panels.tables.connections import ConnectionsPanel
     from designer.app.panels.tables.table_editor import TableEditor
     from designer.app.panels.vote_table import VoteTable
 
@@ -104,12 +101,6 @@ class LazyPanels(QObject):
         return panel
 
     @cached_property
-    def layers(self) -> "LayersPanel":
-        from designer.app.panels.layers_panel import LayersPanel
-
-        return LayersPanel(self._controller, self._context)
-
-    @cached_property
     def notes(self) -> "NotesPanel":
         from designer.app.panels.notes_panel import NotesPanel
 
@@ -132,15 +123,3 @@ class LazyPanels(QObject):
         from designer.app.panels.tables.table_editor import TableEditor
 
         return TableEditor(self._controller, self._context)
-
-    @cached_property
-    def connections(self) -> "ConnectionsPanel":
-        from designer.app.panels.tables.connections import ConnectionsPanel
-
-        return ConnectionsPanel(self._controller, self._context)
-
-    @cached_property
-    def history(self) -> "HistoryPanel":
-        from designer.app.panels.history import HistoryPanel
-
-        return HistoryPanel(self._controller, self._context)

@@ -133,15 +133,12 @@ class SidePanels(QObject):
     def _builders(self) -> dict[str, Callable[[], QWidget]]:
         return {
             "model": lambda: self.each.tree,
-            "layers": lambda: self.each.layers,
             "inspector": lambda: self.each.guide,
             "notes": lambda: self.each.notes,
             "problems": lambda: self.each.problems,
             "votes": lambda: self.each.votes,
             "capacity": lambda: self.each.capacity,
             "tables": lambda: self.each.tables,
-            "connections": lambda: self.each.connections,
-            "history": lambda: self.each.history,
         }
 
     def _build(self, side: str, titles: dict[str, Message], builders: dict[str, Callable[[], QWidget]]) -> None:

@@ -63,7 +63,6 @@ class Preferences(QObject):
     band = ChoiceSetting[RubberBandMode]("canvas/band", RubberBandMode, default=RubberBandMode.BY_DIRECTION)
     grid = Flag("canvas/grid", default=True)
     minimap = Flag("canvas/minimap", default=False)
-    rulers = Flag("canvas/rulers", default=False)
 
     problem_order = TextSetting("problems/order")
     own_keys = TextMap("keyboard/own")
@@ -139,20 +138,7 @@ class Preferences(QObject):
         index = SIZES.index(self.size_percent) + step
         self.size_percent = SIZES[min(max(index, 0), len(SIZES) - 1)] if step else SIZES[0]
 
-    # Toolbar, tables and shortcuts
-
-    @property
-    def tools(self) -> tuple[str, ...] | None:
-        """Ids of the toolbar's tools in the order of adding; None if it was never customised."""
-        return self.store.names("window/tools") if self.store.contains("window/tools") else None
-
-    @tools.setter
-    def tools(self, value: tuple[str, ...] | None) -> None:
-        if value is None:
-            self.store.remove("window/tools")
-            self.changed.emit("tools")
-        else:
-            self.store.write("window/tools", list(value), "tools")
+    # Tables and shortcuts
 
     @property
     def column_widths(self) -> dict[str, int]:

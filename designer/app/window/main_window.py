@@ -313,7 +313,6 @@ class MainWindow(QMainWindow):
         self.canvas.tool_changed.connect(self._update_empty_hint)
         self.canvas.previewing_changed.connect(self._update_empty_hint)
         self.canvas.tool_changed.connect(self.rail.mark_tool)
-        self.picture.layers_asked.connect(self._panel.show_layers)
         CanvasAnnouncer(self.canvas, self._controller, self._context)
 
     def _connect_panels(self) -> None:

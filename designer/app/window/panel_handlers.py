@@ -51,9 +51,6 @@ class PanelHandlers(QObject):
         self._panels.show_panel("left", "model")
         self._panels.each.tree.tree.setFocus(Qt.FocusReason.ShortcutFocusReason)
 
-    def show_layers(self) -> None:
-        self._panels.show_panel("left", "layers")
-
     def toggle_bottom(self, name: str) -> None:
         """Show a bottom panel, or close the dock if it shows that panel already."""
         if self._panels.is_showing("bottom", name):

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable
 
-from designer.drawing.diagram.layers import Layer, layer_of
 from designer.drawing.diagram.placement import members_of
 from designer.drawing.graphics.scene import Scene
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.site import Site
+from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.auto_layout import witness_site
 
 
@@ -46,7 +46,7 @@ def site_of(design: Design, element_id: str) -> str | None:
         return element.id
     if design.witness is not None and element_id == design.witness.id:
         return witness_site(design)
-    if element is not None and layer_of(element) is Layer.VMS:
+    if isinstance(element, VirtualMachine | ResourceGroup):
         vm = next((other for other in design.vms if other.id in {element_id, getattr(element, "vm", "")}), None)
         return design.node(vm.node).site if vm is not None else None
     return getattr(element, "site", None)

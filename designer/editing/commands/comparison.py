@@ -1,4 +1,4 @@
-"""Commands for comparing variants: criterion weights, accepted reasons and baselines."""
+"""Commands for comparing variants: accepted reasons and baselines."""
 
 from designer.base.ids import next_id
 from designer.base.record import record
@@ -6,43 +6,9 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import copied_id, free_name
 from designer.editing.support.variant_labels import free_label
-from designer.editing.undo.command import BaseCommand, MergeKey
+from designer.editing.undo.command import BaseCommand
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
-from designer.model.project_data.priorities import Weight
-
-
-@record
-class SetWeight(BaseCommand):
-    """Set the weight of a comparison criterion."""
-
-    criterion: str
-    points: int
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return ("weight", self.criterion)
-
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Change a weight")
-
-    def apply(self, project: Project) -> Project:
-        """Refuse a weight outside 0 to 10."""
-        return project.evolve(priorities=project.priorities.weighing(self.criterion, self.points))
-
-
-@record
-class SetWeights(BaseCommand):
-    """Replace all weights; criteria that are not listed get the default weight."""
-
-    weights: tuple[Weight, ...]
-
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Weight all criteria equally") if not self.weights else msg("Change the weights")
-
-    def apply(self, project: Project) -> Project:
-        """Refuse a criterion that is listed twice."""
-        return project.evolve(priorities=project.priorities.evolve(weights=self.weights))
 
 
 @record

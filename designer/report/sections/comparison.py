@@ -5,10 +5,9 @@ from designer.assessment.outcome_words import Judgement, outcome_impact, worse_e
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
-from designer.comparison.compare import Comparison, criterion_title, in_detail
+from designer.comparison.compare import Comparison, in_detail
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text
 from designer.comparison.summary.failure_groups import failure_groups
-from designer.comparison.weights import order_text, range_text, weigh
 from designer.drawing.charts.downtime_bars import yearly_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.report.chapter import Chapter
@@ -19,7 +18,6 @@ from designer.report.content import (
     Column,
     Figure,
     FigureOrigin,
-    Paragraph,
     Section,
     Table,
     Tone,
@@ -44,7 +42,6 @@ def criteria_section(evidence: Evidence) -> Section:
     blocks = (
         *_downtime_chart(evidence),
         _criteria(comparison),
-        *_weights(evidence, comparison),
         failures_table(comparison),
     )
     return Section(Chapter.CRITERIA.heading, blocks)
@@ -116,30 +113,6 @@ def _value_text(criterion: Criterion, figure: CriterionValue, value: float) -> M
             return minutes_text(value)
         case _:
             return figure_text(criterion, figure)
-
-
-def _weights(evidence: Evidence, comparison: Comparison) -> list[Block]:
-    """The weighted ranking; nothing if no weights were entered."""
-    priorities = evidence.project.priorities
-    if not priorities.weights or len(comparison.columns) < 2:
-        return []
-    ranking = weigh(comparison, priorities.by_criterion)
-    labels = {column.design.id: column.design.label for column in comparison.columns}
-    rows = tuple(
-        (
-            Cell(criterion_title(entry.criterion)),
-            Cell(msg("{points}", points=round(entry.weight))),
-            range_text(entry, labels),
-        )
-        for entry in ranking.criteria
-    )
-    columns = (
-        Column(msg("Criterion"), share=3),
-        Column(msg("Weight"), Align.RIGHT),
-        Column(msg("Effect on the ranking"), share=4),
-    )
-    order = msg("Ranking by the architect's criteria weights: {order}", order=order_text(ranking, labels))
-    return [Paragraph(order), Table(msg("Criteria weights, 0 to 10"), columns, rows)]
 
 
 def failures_table(comparison: Comparison) -> Table:

@@ -19,7 +19,6 @@ from designer.app.canvas.overlays.adornments import dimmed, end_points
 from designer.app.canvas.placer import PLACEABLES
 from designer.app.canvas.screenshots import ImageSubject
 from designer.app.window.main_window import MainWindow
-from designer.drawing.diagram.layers import Layer
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import LIGHT
 from designer.drawing.graphics.marks import texts_of
@@ -245,43 +244,6 @@ def test_a_bent_line_shows_its_waypoint_and_finds_its_way_again(window: MainWind
     assert last_step(window).startswith("Reroute")
 
 
-# Layers
-
-
-def test_a_hidden_layer_is_out_of_sight_but_stays_in_the_document(window: MainWindow) -> None:
-    before = window._controller.project
-    window._controller.select(("array-p", "p1"))
-
-    window.actions_set.action("layer.storage").trigger()
-
-    assert window.canvas.picture.symbol_of("array-p") is None
-    assert window._controller.selection == ("p1",), "what cannot be seen is not selected"
-    assert window._controller.project is before
-    assert not window.actions_set.action("layer.storage").isChecked()
-
-    press_key(window, Qt.Key.Key_A, CTRL)
-    assert "array-p" not in window._controller.selection
-    window.actions_set.trigger("view.all_layers")
-    assert window.canvas.picture.symbol_of("array-p") is not None
-
-
-def test_a_locked_layer_cannot_be_picked_or_moved(window: MainWindow) -> None:
-    window.each.layers.locks[Layer.COMPUTE].click()
-
-    click(window, middle(window, "p1"))
-    assert window._controller.selection == ("site-p",), "the click goes to what lies under it"
-    window._controller.select(())
-    drag(window, Point(-200, -200), Point(4000, 3000))
-    assert not {"p1", "p2", "s1"} & set(window._controller.selection)
-    assert "array-p" in window._controller.selection
-
-
-def test_the_layers_come_up_with_their_key(window: MainWindow) -> None:
-    press_key(window, Qt.Key.Key_L, SHIFT)
-
-    assert window.sides["left"].current_name == "layers"
-
-
 # What is selected
 
 
@@ -390,17 +352,6 @@ def test_fit_goes_to_the_site_and_to_the_problem(window: MainWindow) -> None:
     assert window.actions_set.trigger("view.fit_problem")
     subjects = {subject for finding in window._controller.judgement.findings for subject in finding.subjects}
     assert set(window.canvas.fitted) <= subjects
-
-
-def test_rulers_stand_beside_the_picture(window: MainWindow) -> None:
-    before = window.canvas.view.viewport().width()
-    press_key(window, Qt.Key.Key_R)
-
-    assert window.actions_set.action("view.rulers").isChecked()
-    assert window.canvas.view.viewport().width() == before - 20
-    window.canvas.grab()
-    press_key(window, Qt.Key.Key_R)
-    assert window.canvas.view.viewport().width() == before
 
 
 def test_the_overview_is_dragged(window: MainWindow) -> None:
@@ -520,15 +471,6 @@ def test_the_view_goes_to_a_file(window: MainWindow, tmp_path: Path, suffix: str
     assert target.stat().st_size > 1000
     window.picture.pictures.export(ImageSubject.VIEW, str(tmp_path / "view.bmp"))
     assert not (tmp_path / "view.bmp").exists()
-
-
-def test_a_hidden_layer_is_not_in_the_picture_of_the_view(window: MainWindow, tmp_path: Path) -> None:
-    window._controller.layers.show(Layer.STORAGE, shown=False)
-    target = tmp_path / "view.svg"
-
-    window.picture.pictures.export(ImageSubject.VIEW, str(target))
-
-    assert "Array" not in target.read_text(encoding="utf-8").replace("aria", "")
 
 
 # Elsewhere

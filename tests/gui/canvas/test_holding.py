@@ -7,12 +7,9 @@ from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
-from pytestqt.qtbot import QtBot
 
 from designer.app.canvas.overlays.adornments import handle_points
 from designer.app.document.document_controller import DocumentController
-from designer.app.panels.history import HistoryPanel
-from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.geometry import Point, corners_of
 from designer.editing.commands.elements import RemoveElements
@@ -174,23 +171,6 @@ def test_undo_gives_up_a_drag_also_in_a_document_without_history(
     hand.release(Point(0, 200))
 
     assert window._controller.project is before
-
-
-def test_a_step_of_the_history_is_reached_with_a_line_in_hand(
-    window: MainWindow, context: AppContext, qtbot: QtBot
-) -> None:
-    controller, hand = window._controller, Hand(window)
-    window.canvas.use_link()
-    at = hand.middle("p2")
-    hand.press(at)
-    hand.release(at)
-    assert window.canvas.view._tool.is_holding
-    panel = HistoryPanel(controller, context)
-    qtbot.addWidget(panel)
-
-    panel.list.itemClicked.emit(panel.list.item(0))
-
-    assert "s1" in controller.design.by_id
 
 
 def test_the_document_keeps_nobody_alive_who_may_hold_something(qapp) -> None:

@@ -133,7 +133,7 @@ def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: 
 
 def test_a_panel_out_of_sight_rests_and_catches_up(window: MainWindow, workspace: Workspace) -> None:
     window.panels.show_panel("left", "model")
-    window.panels.show_panel("left", "layers")
+    window.docks["left"].hide()
 
     workspace.controller.run(RenameElement(DESIGN, "p1", "Alpha"))
     assert window.each.tree._items["p1"].text(0) == "P1"

@@ -1,13 +1,12 @@
 """Model tree, problems, rules, votes, capacity and history show what the document says and lead back to it."""
 
 from collections.abc import Callable
-from itertools import pairwise
 
 import pytest
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QHelpEvent, QTextDocumentFragment
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QToolTip
+from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QToolTip
 from pytestqt.qtbot import QtBot
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
@@ -20,7 +19,6 @@ from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.base.texts import msg
-from designer.drawing.diagram.layers import Layer, layer_name
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design import Design
@@ -224,21 +222,6 @@ def test_below_the_memory_stands_what_lines_and_licences_come_to(window: MainWin
     assert workspace.controller.selection == ("link-replication",)
 
 
-@pytest.mark.quick
-def test_history_goes_back_to_the_step_clicked(window: MainWindow, workspace: Workspace) -> None:
-    opened = workspace.controller.project
-    for name in ("A", "B", "C"):
-        workspace.controller.run(RenameElement(DESIGN, "s1", name))
-        workspace.controller.break_merging()
-
-    window.each.history.list.itemClicked.emit(window.each.history.list.item(1))
-    assert workspace.controller.design.node("s1").name == "A"
-    window.each.history.list.itemClicked.emit(window.each.history.list.item(3))
-    assert workspace.controller.design.node("s1").name == "C"
-    window.each.history.list.itemClicked.emit(window.each.history.list.item(0))
-    assert workspace.controller.project is opened
-
-
 def test_undo_selects_what_came_back(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.run(RenameElement(DESIGN, "s1", "HV-B1"))
     workspace.controller.select(())
@@ -314,15 +297,6 @@ def test_a_notice_moves_nothing_on_the_page(window: MainWindow, workspace: Works
     assert window.strip.parentWidget().rect().contains(window.strip.geometry())
 
 
-@pytest.mark.quick
-def test_the_layers_count_what_a_person_can_see(window: MainWindow, workspace: Workspace) -> None:
-    window.panels.show_panel("left", "layers")
-
-    shown = {layer.value: label.text() for layer, label in window.each.layers._counts.items()}
-
-    assert shown["vms"] == str(len(workspace.controller.design.vms)), "the group of a VM is no second VM"
-
-
 def test_problems_are_as_high_as_their_texts_also_when_their_window_grows_unseen(
     qtbot: QtBot, controller: DocumentController, context: AppContext
 ) -> None:
@@ -359,32 +333,6 @@ def test_a_long_problem_is_shown_whole(qtbot: QtBot, controller: DocumentControl
     metrics = panel.table.fontMetrics()
     lines = metrics.horizontalAdvance(panel.table.item(longest, 2).text()) / panel.table.columnWidth(2)
     assert panel.table.rowHeight(longest) > lines * metrics.lineSpacing() > 2 * metrics.lineSpacing()
-
-
-def test_the_steps_are_read_whole_when_the_history_is_first_opened(window: MainWindow, workspace: Workspace) -> None:
-    for name in ("P7", "P8", "P9"):
-        workspace.controller.run(AddElement(workspace.controller.design_id, ElementKind.NODE, name=name))
-
-    window.actions_set.trigger("window.bottom")
-    bar = window.sides["bottom"].tabBar()
-    QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.tabRect(bar.count() - 1).center())
-    QApplication.processEvents()
-
-    steps = window.each.history.list
-    rows = [steps.visualItemRect(steps.item(place)) for place in range(steps.count())]
-    assert all(upper.bottom() < lower.top() for upper, lower in pairwise(rows))
-
-
-def test_the_names_of_the_layers_can_be_read_whole_on_a_small_screen(window: MainWindow) -> None:
-    window.panels.show_panel("left", "layers")
-    QApplication.processEvents()
-    names = {str(layer_name(layer)) for layer in Layer}
-    labels = [label for label in window.each.layers.findChildren(QLabel) if label.text() in names]
-
-    assert len(labels) == len(Layer)
-    for label in labels:
-        needed = label.fontMetrics().boundingRect(label.rect(), Qt.TextFlag.TextWordWrap, label.text())
-        assert label.rect().contains(needed), label.text()
 
 
 def test_the_key_to_the_next_variant_never_turns_the_panels(window: MainWindow) -> None:
@@ -426,17 +374,6 @@ def test_rows_of_the_tree_are_as_high_after_the_first_edit_as_before(window: Mai
     tree.tree.doItemsLayout()
 
     assert tree.tree.visualItemRect(tree._items["s1"]).height() == before
-
-
-def test_the_history_opens_at_the_present_step(window: MainWindow, workspace: Workspace) -> None:
-    for _ in range(20):
-        workspace.controller.run(AddElement(DESIGN, ElementKind.VM, inside="p1"))
-
-    window.panels.show_panel("bottom", "history")
-    QApplication.processEvents()
-    steps = window.each.history.list
-
-    assert steps.viewport().rect().contains(steps.visualItemRect(steps.currentItem()).center())
 
 
 def test_an_array_leads_to_all_its_pairs(window: MainWindow, workspace: Workspace) -> None:

@@ -165,7 +165,7 @@ def test_of_many_objects_the_first_are_named_and_all_are_found(open_window) -> N
 def test_the_list_catches_up_when_it_comes_to_the_front(open_window) -> None:
     window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
     controller, panel = window._controller, window.each.problems
-    window.panels.show_panel("bottom", "history")
+    window.panels.show_panel("bottom", "notes")
     last = controller.judgement.findings[-1:]
 
     controller.set_judgement(CheckResult(controller.design_id, last))

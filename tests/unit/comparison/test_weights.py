@@ -5,7 +5,7 @@ import pytest
 from designer.base.texts import msg
 from designer.comparison.compare import ComparedDesign, Comparison
 from designer.comparison.criterion import Criterion, CriterionValue
-from designer.comparison.weights import merits_of, weigh
+from designer.compat.weights import merits_of, weigh
 from designer.model.design import Design
 from designer.model.project_data.priorities import MAX_WEIGHT
 

@@ -48,8 +48,6 @@ class CanvasScene(QObject):
         """Whether pixmaps of another scale may be stretched, as during a zoom."""
         self.far_scale = FAR_SCALE
         """Below this scale, symbols are drawn simplified."""
-        self.unpickable_layers: frozenset[str] = frozenset()
-        """Elements that are shown but cannot be picked."""
         self.reach = 0.0
         """Extra hit tolerance around links, in points, which keeps them clickable when zoomed out."""
 
@@ -155,7 +153,7 @@ class CanvasScene(QObject):
         """
         area, inside = rect_f(band), []
         for item in self._value.items:
-            if not item.element_id or item.element_id in self.unpickable_layers or item.z >= LABEL_Z:
+            if not item.element_id or item.z >= LABEL_Z:
                 continue
             bounds = rect_f(item.bounds)
             meets = bounds.intersects(area) and (not item.is_line or self._shown[item.key].is_hit(band))
@@ -169,7 +167,7 @@ class CanvasScene(QObject):
         return all(item.key in keys for item in self._value.symbols_of(element_id))
 
     def _pickable(self, place: Rect) -> Iterator[SceneItem]:
-        return (item for item in self._hit(place) if item.element_id and item.element_id not in self.unpickable_layers)
+        return (item for item in self._hit(place) if item.element_id)
 
     def _hit(self, place: Rect) -> Iterator[SceneItem]:
         """Yield the items hit by the rectangle, topmost first."""

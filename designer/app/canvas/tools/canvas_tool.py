@@ -201,7 +201,7 @@ class CanvasTool(Tool):
         if at is None:
             return self._select_next(back=False)
         alike = (item for item in self._host.picture.items if _are_alike(item, at) and item.element_id)
-        rects = {item.element_id: item.bounds for item in alike if self._host.can_pick(item.element_id)}
+        rects = {item.element_id: item.bounds for item in alike}
         start = at.bounds.centre
         best = min(
             (
@@ -223,7 +223,7 @@ class CanvasTool(Tool):
     def _rects(self) -> dict[str, Rect]:
         rects: dict[str, Rect] = {}
         for item in self._host.picture.items:
-            if item.element_id and item.element_id not in rects and self._host.can_pick(item.element_id):
+            if item.element_id and item.element_id not in rects:
                 rects[item.element_id] = item.bounds
         return rects
 

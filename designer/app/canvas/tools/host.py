@@ -53,10 +53,6 @@ class ToolHost(Protocol):
         """Return the elements inside the band; with ``touched``, also those it intersects."""
         ...
 
-    def can_pick(self, element_id: str) -> bool:
-        """Return False if the element is in a locked layer."""
-        ...
-
     def element_at(self, point: Point) -> str | None:
         """Return the topmost element at the point."""
         ...

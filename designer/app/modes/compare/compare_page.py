@@ -19,7 +19,6 @@ from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
-from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
@@ -236,7 +235,6 @@ class ComparePage(QWidget):
         self.year = DowntimePanel(controller, context)
         self.cost = CostPanel(context)
         self.cost.prices_asked.connect(self.prices_asked)
-        self.weights = WeightsPanel(controller, context)
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
         self.differences.keep_asked.connect(self.baseline_asked)
@@ -247,7 +245,6 @@ class ComparePage(QWidget):
                 self.criteria: msg("Criteria"),
                 self.memory: msg("Memory"),
                 self.year: msg("Availability"),
-                self.weights: msg("Weights"),
                 self.differences: msg("Differences"),
             },
         )
@@ -328,7 +325,6 @@ class ComparePage(QWidget):
             self.failures.follow(played)
         self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
-        self.weights.show_comparison(comparison)
         self.cost.show_comparison(comparison)
         designs = [column.design for column in comparison.columns]
         self.differences.show_designs(designs)

@@ -25,7 +25,6 @@ from designer.app.widgets.parts import hint_label, named, pad_spin_box
 from designer.base.texts import Message, msg
 from designer.comparison.decision import decision_text
 from designer.editing.commands.variants import AddRegisterEntry
-from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterKind, Translation
 
 _PADDING_X, _PADDING_Y, _UNBOUNDED = 26, 10, 10_000
@@ -81,8 +80,8 @@ class DecisionDialog(Dialog):
         self.chosen.currentIndexChanged.connect(self._propose)
         self._propose()
 
-    def command(self, weights: tuple[Weight, ...]) -> AddRegisterEntry:
-        """Return the command that records the decision with the weights behind it.
+    def command(self) -> AddRegisterEntry:
+        """Return the command that records the decision.
 
         Unedited prefilled texts keep their translations, so that a document stays in one language.
         """
@@ -95,7 +94,6 @@ class DecisionDialog(Dialog):
             self.owner.text().strip(),
             date=self.date.date().toString(Qt.DateFormat.ISODate),
             options=options,
-            weights=weights,
             translations=tuple(translation for translation in self._translations if translation.text in used),
         )
 

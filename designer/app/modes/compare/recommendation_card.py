@@ -1,6 +1,6 @@
 """The recommendation card: the variant that ranks first, why, what it gives up, and a change that would do better."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -18,7 +18,6 @@ from designer.base.texts import LANGUAGES, Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
-from designer.comparison.weights import weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
@@ -60,7 +59,7 @@ class RecommendationCard(QWidget):
         tip = msg("Makes this variant the subject of the documents")
         self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         self._adopted = plain_label(context, msg("The project recommends this variant."), points=9.25, role=Role.DIM)
-        tip = msg("Adds the decision to the document, with its options, reasons and weights")
+        tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
         parts = (self._head, self.name, grows(scroll), self._adopted, self.adopt, row(self.record, self.prices))
@@ -133,11 +132,6 @@ class RecommendationCard(QWidget):
             self._add(sentences(*recommendation.gives_up))
         if recommendation.price_request is not None:
             self._add(recommendation.price_request, Role.PENDING)
-        priorities = self._controller.project.priorities
-        if priorities.weights and recommendation.design not in (
-            first := weigh(comparison, priorities.by_criterion).order[0]
-        ):
-            self._add(msg("With your weights, {labels} ranks first.", labels=self._labels(first)), Role.PENDING)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
         self._add_head(msg("The architect's choice"))
@@ -222,9 +216,6 @@ class RecommendationCard(QWidget):
         """Shorten a variant's name for a link."""
         return self.fontMetrics().elidedText(label, Qt.TextElideMode.ElideMiddle, _LINK_NAME_WIDTH).replace("&", "&&")
 
-    def _labels(self, design_ids: Iterable[str]) -> tuple[str, ...]:
-        return tuple(map(self._label_of, design_ids))
-
     def _label_of(self, design_id: str) -> str:
         columns = () if self._comparison is None else self._comparison.columns
         return next((column.design.label for column in columns if column.design.id == design_id), design_id)
@@ -271,7 +262,7 @@ class RecommendationCard(QWidget):
             translations_of(self._comparison, here, others),
             self,
         )
-        dialog.accepted.connect(lambda: self._record(dialog.command(project.priorities.weights)))
+        dialog.accepted.connect(lambda: self._record(dialog.command()))
         dialog.open_once()
 
     def _record(self, command: AddRegisterEntry) -> None:

@@ -151,7 +151,6 @@ class Playback(QObject):
     playing_changed = Signal(bool)
     pace_changed = Signal()
     speed_changed = Signal(float)
-    halts_changed = Signal()
 
     def __init__(self, parent: QObject | None = None, *, seconds: Callable[[], float] | None = None) -> None:
         super().__init__(parent)
@@ -168,18 +167,6 @@ class Playback(QObject):
         self._pace = Pace(Track(), Clock.EVENT)
         self._cursor = Cursor()
         self._stop: Cursor | None = None
-        self._breakpoints: frozenset[int] = frozenset()
-
-    @property
-    def halts(self) -> frozenset[int]:
-        """The step indices that have a breakpoint."""
-        return self._breakpoints
-
-    def toggle_halt(self, step: int | None = None) -> None:
-        """Toggle the breakpoint at a step, by default the current one."""
-        if self.track.starts_us:
-            self._breakpoints ^= {self._cursor.step if step is None else step}
-            self.halts_changed.emit()
 
     @property
     def track(self) -> Track:
@@ -207,16 +194,14 @@ class Playback(QObject):
         return self._cursor == self._pace.end
 
     def set_track(self, track: Track) -> None:
-        """Load a run, paused at its start and without breakpoints."""
+        """Load a run, paused at its start."""
         self._load(Pace(track, self._pace.clock))
 
     def _load(self, pace: Pace) -> None:
         self.pause()
         self._pace = pace
         self._cursor = pace.start
-        self._breakpoints = frozenset()
         self.pace_changed.emit()
-        self.halts_changed.emit()
         self.cursor_changed.emit(self._cursor)
 
     def set_clock(self, clock: Clock) -> None:
@@ -329,7 +314,7 @@ class Playback(QObject):
         return self._wall.elapsed() / 1000
 
     def tick(self) -> None:
-        """Advance by the wall-clock time since the last tick, stopping at breakpoints."""
+        """Advance by the wall-clock time since the last tick."""
         now = self._seconds()
         self._axis_position += (now - self._last_tick_s) * self._speed
         self._last_tick_s = now
@@ -337,10 +322,7 @@ class Playback(QObject):
         stop = self._stop or pace.end
         has_arrived = self._axis_position >= pace.position(stop)
         target = stop if has_arrived else pace.cursor_at(self._axis_position)
-        passed = [step for step in self._breakpoints if pace.step_of(self._cursor) < step <= pace.step_of(target)]
-        if passed:
-            self.go_to_step(min(passed))
-        elif has_arrived:
+        if has_arrived:
             self._move(stop)
             self.pause()
         elif not self._reduced_motion:

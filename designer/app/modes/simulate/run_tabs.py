@@ -32,8 +32,6 @@ class RunTabs(QTabWidget):
             self.addTab(widget, context.text(name))
         self.currentChanged.connect(self._update_current_tab)
         self.events.step_chosen.connect(playback.go_to_step)
-        self.events.halt_asked.connect(playback.toggle_halt)
-        playback.halts_changed.connect(self._show_breakpoints)
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
@@ -56,9 +54,6 @@ class RunTabs(QTabWidget):
         self.events.mark(place)
         if self.states.isVisible() or not self.states.facts.rows:
             self.states.show_state(facts, moment.state, max(place, 0))
-
-    def _show_breakpoints(self) -> None:
-        self.events.show_halts(self._playback.halts)
 
     def _update_current_tab(self) -> None:
         if self._shown is not None and self.states.isVisible():

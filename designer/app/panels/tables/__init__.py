@@ -1,1 +1,1 @@
-"""The spreadsheet-like editors of nodes, VMs, LUNs, networks, ports and connections."""
+"""The spreadsheet-like editors of nodes, VMs, LUNs, networks and ports."""

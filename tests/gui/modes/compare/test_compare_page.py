@@ -17,7 +17,6 @@ from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
 from designer.comparison.summary.key_rows import OverviewTopic
-from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.model.project_data.register import Option
@@ -238,8 +237,7 @@ def test_the_recommended_variant_is_adopted_by_a_command(qtbot, page, controller
 
 
 @pytest.mark.quick
-def test_a_decision_is_recorded_with_options_reasons_weights_and_date(qtbot, page, controller):
-    controller.run(SetWeight("cost", 5))
+def test_a_decision_is_recorded_with_options_reasons_and_date(qtbot, page, controller):
     qtbot.mouseClick(page.card.record, Qt.MouseButton.LeftButton)
     dialog = page.findChild(DecisionDialog)
     qtbot.keyClicks(dialog.reason, "One server less to run")
@@ -252,7 +250,6 @@ def test_a_decision_is_recorded_with_options_reasons_weights_and_date(qtbot, pag
     assert [option.label for option in entry.options] == ["1+1", "2+2", "2+1"]
     assert [option.chosen for option in entry.options] == [True, False, False]  # what the project recommends
     assert "has less annual downtime (12\u00a0min against" in entry.options[2].speaks_for
-    assert entry.weights == controller.project.priorities.weights
 
 
 def test_a_recorded_decision_is_printed_in_the_language_of_the_document(qtbot, page, controller):

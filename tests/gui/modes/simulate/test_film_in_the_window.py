@@ -223,19 +223,6 @@ def test_the_constant_clock_stays_true_to_scale(wall):
     assert wall.playback.cue.time_us == 7_000_000
 
 
-def test_every_breakpoint_stops_the_film_once(wall):
-    steps = range(wall.playback.track.last + 1)
-    for step in steps:
-        wall.playback.toggle_halt(step)
-    stops = []
-    for _ in steps:
-        wall.playback.play()
-        wall.wait(1000.0)
-        stops.append(wall.playback.cue.step)
-
-    assert stops == list(steps)
-
-
 def test_with_reduced_motion_nothing_is_shown_between_two_steps(wall):
     wall.playback.set_reduced_motion(True)
     cues = []

@@ -148,26 +148,3 @@ def test_without_a_run_nothing_plays(qapp):
 
     assert not playback.is_playing
     assert playback.cursor == Cursor()
-
-
-def test_play_pauses_at_a_marked_step_and_goes_on_from_there(playback: Playback, wall: Wall):
-    playback.toggle_halt(2)
-    playback.play()
-    wall.now = 1000.0
-    playback.tick()
-
-    assert (playback.cursor, playback.is_playing) == (Cursor(2, S), False)
-
-    playback.play()
-    wall.now = 2000.0
-    playback.tick()
-    assert playback.is_at_end
-
-
-def test_another_run_begins_without_marks(playback: Playback):
-    playback.toggle_halt()
-    assert playback.halts == {0}
-
-    playback.set_track(TRACK)
-
-    assert playback.halts == frozenset()

@@ -389,19 +389,3 @@ def test_pairs_on_their_way_are_counted_not_told_as_failed(page):
 
     count = len(page.facts.design.luns)
     assert seen[f"1 of {count} Failed Over"] is Role.PENDING
-
-
-def test_a_click_on_the_number_of_a_step_marks_it_for_a_pause(qtbot, page):
-    page.run_scenario(MIGRATION)
-    table = page.view.tabs.events.table
-
-    def click() -> None:
-        spot = table.visualRect(table.facts.index(3, 0)).center()
-        qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=spot)
-
-    click()
-    assert page.playback.halts == {3}
-    assert table.facts.rows[3].cells[0].text == "● 4"
-
-    click()
-    assert page.playback.halts == frozenset()

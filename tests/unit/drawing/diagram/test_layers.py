@@ -3,8 +3,8 @@
 import pytest
 
 from designer.assets.translations import translator
+from designer.compat.layers import Layer, elements_in_layers, layer_name, layer_of, without_layers
 from designer.drawing.diagram.compose import compose
-from designer.drawing.diagram.layers import Layer, elements_in_layers, layer_name, layer_of, without_layers
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import Scene

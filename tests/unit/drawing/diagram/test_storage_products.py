@@ -5,9 +5,9 @@ from itertools import combinations
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.compat.layers import Layer, without_layers
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.drag_preview import DragPreview
-from designer.drawing.diagram.layers import Layer, without_layers
 from designer.drawing.diagram.placement import members_of, places_of
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, flattened, texts_of

@@ -6,8 +6,8 @@ from itertools import combinations
 import pytest
 
 from designer.base.texts import ENGLISH, msg
+from designer.compat.layers import Layer, without_layers
 from designer.drawing.diagram.compose import PictureOptions
-from designer.drawing.diagram.layers import Layer, without_layers
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Role

@@ -1,8 +1,6 @@
 """The Events tab: a filterable table of a run's steps that follows the playhead."""
 
 import re
-from collections.abc import Collection
-from dataclasses import replace
 
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
@@ -31,8 +29,6 @@ class EventTable(QWidget):
 
     step_chosen = Signal(int)
     """The index of the step that the user selected."""
-    halt_asked = Signal(int)
-    """The index of the step whose breakpoint is to be toggled."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
@@ -54,7 +50,6 @@ class EventTable(QWidget):
         self.table.verticalScrollBar().valueChanged.connect(self._fit_visible_rows)
         self.table.horizontalHeader().sectionResized.connect(self._fit_visible_rows)
         self.table.clicked.connect(self._choose)
-        self.table.pressed.connect(self._toggle_breakpoint)
         self.table.selectionModel().currentRowChanged.connect(self._choose_current)
 
     def show_run(self, facts: RunFacts) -> None:
@@ -72,13 +67,6 @@ class EventTable(QWidget):
         """Highlight the current step."""
         self._place = place
         self._show_mark()
-
-    def show_halts(self, places: Collection[int]) -> None:
-        """Mark the steps that have a breakpoint."""
-        rows = tuple(_with_breakpoint(row, is_halt=place in places) for place, row in enumerate(self._rows))
-        if rows != self._rows:
-            self._rows = rows
-            self._apply_filter()
 
     def showEvent(self, event: QShowEvent) -> None:
         """Scroll to the current step, which was not possible while hidden."""
@@ -103,7 +91,7 @@ class EventTable(QWidget):
         time_s = Decimal(step.time_us / US_PER_S, 3, keep_zeros=False)
         return FactRow(
             (
-                FactCell(str(step.n), Role.DIM, right=True, hint=text(msg("Toggle breakpoint"))),
+                FactCell(str(step.n), Role.DIM, right=True),
                 FactCell(text(msg("{value}\u00a0s", value=time_s)), right=True),
                 FactCell(text(PHASE[step.phase]), Role.DIM),
                 FactCell(text(facts.subject_text(step))),
@@ -170,11 +158,6 @@ class EventTable(QWidget):
         else:
             self.step_chosen.emit(self._shown[index.row()])
 
-    def _toggle_breakpoint(self, index: QModelIndex) -> None:
-        """Toggle a breakpoint on press, because by release the table may have scrolled with the playhead."""
-        if index.column() == 0:
-            self.halt_asked.emit(self._shown[index.row()])
-
     def _choose_current(self, index: QModelIndex) -> None:
         if index.isValid() and self.table.hasFocus():
             self.step_chosen.emit(self._shown[index.row()])
@@ -184,10 +167,3 @@ def _matches(row: FactRow, word: str) -> bool:
     if numbers := _STEP_RANGE.fullmatch(word):
         return int(numbers[1]) <= int(row.key) <= int(numbers[2])
     return any(word in cell.text.casefold() for cell in row.cells)
-
-
-def _with_breakpoint(row: FactRow, *, is_halt: bool) -> FactRow:
-    number = f"● {row.key}" if is_halt else row.key
-    return (
-        row if row.cells[0].text == number else replace(row, cells=(replace(row.cells[0], text=number), *row.cells[1:]))
-    )

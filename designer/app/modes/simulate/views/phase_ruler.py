@@ -38,7 +38,7 @@ _HEAD = 8
 _BAND = 24
 _SIDE = 8
 _REACH = 4
-"""Pixels that the playhead and a breakpoint extend to either side."""
+"""Pixels that the playhead extends to either side."""
 _NAME_MARGIN = 6
 _MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
@@ -166,9 +166,6 @@ class PhaseRuler(QWidget):
             ink = self._context.colour(Role.PRIMARY if self.hasFocus() else Role.TEXT)
             painter.setPen(QPen(ink, 2))
             painter.drawLine(QPointF(here, 3), QPointF(here, self.height() - 3))
-            painter.setBrush(ink)
-            for step in self._playback.halts:
-                painter.drawEllipse(QPointF(self._x(self._pace.starts[step]), _HEAD / 2), 2, 2)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         if event.button() is Qt.MouseButton.LeftButton:

@@ -11,7 +11,9 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion
-from designer.model.project_data.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
+from designer.editing.undo.command import BaseCommand, MergeKey
+from designer.model.project import Project
+from designer.model.project_data.priorities import DEFAULT_WEIGHT, MAX_WEIGHT, Weight
 
 _TOLERANCE = 1e-9
 
@@ -46,6 +48,39 @@ class WeightedRanking:
     speak_for: tuple[str, ...]
     speak_against: tuple[str, ...]
     silent: tuple[str, ...]
+
+
+@record
+class SetWeight(BaseCommand):
+    """Set the weight of a comparison criterion."""
+
+    criterion: str
+    points: int
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return ("weight", self.criterion)
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Change a weight")
+
+    def apply(self, project: Project) -> Project:
+        """Refuse a weight outside 0 to 10."""
+        return project.evolve(priorities=project.priorities.weighing(self.criterion, self.points))
+
+
+@record
+class SetWeights(BaseCommand):
+    """Replace all weights; criteria that are not listed get the default weight."""
+
+    weights: tuple[Weight, ...]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Weight all criteria equally") if not self.weights else msg("Change the weights")
+
+    def apply(self, project: Project) -> Project:
+        """Refuse a criterion that is listed twice."""
+        return project.evolve(priorities=project.priorities.evolve(weights=self.weights))
 
 
 def weigh(comparison: Comparison, weights: Mapping[str, float]) -> WeightedRanking:
