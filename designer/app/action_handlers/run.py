@@ -39,7 +39,6 @@ class RunHandlers(QObject):
         actions.bind("simulate.reset", lambda: self._playback().to_start())
         actions.bind("simulate.step", lambda: self._playback().step_forward())
         actions.bind("simulate.back", lambda: self._playback().step_back())
-        actions.bind("simulate.halt", lambda: self._playback().toggle_halt())
         actions.bind("simulate.fork", lambda: self._simulate().ask_inject_event())
 
     def fail_selection(self) -> None:

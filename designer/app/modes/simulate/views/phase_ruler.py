@@ -134,7 +134,6 @@ class PhaseRuler(QWidget):
         self.setAccessibleName(context.text(msg("Phases of the run")))
         playback.pace_changed.connect(self._on_pace_changed)
         playback.cursor_changed.connect(self._show_cursor)
-        playback.halts_changed.connect(self.update)
 
     @property
     def bands(self) -> tuple[PhaseBand, ...]:
