@@ -18,6 +18,7 @@ MEDIATOR_WIDTH, MEDIATOR_HEIGHT = WITNESS_WIDTH, WITNESS_HEIGHT
 POOL_HEIGHT, POOL_GAP = 120, 40
 """A storage pool has no position of its own: it spans both racks, ``POOL_GAP`` below the nodes."""
 NOTE_WIDTH, NOTE_HEIGHT = 184, 72
+BOX_WIDTH, BOX_HEIGHT = 208, 64
 SITE_PADDING, SITE_HEAD = 16, 48
 CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 48
 """Two clusters need more room, for their names and the arrow between them; so do a single host's own disks."""
@@ -37,6 +38,7 @@ def arrange(design: Design) -> Layout:
     """Place every site, node, array, note, the witness and the mediator; link routes are left to the router.
 
     The witness is above the lanes. A mediator that does not share its site is below them, next to the arrays.
+    Boxes get no place here: see ``box_places``.
     """
     lanes = [site for site in design.sites if site.role is not SiteRole.THIRD]
     thirds = [site for site in design.sites if site.role is SiteRole.THIRD]
@@ -146,6 +148,12 @@ def witness_site(design: Design) -> str | None:
     if witness.site is not None:
         return witness.site
     return design.array(witness.array).site if witness.array is not None else None
+
+
+def site_members(design: Design, site_id: str) -> tuple[str, ...]:
+    """Return the ids of a site's nodes, arrays and boxes, and of the witness and the mediator if they are there."""
+    inside = [node.id for node in design.nodes_in(site_id)] + [array.id for array in design.arrays_in(site_id)]
+    return (*inside, *reversed(_arbiters(design, site_id)), *(box.id for box in design.boxes if box.site == site_id))
 
 
 def _arbiters(design: Design, site_id: str) -> list[str]:

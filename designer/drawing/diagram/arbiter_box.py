@@ -21,7 +21,7 @@ from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH, witness_site
+from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH, site_members, witness_site
 
 _LEAST_WIDTH = WITNESS_WIDTH + 2 * SITE_PADDING
 _INSET = 12.0
@@ -53,7 +53,7 @@ def arbiter_box(design: Design) -> ArbiterBox | None:
         return (*witness, *(mediator for mediator in design.mediators[:1] if mediator.site == site_id))
 
     third = design.site_with_role(SiteRole.THIRD)
-    if third is not None and arbiters_at(third.id) and not (design.nodes_in(third.id) or design.arrays_in(third.id)):
+    if third is not None and 0 < len(arbiters_at(third.id)) == len(site_members(design, third.id)):
         return ArbiterBox(third, arbiters_at(third.id))
     is_in_cloud = design.witness is not None and design.witness.kind is WitnessKind.CLOUD
     return ArbiterBox(None, arbiters_at(None)) if is_in_cloud and witness_site(design) is None else None

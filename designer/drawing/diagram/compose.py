@@ -17,6 +17,7 @@ from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_group
 from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
+from designer.drawing.diagram.surroundings import surrounding_items
 from designer.drawing.graphics.geometry import Rect, Transform, around, rectangle
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering, Style
@@ -110,6 +111,8 @@ def compose(
     wiring = wired(design, placing, condition, lettering, revealed=details_among(design, options.revealed))
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += (*disk_items(design, placing, lettering), *arrow_items(wiring, condition))
+    dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
+    items += surrounding_items(wiring, tuple(items), dark)
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:

@@ -12,6 +12,8 @@ from designer.model.site import Site, SiteRole
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
+    BOX_HEIGHT,
+    BOX_WIDTH,
     EMPTY_HEIGHT,
     EMPTY_WIDTH,
     MEDIATOR_HEIGHT,
@@ -27,8 +29,10 @@ from designer.planning.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
     arrange,
+    site_members,
     witness_site,
 )
+from designer.planning.box_places import box_places
 from designer.replica.clusters import each_cluster
 
 _EMPTY = Rect(0, 0, EMPTY_WIDTH, EMPTY_HEIGHT)
@@ -38,7 +42,7 @@ _TRIES = 400
 
 @dataclass(frozen=True)
 class Placing:
-    """The rectangle of each site and each card (node, array, witness, mediator, note, pool), by id, in order."""
+    """The rectangle of each site and each card (node, array, witness, mediator, note, box, pool), by id, in order."""
 
     sites: dict[str, Rect]
     cards: dict[str, Rect]
@@ -53,8 +57,8 @@ def places_of(design: Design) -> Placing:
 
     The second witness of two clusters has no position of its own: it stands in its site, level with the first.
     """
-    wanted = {place.element: place for place in design.layout.places}
-    automatic = arrange(design) if _lacks_places(design) else Layout()
+    wanted = {place.element: place for place in (*design.layout.places, *box_places(design))}
+    automatic = arrange(design) if _lacks_places(design, wanted) else Layout()
     spares = {place.element: place for place in automatic.places}
     cards: dict[str, Rect] = {}
     unplaced: list[tuple[str, Rect]] = []
@@ -68,7 +72,7 @@ def places_of(design: Design) -> Placing:
         cards[element_id] = _free(rect, tuple(cards.values()))
     order = [element_id for element_id, _, _ in _cards(design)]
     cards = {element_id: cards[element_id] for element_id in order if element_id in cards}
-    sites = _sites(design, automatic, cards)
+    sites = _sites(design, wanted, automatic, cards)
     for cluster in each_cluster(design):
         if (home := witness_site(cluster)) not in {None, witness_site(design)} and design.witness and home:
             key, own, site = standby_key(design.witness.id), cards[design.witness.id], sites[home]
@@ -87,9 +91,7 @@ def places_of(design: Design) -> Placing:
 
 def members_of(design: Design, site_id: str) -> list[str]:
     """Return the ids of the cards that a site encloses."""
-    inside = [node.id for node in design.nodes_in(site_id)] + [array.id for array in design.arrays_in(site_id)]
-    inside += [mediator.id for mediator in design.mediators if mediator.site == site_id]
-    return [*inside, design.witness.id] if design.witness is not None and witness_site(design) == site_id else inside
+    return list(site_members(design, site_id))
 
 
 def sites_of_pool(design: Design, pool: StoragePool) -> list[Site]:
@@ -117,12 +119,13 @@ def _cards(design: Design) -> Iterator[tuple[str, int, int]]:
         yield mediator.id, MEDIATOR_WIDTH, MEDIATOR_HEIGHT
     for note in design.notes:
         yield note.id, NOTE_WIDTH, NOTE_HEIGHT
+    for box in design.shown_boxes:
+        yield box.id, BOX_WIDTH, BOX_HEIGHT
 
 
-def _lacks_places(design: Design) -> bool:
-    placed = {place.element for place in design.layout.places}
+def _lacks_places(design: Design, wanted: dict[str, Place]) -> bool:
     needed = {element_id for element_id, _, _ in _cards(design)} | {site.id for site in design.sites}
-    return not needed <= placed
+    return not needed <= wanted.keys()
 
 
 def _rect(place: Place, width: float, height: float) -> Rect:
@@ -139,10 +142,10 @@ def _free(rect: Rect, taken: tuple[Rect, ...]) -> Rect:
     return rect
 
 
-def _sites(design: Design, automatic: Layout, cards: dict[str, Rect]) -> dict[str, Rect]:
+def _sites(design: Design, wanted: dict[str, Place], automatic: Layout, cards: dict[str, Rect]) -> dict[str, Rect]:
     sites = {}
     for site in design.sites:
-        place = design.layout.place_of(site.id)
+        place = wanted.get(site.id)
         needed = _container([cards[member] for member in members_of(design, site.id)])
         if place is not None:
             rect = _rect(place, _EMPTY.width, _EMPTY.height)

@@ -132,6 +132,10 @@ class LinkRouter:
             self._taken.append(_pieces_of(tuple(points)))
             self._beside.clear()
 
+    def cost_of(self, points: tuple[Point, ...]) -> float:
+        """Return the path's length plus the penalties for its bends, and for the obstacles and links that it meets."""
+        return _plain_cost(points) + self._neighbour_cost(points, inf) + self._hits(points) * _HIT_COST
+
     def is_free(self, points: Sequence[Point]) -> bool:
         """Whether the path enters no obstacle."""
         return all(map(self._is_clear, pairwise(points)))

@@ -90,3 +90,26 @@ def cloud_icon(role: Role = Role.THIRD) -> tuple[Mark, ...]:
         ),
     )
     return (line(shape, role, _WIDTH),)
+
+
+def archive_icon(role: Role) -> tuple[Mark, ...]:
+    """A storage box with a lid."""
+    body = Curve("MLLLML", (*(3.2, 7, 3.2, 15, 14.8, 15, 14.8, 7), *(7, 10, 11, 10)))
+    return (line(joined((rounded_rectangle(Rect(2, 3, 14, 4), 1.2), body)), role, 1.3),)
+
+
+def wall_icon(role: Role) -> tuple[Mark, ...]:
+    joints = Curve(
+        "ML" * 6, (*(2, 7, 16, 7, 2, 11, 16, 11), *(9, 3, 9, 7, 9, 11, 9, 15), *(6, 7, 6, 11, 12, 7, 12, 11))
+    )
+    return (line(joined((rounded_rectangle(Rect(2, 3, 14, 12), 1.2), joints)), role, 1.3),)
+
+
+def router_icon(role: Role) -> tuple[Mark, ...]:
+    """A flat unit with two aerials."""
+    body = joined((rounded_rectangle(Rect(2, 9, 14, 6), 1.8), Curve("MLML", (5.5, 9, 4, 3, 12.5, 9, 14, 3))))
+    return line(body, role, 1.3), dot(Point(5.2, 12), 0.9, role), dot(Point(8.2, 12), 0.9, role)
+
+
+def person_icon(role: Role) -> tuple[Mark, ...]:
+    return (line(joined((circle(Point(9, 5.6), 3), Curve("MC", (3, 16, 3.5, 9.5, 14.5, 9.5, 15, 16)))), role, 1.3),)

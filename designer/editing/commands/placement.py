@@ -13,7 +13,7 @@ from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import free_space_for
-from designer.editing.layout.shifting import shifted, with_places
+from designer.editing.layout.shifting import shifted, with_boxes_pinned, with_places
 from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
 from designer.editing.support import allowed_connections
 from designer.editing.support.auto_storage import with_site_pools, with_volumes_following
@@ -337,7 +337,7 @@ def _layouts(design: Design) -> Iterator[tuple[Place, ...]]:
     whole = _shift_to_anchors(usual, anchors)
     yield tuple((whole | locked).values())
     for keys in held:
-        whole |= _shift_to_anchors({key: usual[key] for key in keys}, anchors)
+        whole |= _shift_to_anchors({key: usual[key] for key in keys if key in usual}, anchors)
     yield tuple((whole | locked).values())
     present = bounds.places(design)
     yield tuple((whole | {key: present[key] for keys in held for key in keys} | locked).values())
@@ -415,7 +415,7 @@ def moved_into_site(design: Design, element_ids: tuple[str, ...], site_id: str, 
     free = tuple(key for key in selected if not bounds.is_locked(design, key))
     if selected and not free:
         raise _locked_error(design, selected)
-    after = put_into_site(design, free, site_id)
+    after = put_into_site(with_boxes_pinned(design), free, site_id)
     return moved(after, bounds.with_disk(design, free, site_id), dx=way[0], dy=way[1]) if any(way) else after
 
 

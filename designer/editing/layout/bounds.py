@@ -3,10 +3,6 @@
 Symbols without a stored position use that of the automatic layout. Units are points; y grows downwards.
 """
 
-from collections.abc import Iterable
-from functools import reduce
-
-from designer.base.record import record
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.layout import Place
@@ -14,66 +10,25 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site
+from designer.model.surroundings import ExternalBox
 from designer.model.witness import Witness
+from designer.planning import footprints
 from designer.planning.auto_layout import (
-    ARRAY_HEIGHT,
-    ARRAY_WIDTH,
-    EMPTY_HEIGHT,
-    EMPTY_WIDTH,
-    MEDIATOR_HEIGHT,
-    MEDIATOR_WIDTH,
-    NODE_HEIGHT,
-    NODE_WIDTH,
-    NOTE_HEIGHT,
-    NOTE_WIDTH,
     SITE_HEAD,
     SITE_PADDING,
-    WITNESS_HEIGHT,
-    WITNESS_WIDTH,
     arrange,
+    site_members,
     witness_site,
 )
+from designer.planning.box_places import box_places
+from designer.planning.footprints import footprint
 
-_POSITIONED_TYPES = (Site, Node, Array, Witness, Mediator, Note)
+_POSITIONED_TYPES = (Site, Node, Array, Witness, Mediator, Note, ExternalBox)
 SMALLEST_SITE = (2 * SITE_PADDING + 48, SITE_HEAD + SITE_PADDING)
 SMALLEST_NOTE = (48, 32)
 
-
-@record
-class Box:
-    x: int
-    y: int
-    width: int
-    height: int
-
-    @property
-    def right(self) -> int:
-        return self.x + self.width
-
-    @property
-    def bottom(self) -> int:
-        return self.y + self.height
-
-    def holds(self, x: int, y: int) -> bool:
-        """Whether the point is inside the rectangle or on its edge."""
-        return self.x <= x <= self.right and self.y <= y <= self.bottom
-
-    def gap(self, x: int, y: int) -> int:
-        """Return the Manhattan distance from the point to the rectangle; 0 inside."""
-        return max(self.x - x, x - self.right, 0) + max(self.y - y, y - self.bottom, 0)
-
-    def meets(self, other: "Box") -> bool:
-        """Whether the rectangles overlap; touching edges do not count."""
-        return self.x < other.right and other.x < self.right and self.y < other.bottom and other.y < self.bottom
-
-    def around(self, other: "Box") -> "Box":
-        """Return the bounding box of both rectangles."""
-        x, y = min(self.x, other.x), min(self.y, other.y)
-        return Box(x, y, max(self.right, other.right) - x, max(self.bottom, other.bottom) - y)
-
-
-def bounding_box(boxes: Iterable[Box]) -> Box:
-    return reduce(Box.around, boxes)
+Box = footprints.Box
+bounding_box, padded, members_of = Box.of, Box.framed, site_members
 
 
 def has_place(element: Element) -> bool:
@@ -91,6 +46,7 @@ def positioned_ids(design: Design) -> list[str]:
         *design.notes,
         *witness,
         *design.mediators,
+        *design.shown_boxes,
     )
     return [element.id for element in standing]
 
@@ -101,7 +57,7 @@ def is_sizable(element: Element) -> bool:
 
 def places(design: Design) -> dict[str, Place]:
     """Return the position of every symbol by id, in listing order."""
-    known = {place.element: place for place in design.layout.places}
+    known = {place.element: place for place in (*design.layout.places, *box_places(design))}
     standing = positioned_ids(design)
     if any(element_id not in known for element_id in standing):
         known = {place.element: place for place in arrange(design).places} | known
@@ -124,7 +80,7 @@ def is_fully_locked(design: Design) -> bool:
 
 def boxes(design: Design) -> dict[str, Box]:
     """Return the bounding box of every symbol. A site always encloses its members."""
-    by_id = {key: _box(design.by_id[key], place) for key, place in places(design).items()}
+    by_id = {key: footprint(design.by_id[key], place) for key, place in places(design).items()}
     for site in design.sites:
         inner = contents(design, site.id, by_id)
         if inner is not None:
@@ -135,10 +91,10 @@ def boxes(design: Design) -> dict[str, Box]:
 def frame_without(design: Design, site_id: str, gone: tuple[str, ...]) -> Box:
     """Return the frame that a site would have without the members in ``gone``."""
     known = places(design)
-    frame = _box(design.by_id[site_id], known[site_id])
+    frame = footprint(design.by_id[site_id], known[site_id])
     for member in members_of(design, site_id):
         if member not in gone:
-            frame = frame.around(padded(_box(design.by_id[member], known[member])))
+            frame = frame.around(padded(footprint(design.by_id[member], known[member])))
     return frame
 
 
@@ -150,14 +106,6 @@ def contents(design: Design, site_id: str, found: dict[str, Box]) -> Box | None:
     x, y = min(box.x for box in inside), min(box.y for box in inside)
     right, bottom = max(box.x + box.width for box in inside), max(box.y + box.height for box in inside)
     return padded(Box(x, y, right - x, bottom - y))
-
-
-def members_of(design: Design, site_id: str) -> tuple[str, ...]:
-    """Return the ids of a site's nodes and arrays, and of the witness and the mediator if they are there."""
-    inside = [node.id for node in design.nodes_in(site_id)] + [array.id for array in design.arrays_in(site_id)]
-    if design.witness is not None and witness_site(design) == site_id:
-        inside.append(design.witness.id)
-    return (*inside, *(mediator.id for mediator in design.mediators if mediator.site == site_id))
 
 
 def with_disk(design: Design, element_ids: tuple[str, ...], site_id: str) -> tuple[str, ...]:
@@ -172,32 +120,3 @@ def site_at(design: Design, x: int, y: int) -> Site | None:
     """Return the topmost site under a point."""
     frames = boxes(design)
     return next((site for site in reversed(design.sites) if frames[site.id].holds(x, y)), None)
-
-
-def padded(inner: Box) -> Box:
-    """Grow a rectangle by a site's header and padding."""
-    width, height = inner.width + 2 * SITE_PADDING, inner.height + SITE_HEAD + SITE_PADDING
-    return Box(inner.x - SITE_PADDING, inner.y - SITE_HEAD, width, height)
-
-
-def _box(element: Element, place: Place) -> Box:
-    width, height = _default_size(element)
-    if is_sizable(element):
-        width, height = place.width or width, place.height or height
-    return Box(place.x, place.y, width, height)
-
-
-def _default_size(element: Element) -> tuple[int, int]:
-    match element:
-        case Node():
-            return NODE_WIDTH, NODE_HEIGHT
-        case Array():
-            return ARRAY_WIDTH, ARRAY_HEIGHT
-        case Witness():
-            return WITNESS_WIDTH, WITNESS_HEIGHT
-        case Mediator():
-            return MEDIATOR_WIDTH, MEDIATOR_HEIGHT
-        case Note():
-            return NOTE_WIDTH, NOTE_HEIGHT
-        case _:
-            return EMPTY_WIDTH, EMPTY_HEIGHT

@@ -7,6 +7,8 @@ from designer.model.design import Design
 from designer.model.layout import Place, Route, Waypoint
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.site import Site
+from designer.model.surroundings import Arrow
+from designer.planning.box_places import box_places
 
 
 def shifted(design: Design, offsets: Mapping[str, tuple[int, int]]) -> Design:
@@ -24,7 +26,7 @@ def shifted(design: Design, offsets: Mapping[str, tuple[int, int]]) -> Design:
         for key, place in known.items()
         if key in shifts
     ]
-    after = with_places(design, places)
+    after = with_places(with_boxes_pinned(design), places)
     routes = tuple(_shifted_route(design, route, shifts) for route in after.layout.routes)
     return after if routes == after.layout.routes else after.evolve(layout=after.layout.evolve(routes=routes))
 
@@ -34,15 +36,22 @@ def with_places(design: Design, places: list[Place]) -> Design:
     return design.evolve(layout=design.layout.with_places(*places)) if places else design
 
 
+def with_boxes_pinned(design: Design) -> Design:
+    """Store the default places of the boxes, so that they stay when something else is moved."""
+    return with_places(design, box_places(design))
+
+
 def pinned(before: Design, after: Design) -> Design:
     """Pin automatically placed symbols to their previous positions once any symbol has a stored position.
 
-    The automatic layout depends on all symbols, so adding one would otherwise move the others.
+    The automatic layout depends on all symbols, so adding one would otherwise move the others. Boxes keep
+    following their cluster.
     """
     if after.layout == before.layout and after.by_id.keys() <= before.by_id.keys():
         return after
     placed = {place.element for place in after.layout.places}
-    loose = [key for key in bounds.positioned_ids(before) if key not in placed]
+    boxes = {box.id for box in before.boxes}
+    loose = [key for key in bounds.positioned_ids(before) if key not in placed and key not in boxes]
     if not placed or not any(key in after.by_id for key in loose):
         return after
     known = bounds.places(before)
@@ -63,7 +72,7 @@ def ends_of(design: Design, link_id: str) -> tuple[str, str]:
     """Return the ids of the two elements that a link connects."""
     link = design.by_id[link_id]
     match link:
-        case ReplicationLink() | NetworkLink():
+        case ReplicationLink() | NetworkLink() | Arrow():
             return link.a, link.b
         case SanLink():
             return link.node, link.array

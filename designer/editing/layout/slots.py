@@ -82,7 +82,8 @@ def card_slot(
     way, to the right. ``without`` is a member that does not count.
     """
     boxes, frame = bounds.boxes(design), bounds.frame_without(design, site_id, (without,))
-    members = [key for key in bounds.members_of(design, site_id) if key != without]
+    yielding = {without, *(box.id for box in design.boxes if not bounds.is_locked(design, box.id))}
+    members = [key for key in bounds.members_of(design, site_id) if key not in yielding]
     nodes, arrays = ([boxes[key] for key in members if type(design.by_id[key]) is each] for each in (Node, Array))
     if kind is Node:
         alike = nodes or [Box(frame.x + SITE_PADDING, frame.y + _FIRST_ROW, NODE_WIDTH, NODE_HEIGHT)]

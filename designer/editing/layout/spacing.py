@@ -31,12 +31,12 @@ def kept_apart(before: Design, after: Design) -> Design:
     site goes to the nearest free area. Sites that already overlapped stay, and so do locked ones, which push the other
     site instead. If neither can move, the cards that made a site grow go to a free position inside it.
 
-    A witness outside all sites moves to the nearest free position if a site now covers it.
+    A witness or box outside all sites moves to the nearest free position if a site now covers it.
     """
     if _same_geometry(before, after):
         return after
     old = bounds.boxes(before)
-    return _witness_outside(_sites_apart(after, old), old)
+    return _kept_outside(_sites_apart(after, old), old)
 
 
 def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
@@ -103,15 +103,14 @@ def _clamp_cards(design: Design, moved: Sequence[str], beyond: Box, side: int, *
     return shifted(design, {key: (old[key].x - boxes[key].x, old[key].y - boxes[key].y) for key in moved})
 
 
-def _witness_outside(after: Design, old: Mapping[str, Box]) -> Design:
-    witness = after.witness
-    if witness is None or witness_site(after) is not None or bounds.places(after)[witness.id].locked:
-        return after
-    boxes = bounds.boxes(after)
-    under = [site.id for site in after.sites if boxes[site.id].meets(boxes[witness.id])]
-    if all(_overlapped_before(old, key, witness.id) for key in under):
-        return after
-    return shifted(after, {witness.id: free_space_for(after, (witness.id,)).nearest(0, 0)})
+def _kept_outside(after: Design, old: Mapping[str, Box]) -> Design:
+    outside = [after.witness.id] if after.witness is not None and witness_site(after) is None else []
+    for key in (*outside, *(box.id for box in after.boxes if box.site is None)):
+        boxes = bounds.boxes(after)
+        under = [site.id for site in after.sites if boxes[site.id].meets(boxes[key])]
+        if not bounds.is_locked(after, key) and not all(_overlapped_before(old, site_id, key) for site_id in under):
+            after = shifted(after, {key: free_space_for(after, (key,)).nearest(0, 0)})
+    return after
 
 
 def free_offset(block: Box, obstacles: Sequence[Box], frame: Box | None) -> tuple[int, int]:
@@ -160,8 +159,10 @@ def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
     """Give each new symbol without a position a free one in its site, next to the others.
 
     A design without stored positions is left to the automatic layout, unless this is its first symbol.
+    A new box keeps its default place, and a box gives way to a card that needs its place.
     """
-    for element_id in fresh:
+    boxes = {box.id for box in design.boxes}
+    for element_id in (key for key in fresh if key not in boxes):
         if design.layout.place_of(element_id) is not None or not bounds.has_place(design.by_id[element_id]):
             continue
         if not design.layout.places and bounds.positioned_ids(design) != [element_id]:
@@ -171,6 +172,10 @@ def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
         frame, obstacles = surroundings(design, (element_id,))
         if slot is None and frame is not None and not _is_inside(box, frame):
             box = Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, box.width, box.height)
+        yielding = [
+            rect for key, rect in bounds.boxes(design).items() if key in boxes and not bounds.is_locked(design, key)
+        ]
+        obstacles = [rect for rect in obstacles if rect not in yielding]
         is_free = slot is not None and not any(slot.meets(obstacle) for obstacle in obstacles)
         dx, dy = (0, 0) if is_free else free_offset(box, obstacles, frame)
         place = Place(element=element_id, x=box.x + dx, y=box.y + dy)
@@ -357,4 +362,4 @@ def _layout_inputs(design: Design) -> tuple[object, ...]:
     sites = [(site.id, site.role) for site in design.sites]
     nodes = [(node.id, node.site) for node in design.nodes]
     arrays = [(array.id, array.site) for array in design.arrays]
-    return sites, nodes, arrays, design.witness, design.mediators, len(design.pools)
+    return sites, nodes, arrays, design.witness, design.mediators, len(design.pools), [box.site for box in design.boxes]

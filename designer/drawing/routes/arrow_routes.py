@@ -1,0 +1,107 @@
+"""Routes of the user's arrows: between the sides that give the shortest free path with room for the label."""
+
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import pairwise, product
+from math import inf
+
+from designer.base.record import record
+from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, point_along
+from designer.drawing.routes.routing import OPPOSITE, LinkAnchor, LinkRouter, facing_ports, port, port_towards, through
+
+_SHARES = (0.5, 0.25, 0.75, 0.37, 0.63, 0.12, 0.88)
+_HEAD, _APART = 16.0, 12.0
+_COVERS_CARD, _COVERS_LINE, _BESIDE_LINE, _CRAMPED, _BEND = 900.0, 250.0, 60.0, 200.0, 20.0
+"""Costs, as the length of a detour that is as bad."""
+
+_Path = tuple[Point, ...]
+
+
+@record
+class ArrowEnds:
+    """What an arrow joins, and the size of its label."""
+
+    a: Rect
+    b: Rect
+    label: tuple[float, float] | None
+    waypoints: _Path
+
+
+@lru_cache(maxsize=16)
+def arrow_routes(
+    arrows: tuple[ArrowEnds, ...], cards: tuple[Rect, ...], sites: tuple[Rect, ...], lines: tuple[_Path, ...]
+) -> tuple[tuple[_Path, Rect | None], ...]:
+    """Return each arrow's path and label. Short arrows choose first, and the others avoid them."""
+    router, routes = LinkRouter(cards, sites), {}
+    for points in lines:
+        router.take(points)
+    for index, arrow in sorted(enumerate(arrows), key=lambda it: distance(it[1].a.centre, it[1].b.centre)):
+        has_twin = sum({other.a, other.b} == {arrow.a, arrow.b} for other in arrows) > 1
+        points, label = routes[index] = _route(arrow, router, (0.2, 0.8, 0.5) if has_twin else _SHARES[:3])
+        router.take(points)
+        router = router.avoiding([label]) if label else router
+    return tuple(routes[index] for index in range(len(arrows)))
+
+
+def _route(arrow: ArrowEnds, router: LinkRouter, shares: Sequence[float]) -> tuple[_Path, Rect | None]:
+    pieces = [piece for points in router.taken for piece in pairwise(points)]
+    if stops := arrow.waypoints:
+        points = through(port_towards(arrow.a, stops[0]), stops, port_towards(arrow.b, stops[-1]))
+        return points, _label(arrow, points, router, pieces)[1]
+    straight = (pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share)))
+    pairs = [*straight, *product(_ports(arrow.a, pieces), _ports(arrow.b, pieces))]
+    if arrow.a == arrow.b:
+        pairs = [(port(arrow.a, side, 0.15), port(arrow.a, side, 0.4)) for side in OPPOSITE]
+    elif arrow.b.contains(arrow.a):
+        pairs = [(end, _on_frame(end, arrow.b)) for end in _ports(arrow.a, pieces)]
+    elif arrow.a.contains(arrow.b):
+        pairs = [(_on_frame(end, arrow.a), end) for end in _ports(arrow.b, pieces)]
+    best: tuple[float, _Path, Rect | None] = inf, (), None
+    for pair in sorted(pairs, key=_reach):
+        if _reach(pair) >= best[0]:
+            break
+        points = router.cheapest([pair], room=_HEAD)
+        cost = router.cost_of(points) + _BEND * len(points[2:]) + _CRAMPED * (distance(*points[-2:]) < _HEAD)
+        if cost < best[0]:
+            extra, label = _label(arrow, points, router, pieces)
+            best = (cost + extra, points, label) if cost + extra < best[0] else best
+    return best[1:]
+
+
+def _reach(pair: tuple[LinkAnchor, LinkAnchor]) -> float:
+    return abs(pair[0].point.x - pair[1].point.x) + abs(pair[0].point.y - pair[1].point.y)
+
+
+def _ports(rect: Rect, pieces: Sequence[tuple[Point, Point]]) -> Iterator[LinkAnchor]:
+    """Yield a port on each side, where no other line arrives if that is possible."""
+    ends = [point for piece in pieces for point in piece if rect.grown(_APART).holds(point)]
+    for side in OPPOSITE:
+        ports = (port(rect, side, share) for share in _SHARES)
+        yield min(ports, key=lambda it: any(distance(it.point, end) < _APART for end in ends))
+
+
+def _on_frame(inner: LinkAnchor, frame: Rect) -> LinkAnchor:
+    """Return the port on the inside of a frame that faces the port of a card in it."""
+    edge, (x, y) = port(frame, inner.side).point, inner.point
+    return LinkAnchor(Point(edge.x, y) if inner.side in {"left", "right"} else Point(x, edge.y), OPPOSITE[inner.side])
+
+
+def _label(
+    arrow: ArrowEnds, points: _Path, router: LinkRouter, pieces: Sequence[tuple[Point, Point]]
+) -> tuple[float, Rect | None]:
+    """Return the cost and rectangle of the best place for the label: on the path, else beside it."""
+    if arrow.label is None:
+        return 0.0, None
+    (width, height), own = arrow.label, sorted(pairwise(points), key=lambda piece: -distance(*piece))
+    least, best = inf, None
+    for side, (a, b), share in product((0, -1, 1), own, _SHARES):
+        x, y = point_along((a, b), share)
+        x, y = (x + side * (width + _HEAD) / 2, y) if a.x == b.x else (x, y + side * (height + _HEAD) / 2)
+        rect = Rect(x - width / 2, y - height / 2, width, height)
+        cost = _COVERS_CARD * router.count_near(rect, 2) + _BESIDE_LINE * abs(side)
+        cost += _CRAMPED * (not side and rect.grown(_HEAD).holds(points[-1]))
+        if cost < least:
+            room = rect.grown(2)
+            cost += _COVERS_LINE * any(crosses(*piece, room) for piece in pieces)
+            least, best = (cost, rect) if cost < least else (least, best)
+    return least, best

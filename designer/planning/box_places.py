@@ -1,0 +1,163 @@
+"""Default places of boxes: in rows at the bottom of their site, or outside, beside what they are connected to.
+
+These places are derived, so a box follows its cluster and its arrows until the user moves something.
+"""
+
+from collections.abc import Iterable, Iterator
+from itertools import count
+from math import ceil
+from statistics import fmean
+
+from designer.model.design import Design
+from designer.model.layout import Place
+from designer.model.surroundings import ExternalBox
+from designer.planning.auto_layout import (
+    BOX_HEIGHT,
+    BOX_WIDTH,
+    MARGIN,
+    POOL_GAP,
+    POOL_HEIGHT,
+    SITE_HEAD,
+    SITE_PADDING,
+    arrange,
+    site_members,
+)
+from designer.planning.footprints import Box, footprint
+
+_GAP = 48
+"""Room for an arrow between two cards."""
+_ROW = BOX_HEIGHT + _GAP
+_LETTER, _LONGEST_LABEL = 12, 16
+"""The width that a letter of an arrow's label is given, and the most letters that get it."""
+
+
+def box_places(design: Design) -> list[Place]:
+    """Return places for the boxes that have none or lie under a card, and for what grows or gives way for them."""
+    if not design.shown_boxes:
+        return []
+    known = {place.element: place for place in (*arrange(design).places, *design.layout.places)}
+    plan = _BoxPlan(design, known)
+    before = dict(plan.rects)
+    for edges in sorted({(before[site.id].y, before[site.id].bottom) for site in design.sites}):
+        plan.fill([site.id for site in design.sites if (before[site.id].y, before[site.id].bottom) == edges])
+    while waiting := plan.waiting(None):
+        plan.put_outside(max(waiting, key=lambda box: any(key in plan.rects for key in plan.partners(box))))
+    places = []
+    for key, rect in plan.rects.items():
+        if rect != before.get(key):
+            size = {"width": rect.width, "height": rect.height} if key in plan.members else {}
+            places.append(known.get(key, Place(element=key, x=0, y=0)).evolve(x=rect.x, y=rect.y, **size))
+    return places
+
+
+class _BoxPlan:
+    """The rectangles of all that has a place so far."""
+
+    def __init__(self, design: Design, known: dict[str, Place]) -> None:
+        self.design, self.arrows = design, design.shown_arrows
+        self.members = {site.id: site_members(design, site.id) for site in design.sites}
+        self.locked = {key for key, place in known.items() if place.locked}
+        self.rects = {key: footprint(design.by_id[key], place) for key, place in known.items()}
+        stored = {box.id: self.rects.pop(box.id) for box in design.boxes if box.id in known}
+        self._enclose()
+        cards = [*self._of(key for keys in self.members.values() for key in keys), *self._pools()]
+        for box in design.shown_boxes:
+            if box.id in stored and (box.id in self.locked or not any(map(stored[box.id].meets, cards))):
+                self.rects[box.id] = stored[box.id]
+        self._enclose()
+
+    def waiting(self, site_id: str | None) -> list[ExternalBox]:
+        return [box for box in self.design.boxes if box.site == site_id and box.id not in self.rects]
+
+    def partners(self, box: ExternalBox) -> list[str]:
+        """Return the other ends of the box's arrows; for one without a place, its node or site if it has one."""
+        ends = (self.design.by_id[it.b if it.a == box.id else it.a] for it in self.arrows if box.id in {it.a, it.b})
+        return [
+            end.id if end.id in self.rects else getattr(end, "node", "") or getattr(end, "site", "") or end.id
+            for end in ends
+        ]
+
+    def fill(self, level: list[str]) -> None:
+        """Place the boxes of sites that are level and equally tall, and keep them so."""
+        if not (rows := max(ceil(len(self.waiting(key)) / len(self._columns(key))) for key in level)):
+            return
+        old = Box.of(self._of(level))
+        top = max(self._first_row(level), old.bottom - SITE_PADDING - rows * _ROW + _GAP)
+        below = {key: self.rects.pop(key) for key, rect in list(self.rects.items()) if rect.y >= old.bottom}
+        for site_id in level:
+            columns = self._columns(site_id)
+            while waiting := self.waiting(site_id):
+                box = max(waiting, key=lambda box: self._pull(box)[0])
+                order = sorted((abs(x - self._pull(box)[1]), x) for x in columns)
+                self._put(box, ((x, y) for y in count(top, _ROW) for _, x in order))
+        self._enclose()
+        new = Box.of(self._of(level))
+        for key in set(level) - self.locked:
+            self.rects[key] = Box(self.rects[key].x, new.y, self.rects[key].width, new.height)
+        drop = (new.bottom - old.bottom) * any(map(new.meets, below.values()))
+        for key, rect in below.items():
+            self.rects[key] = Box(rect.x, rect.y + drop * (key not in self.locked), rect.width, rect.height)
+
+    def put_outside(self, box: ExternalBox) -> None:
+        """Place a box on the side of its partners, or below the sites if it has some on both sides."""
+        whole = Box.of(self._of(self.members) or [Box(MARGIN, MARGIN, 0, 0)])
+        near = self._of(self.partners(box)) or [Box(whole.x, whole.bottom - SITE_PADDING - BOX_HEIGHT, 0, BOX_HEIGHT)]
+        sides = {rect.x + rect.right > whole.x + whole.right for rect in near}
+        if len(sides) > 1:
+            middle = whole.x + (whole.width - BOX_WIDTH) // 2
+            self._put(box, ((x, whole.bottom + _GAP) for x in _outwards(middle, BOX_WIDTH + _GAP)))
+            return
+        letters = max((len(it.name) for it in self.arrows if box.id in {it.a, it.b}), default=0)
+        gap = _GAP + SITE_PADDING + _LETTER * min(letters, _LONGEST_LABEL)
+        x = whole.right + gap if sides.pop() else whole.x - gap - BOX_WIDTH
+        x = near[0].x if near[0].right < whole.x or near[0].x > whole.right else x
+        self._put(box, ((x, y) for y in _outwards(near[0].y + (near[0].height - BOX_HEIGHT) // 2, _ROW)))
+
+    def _put(self, box: ExternalBox, corners: Iterable[tuple[int, int]]) -> None:
+        cards = [rect for key, rect in self.rects.items() if key not in self.members]
+        slots = (Box(x, y, BOX_WIDTH, BOX_HEIGHT) for x, y in corners)
+        self.rects[box.id] = next(slot for slot in slots if not any(map(slot.grown(SITE_PADDING).meets, cards)))
+
+    def _pull(self, box: ExternalBox) -> tuple[int, float]:
+        """Return how early a box chooses its column, and the x that it wants. Arrows between sites come first."""
+        frame, whole = self.rects[box.site or ""], Box.of(self._of(self.members))
+        partners = [key for key in self.partners(box) if key != box.site]
+        near = self._of(partners)
+        away = [rect for rect in near if not rect.meets(frame)]
+        if len(near) < len(partners) and not away:
+            return 2, frame.right if frame.x > whole.x else frame.x
+        wanted = fmean(rect.x + (rect.width - BOX_WIDTH) / 2 for rect in away or near) if near else frame.x
+        return 3 if away else len(near[:1]), wanted
+
+    def _columns(self, site_id: str) -> list[int]:
+        frame = self.rects[site_id]
+        spare = frame.width - 2 * SITE_PADDING - BOX_WIDTH
+        if (steps := spare // (BOX_WIDTH + _GAP)) < 1:
+            return [frame.x + SITE_PADDING + spare // 2]
+        return [frame.x + SITE_PADDING + spare * step // steps for step in range(steps + 1)]
+
+    def _first_row(self, level: list[str]) -> int:
+        """Return the highest place for a row: below the cluster, with room for a host's own disks."""
+        frame, boxes = Box.of(self._of(level)), {box.id for box in self.design.boxes}
+        cards = (key for site_id in level for key in self.members[site_id] if key not in boxes)
+        bottoms = [self.rects[key].bottom + _GAP * (key in self.design.node_ids) for key in cards]
+        bottoms += (pool.bottom for pool in self._pools() if pool.grown(POOL_GAP).meets(frame))
+        return max(bottoms) + _GAP if bottoms else frame.y + SITE_HEAD
+
+    def _pools(self) -> Iterator[Box]:
+        for pool in self.design.pools:
+            if racks := self._of(node.site for node in self.design.nodes if pool.site in {None, node.site}):
+                span = Box.of(racks)
+                top = max(node.bottom for node in self._of(self.design.node_ids) if node.y < span.bottom)
+                yield Box(span.x, top + POOL_GAP, span.width, POOL_HEIGHT)
+
+    def _enclose(self) -> None:
+        for site_id in self.members.keys() & self.rects.keys():
+            self.rects[site_id] = Box.of([self.rects[site_id], *map(Box.framed, self._of(self.members[site_id]))])
+
+    def _of(self, keys: Iterable[str]) -> list[Box]:
+        return [self.rects[key] for key in keys if key in self.rects]
+
+
+def _outwards(start: int, step: int) -> Iterator[int]:
+    return (start + sign * way for way in count(0, step) for sign in (-1, 1))

@@ -1,0 +1,95 @@
+"""The rectangle that a symbol covers at its place, in whole points."""
+
+from collections.abc import Iterable
+from functools import reduce
+
+from designer.base.record import record
+from designer.model.array import Array
+from designer.model.design import Element
+from designer.model.layout import Place
+from designer.model.mediator import Mediator
+from designer.model.node import Node
+from designer.model.note import Note
+from designer.model.site import Site
+from designer.model.surroundings import ExternalBox
+from designer.model.witness import Witness
+from designer.planning.auto_layout import (
+    ARRAY_HEIGHT,
+    ARRAY_WIDTH,
+    BOX_HEIGHT,
+    BOX_WIDTH,
+    EMPTY_HEIGHT,
+    EMPTY_WIDTH,
+    MEDIATOR_HEIGHT,
+    MEDIATOR_WIDTH,
+    NODE_HEIGHT,
+    NODE_WIDTH,
+    NOTE_HEIGHT,
+    NOTE_WIDTH,
+    SITE_HEAD,
+    SITE_PADDING,
+    WITNESS_HEIGHT,
+    WITNESS_WIDTH,
+)
+
+
+@record
+class Box:
+    x: int
+    y: int
+    width: int
+    height: int
+
+    @property
+    def right(self) -> int:
+        return self.x + self.width
+
+    @property
+    def bottom(self) -> int:
+        return self.y + self.height
+
+    def holds(self, x: int, y: int) -> bool:
+        """Whether the point is inside the rectangle or on its edge."""
+        return self.x <= x <= self.right and self.y <= y <= self.bottom
+
+    def gap(self, x: int, y: int) -> int:
+        """Return the Manhattan distance from the point to the rectangle; 0 inside."""
+        return max(self.x - x, x - self.right, 0) + max(self.y - y, y - self.bottom, 0)
+
+    def meets(self, other: "Box") -> bool:
+        """Whether the rectangles overlap; touching edges do not count."""
+        return self.x < other.right and other.x < self.right and self.y < other.bottom and other.y < self.bottom
+
+    def around(self, other: "Box") -> "Box":
+        """Return the bounding box of both rectangles."""
+        x, y = min(self.x, other.x), min(self.y, other.y)
+        return Box(x, y, max(self.right, other.right) - x, max(self.bottom, other.bottom) - y)
+
+    def grown(self, margin: int) -> "Box":
+        return Box(self.x - margin, self.y - margin, self.width + 2 * margin, self.height + 2 * margin)
+
+    def framed(self) -> "Box":
+        """Grow the rectangle by a site's header and padding."""
+        width, height = self.width + 2 * SITE_PADDING, self.height + SITE_HEAD + SITE_PADDING
+        return Box(self.x - SITE_PADDING, self.y - SITE_HEAD, width, height)
+
+    @staticmethod
+    def of(boxes: Iterable["Box"]) -> "Box":
+        return reduce(Box.around, boxes)
+
+
+_SIZES: dict[type, tuple[int, int]] = {
+    Node: (NODE_WIDTH, NODE_HEIGHT),
+    Array: (ARRAY_WIDTH, ARRAY_HEIGHT),
+    Witness: (WITNESS_WIDTH, WITNESS_HEIGHT),
+    Mediator: (MEDIATOR_WIDTH, MEDIATOR_HEIGHT),
+    Note: (NOTE_WIDTH, NOTE_HEIGHT),
+    ExternalBox: (BOX_WIDTH, BOX_HEIGHT),
+}
+
+
+def footprint(element: Element, place: Place) -> Box:
+    width, height = _SIZES.get(type(element), (EMPTY_WIDTH, EMPTY_HEIGHT))
+    if type(element) in {Site, Note}:
+        width, height = place.width or width, place.height or height
+    return Box(place.x, place.y, width, height)
