@@ -61,6 +61,8 @@ _OF_REPLICA: dict[Topic | StepKind, FilmChapter | Phase] = {
     StepKind.REPLICA_CATCHING_UP: Phase.REPLICATION,
 }
 """What Hyper-V Replica does is told outside the order of a cluster's recovery."""
+_ENDED_BY_REPLICA = frozenset({FilmChapter.FAILURE, FilmChapter.REPAIR, FilmChapter.QUORUM})
+"""These chapters do not begin again after such a step."""
 _EVENTS = frozenset({Topic.FAILOVER, Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
 """What the scenario does to the cluster, as opposed to how the cluster reacts."""
 _OF_A_RECOVERY = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
@@ -72,12 +74,16 @@ _OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.DRAIN, Topic.FAILBACK, Topic.V
 
 def told_phases(timeline: Timeline) -> tuple[FilmChapter | Phase, ...]:
     """Return for each step its chapter or, in a migration or resynchronization, the engine's phase."""
-    return tuple(
-        _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind) or chapter or step.phase
-        for episode in _episodes(passages_of(timeline))
-        for passage, chapter in zip(episode, _chapters(episode), strict=True)
-        for step in passage.steps
-    )
+    told: list[FilmChapter | Phase] = []
+    for episode in _episodes(passages_of(timeline)):
+        left: set[FilmChapter] = set()
+        for passage, chapter in zip(episode, _chapters(episode), strict=True):
+            for step in passage.steps:
+                own = _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind)
+                left |= _ENDED_BY_REPLICA & {chapter} if own else set()
+                goes_on = chapter in left or step.kind is StepKind.REPLICA_CAUGHT_UP
+                told.append(own or (told[-1] if goes_on else chapter or step.phase))
+    return tuple(told)
 
 
 def one_per_chapter(passages: Sequence[Passage]) -> Iterator[Passage]:

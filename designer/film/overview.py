@@ -19,6 +19,7 @@ from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
 from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer
+from designer.film.traffic import POSITIONS, change_items, sending_arrows
 from designer.model.design import Design
 
 _SHOWING_PROGRESS = frozenset({*MOVEMENTS, ProcedureKind.RESYNC, ProcedureKind.POOL_REPAIR})
@@ -52,7 +53,8 @@ class FilmOverview:
         self._glides = Glides(design, timeline)
         self._options = replace(options, legend=False, vms=False)
         failed = {step.time_us: step.state for step in timeline.steps if step.kind is StepKind.FAULT}
-        conditions = (condition_in(design, state) for state in (timeline.start, *failed.values()))
+        reversals = [step.state for step in timeline.steps if step.kind is StepKind.REPLICATION_REVERSED]
+        conditions = (condition_in(design, state) for state in (timeline.start, *failed.values(), *reversals[:1]))
         whole = around(
             compose(design, ruler, translator, options=self._options, condition=condition).bounds
             for condition in conditions
@@ -63,7 +65,10 @@ class FilmOverview:
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the picture at a cue; before the first step, the healthy cluster."""
-        items = self._still(cue.step, self._in_progress(cue, reduced_motion=reduced_motion))
+        items, arrows = self._still(cue.step, self._in_progress(cue, reduced_motion=reduced_motion))
+        if arrows:
+            position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
+            items += tuple(change_items(arrows, position, self._lettering.weight))
         if not reduced_motion and (glides := self._glides.at(cue)):
             items = tuple(self._vms.gliding(item, *glides[item.key]) if item.key in glides else item for item in items)
         return ordered((*items, self._strip.clock(cue.time_us)) if self._strip else items)
@@ -78,17 +83,18 @@ class FilmOverview:
             if interval.kind in _SHOWING_PROGRESS
         )
 
-    def _compose(self, step: int, intervals: tuple[Interval, ...]) -> tuple[SceneItem, ...]:
-        """Return all items but the clock, at rest."""
+    def _compose(self, step: int, intervals: tuple[Interval, ...]) -> tuple[tuple[SceneItem, ...], ...]:
+        """Return all items but the clock, at rest, and the arrows that carry changes."""
         state, lettering = self._timeline.steps[step].state if step >= 0 else self._timeline.start, self._lettering
-        condition = condition_in(self._design, state, intervals)
+        condition = condition_in(self._design, state, intervals, self._timeline.planned_off)
         condition = replace(condition, flows=condition.flows[:_MOST_FLOWS])
         diagram = compose(
             self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
-        return (
+        items = (
             *diagram.items,
             *self._vms.items(condition),
             *partition_items(self._design, state, self._cards, lettering),
             *(self._strip.counts(state) if self._strip else ()),
         )
+        return items, sending_arrows(self._design, condition, diagram.items)

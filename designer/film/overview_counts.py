@@ -3,15 +3,14 @@
 from collections.abc import Iterator
 from functools import lru_cache
 
-from designer.base.texts import msg_in
 from designer.base.units import duration_text
 from designer.drawing.graphics.geometry import Point, Rect, rectangle
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
-from designer.drawing.overlays.overlay import vm_statuses
-from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
+from designer.drawing.overlays.overlay import off_among, vm_statuses
+from designer.drawing.symbols.display_state import STATUS_ROLE
 from designer.drawing.symbols.vm_tally import StatusCount, tally
 from designer.engine.kernel.state import ClusterState
 
@@ -23,10 +22,7 @@ _FIGURE, _NAME = 21.0, 13.0
 def counts_in(state: ClusterState, planned_off: frozenset[str] = frozenset()) -> tuple[StatusCount, ...]:
     """Return the counters, which add up to the number of VMs."""
     statuses = vm_statuses(state)
-    off = {vm_id for vm_id in planned_off if statuses[vm_id] in {VmStatus.FAILED, VmStatus.OFFLINE}}
-    counts = tally(status for vm_id, status in statuses.items() if vm_id not in off)
-    planned = StatusCount(VmStatus.OFFLINE, len(off), msg_in("count of VMs", "off as planned"))
-    return (*counts, planned) if off else counts
+    return tally(statuses.values(), len(off_among(planned_off, statuses)))
 
 
 class CountStrip:

@@ -55,7 +55,8 @@ class VmLayer:
         for node_id, statuses in hosted.items():
             card, area = self._cards[node_id], vm_area(self._lettering)
             whole = vms_text([self._design.vm(vm_id) for vm_id in statuses])
-            marks = tally_marks(whole, statuses.values(), area, self._lettering)
+            planned = len(condition.planned_off.intersection(statuses))
+            marks = tally_marks(whole, statuses.values(), area, self._lettering, planned=planned)
             yield placed(f"{node_id}:more", marks, area.moved(card.x, card.y), 5, part_of=node_id, element_id=node_id)
 
     def gliding(self, item: SceneItem, from_node: str, progress: float) -> SceneItem:

@@ -1,14 +1,17 @@
-"""The failure of a switch or route: when it is shown in the network view, and the traffic on cables and routes."""
+"""The traffic on cables, routes and the arrow of replication, and when a failure is shown in the network view."""
 
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 from math import dist
 
 from designer.base.texts import Message, msg
+from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.replica_arrow import back_key
 from designer.drawing.graphics.geometry import Point, circle, joined
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Path, bounds_of
 from designer.drawing.graphics.scene import LINE_Z, SceneItem
+from designer.drawing.symbols.display_state import DisplayState
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
@@ -21,10 +24,16 @@ POSITIONS = 16
 """The positions of a dot until it takes the place of the one before it."""
 _SPACING, _RADIUS, _GLOW, _GLOW_OPACITY = 44.0, 2.8, 9.0, 0.25
 _MOST_LOAD = 3
+_CHANGE_RADIUS, _HEAD = 4.5, 14.0
 
 
 def is_about_network(design: Design, timeline: Timeline) -> bool:
-    """Whether only switches and routes fail, and the sites stay connected."""
+    """Whether only switches and routes fail, and the sites stay connected. Replication is told at its arrow."""
+    for step in timeline.steps:
+        if step.kind is StepKind.PLANNED_FAILOVER_STARTED or (
+            step.kind is StepKind.REPLICA_BEHIND and step.state.degraded
+        ):
+            return False
     parts = {switch.id for switch in design.switches} | {link.id for link in design.network_links}
     failed = {step.subject for step in timeline.steps if step.kind is StepKind.FAULT}
     states = (step.state for step in timeline.steps if step.kind is StepKind.FAULT)
@@ -73,6 +82,25 @@ def traffic_items(design: Design, items: Sequence[SceneItem], position: int) -> 
             marks = (*((glow,) if load > 1 else ()), *((Path(joined(dots), role, None),) if dots else ()))
             if marks:
                 yield SceneItem(f"traffic:{line.key}", "", LINE_Z, marks, line.outline, bounds_of(marks), is_line=True)
+
+
+def sending_arrows(design: Design, condition: DisplayState, items: Sequence[SceneItem]) -> tuple[SceneItem, ...]:
+    """Return the arrows between two clusters along which changes travel."""
+    if (link := architecture_look(design).arrow_link()) is None:
+        return ()
+    arrows = {link.id: condition.replica, back_key(link.id): condition.replica_back}
+    keys = {key for key, arrow in arrows.items() if arrow and arrow.is_sending}
+    return tuple(item for item in items if item.key in keys and _colour(item) is Role.REPLICATION)
+
+
+def change_items(arrows: Sequence[SceneItem], position: int, weight: float) -> Iterator[SceneItem]:
+    """Yield dots on their way to each arrow's head."""
+    for arrow in arrows:
+        points = arrow.outline.flattened()[0]
+        places = _along(points, _SPACING * weight, position / POSITIONS)
+        if dots := [circle(at, _CHANGE_RADIUS * weight) for at in places if dist(at, points[-1]) > _HEAD * weight]:
+            marks = (Path(joined(dots), Role.REPLICATION, Stroke(Role.CANVAS, weight)),)
+            yield SceneItem(f"traffic:{arrow.key}", "", LINE_Z, marks, arrow.outline, bounds_of(marks), is_line=True)
 
 
 def _colour(line: SceneItem) -> Role:

@@ -158,7 +158,7 @@ class _SceneBuilder:
                 votes=self._votes_at(site, self.votes),
                 configured=self._votes_at(site, self.configured),
                 health=self._site_health(site),
-                caption=architecture_look(self.design).site_caption(site),
+                caption=self.condition.captions.get(site.id) or architecture_look(self.design).site_caption(site),
             )
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
@@ -314,10 +314,10 @@ class _SceneBuilder:
     def _vm_count(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> SceneItem:
         """Build ``20 VMs``, or their counts by state."""
         vms, area = [vm for vm, _ in tenants], nodes.vm_area(self.lettering)
-        marks, hint = (
-            tally_marks(vms_text(vms), (look.status for _, look in tenants if not look.ghost), area, self.lettering),
-            msg("{items}", items=tuple(vm.name for vm in vms)),
-        )
+        statuses = (look.status for _, look in tenants if not look.ghost)
+        planned = sum(vm.id in self.condition.planned_off for vm in vms)
+        marks = tally_marks(vms_text(vms), statuses, area, self.lettering, planned=planned)
+        hint = msg("{items}", items=tuple(vm.name for vm in vms))
         return placed(
             f"{node.id}:more", marks, area.moved(card.x, card.y), 5, part_of=node.id, element_id=node.id, hint=hint
         )

@@ -13,7 +13,7 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_side, port, port_towards, through
-from designer.drawing.symbols.display_state import DisplayState
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, ReplicaArrow
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.design import Design
@@ -41,36 +41,56 @@ def name_lines(design: Design, style: Style, room: float, lettering: Lettering) 
 
 
 def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneItem]:
-    """Yield the line and its label: the product above, the interval or state on it, and the link below."""
+    """Yield the line and its label: the product above, the interval or state on it, and the link below.
+
+    In a simulation the state is below the line, which stays free for the changes that travel along it.
+    """
     design, lettering, state = wiring.design, wiring.lettering, condition.replica
     if (link := architecture_look(design).arrow_link()) is None:
         return
-    points = _route(wiring, link)
+    points = _route(wiring, link)[:: 1 if design.site(link.a).role is SiteRole.PRIMARY else -1]
     is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
-    flows = state.is_flowing and not wiring.is_down(link.id, link.a, link.b)
-    stroke = wiring.stroke(LinkKind.REPLICATION, condition.health_of(link.id), replicating=flows)
-    is_forward = (design.site(link.a).role is SiteRole.PRIMARY) != state.is_reversed
-    marks = directed(points, stroke, forward=flows and is_forward, backward=flows and not is_forward)
-    hint, curve = link_hint(link.name, link.rate_mbit, link.rtt_us), rounded_polyline(points, CORNER)
-    yield SceneItem(link.id, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint)
+    is_up, hint = not wiring.is_down(link.id, link.a, link.b), link_hint(link.name, link.rate_mbit, link.rtt_us)
 
+    def line(key: str, path: Sequence[Point], arrow: ReplicaArrow) -> tuple[SceneItem, Role]:
+        path, flows = path[:: -1 if arrow.is_reversed else 1], arrow.is_flowing and is_up
+        stroke = wiring.stroke(LinkKind.REPLICATION, condition.health_of(link.id), replicating=flows)
+        marks, curve = directed(path, stroke, forward=flows, backward=False), rounded_polyline(path, CORNER)
+        return SceneItem(key, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint), stroke.role
+
+    item, colour = line(link.id, points, state)
+    yield item
     halt = msg_in("state of a line", "cut") if is_cut else msg_in("state of an element", "stopped")
     piece = max(pairwise(points), key=lambda piece: distance(*piece))
     room = max(distance(*piece) - _CLEARANCE, _NARROWEST)
-    interval = lettering.fitting(interval_texts(design), label_style(stroke.role), room - 2 * label_height(lettering))
-    pill = label(lettering, state.note or (interval if flows else halt), point_along(piece, 0.5), role=stroke.role)
-    vms = msg_n("{n} VM", "{n} VMs", len(clusters_of(design).replicated))
-    title = Style(12, Face.SEMIBOLD, stroke.role)
+    interval = lettering.fitting(interval_texts(design), label_style(colour), room - 2 * label_height(lettering))
+    middle, height = point_along(piece, 0.5), label_height(lettering)
+    at = middle if condition is AS_DESIGNED else Point(middle.x, middle.y + 0.9 * height)
+    pill = label(lettering, state.note or (interval if state.is_flowing and is_up else halt), at, role=colour)
+    vms = msg_n("{n} VM", "{n} VMs", state.vms or len(clusters_of(design).replicated))
+    title = Style(12, Face.SEMIBOLD, colour)
     facts, role = _link_facts(design, link)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     marks = (
         *pill.marks,
-        *_lines((*name, vms), title, pill.rect, -room, lettering=lettering),
+        *_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering),
         *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
-        *(cross(Point(pill.rect.x - _CLEARANCE, pill.rect.centre.y)) if is_cut else ()),
+        *(cross(middle) if is_cut else ()),
     )
+    if (back := condition.replica_back) is not None:
+        box, is_level = bounds_of(marks), piece[0].y == piece[1].y
+        dx, dy = (0, box.bottom - middle.y + 0.6 * height) if is_level else (box.width / 2 + _CLEARANCE, 0)
+        item, colour = line(back_key(link.id), [Point(x + dx, y + dy) for x, y in points], back)
+        yield item
+        at = Point(middle.x, middle.y + dy + height) if is_level else Point(middle.x + dx + _CLEARANCE, middle.y)
+        vms, title = msg_n("{n} VM reversed", "{n} VMs reversed", back.vms or 0), Style(12, Face.SEMIBOLD, colour)
+        marks += (lettering.line(vms, at, title, anchor="middle" if is_level else "start"),)
     box = bounds_of(marks)
     yield SceneItem(f"{link.id}:label", link.id, LABEL_Z, marks, rectangle(box), box, hint=hint)
+
+
+def back_key(link_id: str) -> str:
+    return f"{link_id}:back"
 
 
 def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:

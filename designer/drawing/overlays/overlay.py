@@ -11,7 +11,7 @@ from designer.base.texts import Message, Translator, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions, compose
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.overlays.replica_state import replica_arrow
+from designer.drawing.overlays.replica_state import with_replica
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, redirected_flows, storage_healths
 from designer.drawing.symbols.display_state import (
     DisplayState,
@@ -86,18 +86,23 @@ def moment_scene(
     """Compose the diagram at ``time_us``; a simulation without steps shows the plain design."""
     if not timeline.steps:
         return compose(design, ruler, translator, options=options)
-    return compose_moment(design, timeline.at(time_us), ruler, translator, options=options)
+    condition = condition_at(design, timeline.at(time_us), timeline.planned_off)
+    return compose(design, ruler, translator, options=options, condition=condition)
 
 
-def condition_at(design: Design, moment: Moment) -> DisplayState:
+def condition_at(design: Design, moment: Moment, planned_off: frozenset[str] = frozenset()) -> DisplayState:
     """Convert a simulated moment to display state."""
-    return condition_in(design, moment.state, moment.intervals)
+    return condition_in(design, moment.state, moment.intervals, planned_off)
 
 
-def condition_in(design: Design, state: ClusterState, intervals: Sequence[Interval] = ()) -> DisplayState:
+def condition_in(
+    design: Design, state: ClusterState, intervals: Sequence[Interval] = (), planned_off: frozenset[str] = frozenset()
+) -> DisplayState:
     """Convert a simulated state, and what is in progress in it, to display state."""
     statuses = vm_statuses(state)
-    return DisplayState(
+    off = off_among(planned_off, statuses)
+    statuses |= dict.fromkeys(off, VmStatus.OFFLINE)
+    shown = DisplayState(
         vms={vm.id: VmDisplayState(vm.node, statuses[vm.id]) for vm in state.vms},
         memory_mib={vm.id: vm.assigned_mib for vm in state.vms},
         health=dict(_healths(design, state)),
@@ -108,8 +113,13 @@ def condition_in(design: Design, state: ClusterState, intervals: Sequence[Interv
         flows=(*_flows(state, intervals), *redirected_flows(state)),
         failed_drives={node.id: 1 for node in state.nodes if node.lost_drive},
         paused=paused_volumes(state),
-        replica=replica_arrow(state.replica, intervals),
+        planned_off=off,
     )
+    return with_replica(shown, design, state, intervals)
+
+
+def off_among(vm_ids: Iterable[str], statuses: dict[str, VmStatus]) -> frozenset[str]:
+    return frozenset(vm_id for vm_id in vm_ids if statuses[vm_id] in {VmStatus.FAILED, VmStatus.OFFLINE})
 
 
 def vm_statuses(state: ClusterState) -> dict[str, VmStatus]:

@@ -1,28 +1,81 @@
-"""The display state of Hyper-V Replica in a simulation."""
+"""The display state of replication between two clusters in a simulation: the arrows and the sites' roles."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 
-from designer.base.texts import msg, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
-from designer.drawing.symbols.display_state import ReplicaArrow
-from designer.engine.kernel.state import REPLICA, ReplicaState, ReplicaStatus
-from designer.engine.kernel.timeline import Interval
+from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus
+from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaState, ReplicaStatus, VmCondition
+from designer.engine.kernel.timeline import Interval, RunOutcome
 from designer.engine.narration.replica import backlog_text
+from designer.model.design import Design
+from designer.replica.clusters import Clusters, clusters_of
 
 
-def replica_arrow(replica: ReplicaState | None, intervals: Iterable[Interval] = ()) -> ReplicaArrow:
-    """Return the arrow, with the backlog as far as it has grown or shrunk."""
-    if replica is None:
-        return ReplicaArrow()
+def with_replica(
+    shown: DisplayState, design: Design, state: ClusterState, intervals: Iterable[Interval]
+) -> DisplayState:
+    """Add the arrows and the roles. A planned failover reverses a VM's replication, and an unplanned one ends it."""
+    if (replica := state.replica) is None:
+        return shown
+    clusters = clusters_of(design)
+    replicated = {vm.id for vm in clusters.replicated}
+    arrived = {vm_id for vm_id in replicated if shown.vms[vm_id].node in clusters.standby.node_ids}
+    replicated -= {vm_id for vm_id, _ in replica.lost}
+    leaving = {vm.id for vm in state.vms if vm.is_held_off or vm.condition is VmCondition.STOPPING}
+    back = replicated & (arrived | leaving) & {move.vm for move in state.moved if move.outcome == RunOutcome.COMPLETED}
+    forth, writing = replicated - back, {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
+    senders = (forth & (writing | leaving)) - _stalled(replica)
+    is_open = _both_ends_work(clusters, shown)
+    is_halted = not senders and bool(replica.behind or replica.lost or replica.status is ReplicaStatus.STOPPED)
+    note = _note(replica, intervals)
+    arrow = ReplicaArrow(
+        is_open and not is_halted, note=note, vms=len(forth) if senders or back else None, is_sending=bool(senders)
+    )
+    reverse = ReplicaArrow(is_open, is_reversed=True, note=note, vms=len(back), is_sending=bool(back & writing))
+    staying = {vm_id for vm_id in forth if not replica.lost or shown.vms[vm_id].status is not VmStatus.FAILED}
+    return replace(
+        shown,
+        replica=reverse if back and not forth else arrow,
+        replica_back=reverse if back and forth else None,
+        captions=_roles(clusters, staying, is_reversed=bool(back)) if arrived else {},
+    )
+
+
+def _stalled(replica: ReplicaState) -> set[str]:
+    """Return the VMs that send nothing although they run."""
+    first_mb, last_mb = replica.backlog_mb
+    is_sent = replica.is_outrun or last_mb < first_mb or replica.status is ReplicaStatus.CATCHING_UP
+    return {*replica.resync_due, *(() if is_sent else replica.behind)}
+
+
+def _both_ends_work(clusters: Clusters, shown: DisplayState) -> bool:
+    """Whether each cluster has storage and, unless the arrays replicate, a node that runs."""
+    ends = (clusters.primary, clusters.standby)
+    stores = [(*end.arrays, *end.pools) for end in ends]
+    hosts = [] if clusters.copies_volumes else [end.nodes for end in ends]
+    return all(
+        any(shown.health_of(part.id) is not Health.DOWN for part in parts) for parts in (*stores, *hosts) if parts
+    )
+
+
+def _roles(clusters: Clusters, staying: set[str], *, is_reversed: bool) -> dict[str, Message]:
+    """Name the sites once a VM has failed over. The primary is a standby only if changes are replicated to it."""
+    primary, standby = clusters.primary.nodes[0].site, clusters.standby.nodes[0].site
+    if any(vm.id in staying for vm in clusters.recovered):
+        return dict.fromkeys((primary, standby), msg_in("a site", "partly production"))
+    former = msg_in("a site", "standby") if is_reversed else msg_in("a site", "former production")
+    return {primary: former, standby: msg_in("a site", "production")}
+
+
+def _note(replica: ReplicaState, intervals: Iterable[Interval]) -> Message | None:
+    """Return the data lost, the backlog as far as it has grown or shrunk, or the count of unprotected VMs."""
     status, (first_mb, last_mb) = replica.status, replica.backlog_mb
     if status is ReplicaStatus.FAILED_OVER:
         lost_us = replica.most_lost_us
-        lost = msg("data lost") if lost_us is None else msg("up to {time} lost", time=duration_text(lost_us))
-        return ReplicaArrow(is_flowing=False, note=lost)
+        return msg("data lost") if lost_us is None else msg("up to {time} lost", time=duration_text(lost_us))
     if replica.behind:
         share = next((interval.fraction for interval in intervals if interval.subject == REPLICA), 0.0)
-        note = msg("{size} behind", size=backlog_text((first_mb + share * (last_mb - first_mb)) / 1000))
-        return ReplicaArrow(status is not ReplicaStatus.BEHIND, status is ReplicaStatus.REVERSED, note)
-    if status is ReplicaStatus.RESYNC_DUE:
-        return ReplicaArrow(note=msg_n("{n} unprotected", "{n} unprotected", len(replica.resync_due)))
-    return ReplicaArrow(status is not ReplicaStatus.STOPPED, status is ReplicaStatus.REVERSED)
+        return msg("{size} behind", size=backlog_text((first_mb + share * (last_mb - first_mb)) / 1000))
+    return msg_n("{n} unprotected", "{n} unprotected", len(replica.resync_due)) if replica.resync_due else None

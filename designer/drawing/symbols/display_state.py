@@ -108,12 +108,15 @@ class PairLook:
 class ReplicaArrow:
     """The arrow of Hyper-V Replica. It is cut while its link is DOWN, and dashed while it or a site sends nothing.
 
-    ``note`` replaces the interval on the arrow: a backlog, say, or the data lost.
+    ``note`` replaces the interval on the arrow: a backlog, say, or the data lost. ``vms`` counts the VMs that
+    replicate in its direction, None meaning all. It ``is_sending`` while one of them has changes that get through.
     """
 
     is_flowing: bool = True
     is_reversed: bool = False
     note: Message | None = None
+    vms: int | None = None
+    is_sending: bool = False
 
 
 _look = lru_cache(maxsize=256)(PairLook)
@@ -128,12 +131,13 @@ class DisplayState:
     arrays, links and the witness, ``pairs`` the LUN pair states, ``progress`` the resync progress per replication link,
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
-    ``paused`` are the LUNs whose I/O stands.
+    ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
     then RUNNING; its copy at the primary is then drawn as off. ``replica`` is the arrow. The witness's id stands for
     the primary's witness, and ``standby_key(witness.id)`` for the standby's, in ``health`` and in ``votes``.
+    ``replica_back`` is a second arrow while only some VMs are reversed; ``captions`` are the sites' changed roles.
     """
 
     vms: Mapping[str, VmDisplayState] = field(default_factory=dict)
@@ -147,6 +151,9 @@ class DisplayState:
     failed_drives: Mapping[str, int] = field(default_factory=dict)
     paused: frozenset[str] = frozenset()
     replica: ReplicaArrow = field(default_factory=ReplicaArrow)
+    replica_back: ReplicaArrow | None = None
+    captions: Mapping[str, Message] = field(default_factory=dict)
+    planned_off: frozenset[str] = frozenset()
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

@@ -1,16 +1,16 @@
-"""VMs counted by state, and the line that a node shows in place of their chips: ``20 + 20 starting``."""
+"""VMs counted by state, and the line that a node shows in place of their chips: ``39 running, 1 down``."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from functools import reduce
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.graphics.geometry import Rect
-from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.ink import Face, Role
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, texts_of
 from designer.drawing.graphics.ruler import ELLIPSIS
-from designer.drawing.symbols.display_state import VmStatus
+from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 from designer.drawing.symbols.vm import vm_count
 
 _COUNTED = (
@@ -18,7 +18,12 @@ _COUNTED = (
     (VmStatus.PENDING, msg_in("count of VMs", "starting")),
     (VmStatus.PAUSED, msg_in("count of VMs", "paused")),
     (VmStatus.FAILED, msg_in("count of VMs", "down")),
+    (VmStatus.OFFLINE, msg_in("count of VMs", "off as planned")),
 )
+_SHORT = {VmStatus.OFFLINE: msg_in("count of VMs", "off")}
+_SPACE = 0.25
+_OVERHANG = 8.0
+"""What two lines may take of the margins above and below their box."""
 
 
 @record
@@ -28,9 +33,10 @@ class StatusCount:
     name: Message
 
 
-def tally(statuses: Iterable[VmStatus]) -> tuple[StatusCount, ...]:
-    """Count the running VMs, and then those of each other state that occurs."""
+def tally(statuses: Iterable[VmStatus], planned: int = 0) -> tuple[StatusCount, ...]:
+    """Count the running VMs, and then those of each other state that occurs; ``planned`` are off as planned."""
     counts = Counter[VmStatus](VmStatus.FAILED if status is VmStatus.OFFLINE else status for status in statuses)
+    counts.update({VmStatus.FAILED: -planned, VmStatus.OFFLINE: planned})
     return tuple(
         StatusCount(status, counts[status], name)
         for status, name in _COUNTED
@@ -38,26 +44,39 @@ def tally(statuses: Iterable[VmStatus]) -> tuple[StatusCount, ...]:
     )
 
 
-def _added(running: int, parts: Sequence[Message]) -> Message:
-    def add(first: Message | int, second: Message) -> Message:
-        return msg("{first} + {second}", first=first, second=second)
-
-    return reduce(add, parts[1:], add(running, parts[0]) if running else parts[0])
-
-
-def tally_marks(whole: Message, statuses: Iterable[VmStatus], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+def tally_marks(
+    whole: Message, statuses: Iterable[VmStatus], box: Rect, lettering: Lettering, *, planned: int = 0
+) -> tuple[Mark, ...]:
     """Draw the longest form that fits. ``whole``, such as ``20 VMs``, is shown while all of them run."""
-    running, *others = tally(statuses)
+    running, *others = tally(statuses, planned)
     if not others:
         return vm_count(whole, VmStatus.RUNNING, box, lettering)
-    parts = [msg("{n} {state}", n=count.number, state=count.name) for count in others]
-    total = running.number + sum(count.number for count in others)
-    forms = (
-        _added(running.number, parts),
-        _added(running.number, parts[:1]),
-        msg("{n} of {all}", n=running.number, all=total),
-    )
-    return _first_that_fits(forms, others[0].status, box, lettering)
+    counts = [running, *others] if running.number else others
+    full = {it.status: msg("{n} {state}", n=it.number, state=it.name) for it in counts}
+    short = {it.status: msg("{n} {state}", n=it.number, state=_SHORT.get(it.status, it.name)) for it in counts}
+    share = msg("{n} of {all}", n=running.number, all=sum(count.number for count in counts))
+    if not counts[1:]:
+        return _first_that_fits((*full.values(), *short.values(), share), others[0].status, box, lettering)
+    forms = (full, short, {VmStatus.RUNNING: msg("{n} {state}", n=share, state=running.name)})
+    drawn = filter(None, (_listed(form, box, lettering) for form in forms))
+    return next(drawn, None) or vm_count(share, counts[0].status, box, lettering)
+
+
+def _listed(parts: dict[VmStatus, Message], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Write the parts with commas, each in the colour of its state, and wrap them; nothing if they do not fit."""
+    size, x, row = lettering.size(Style(11)), 0.0, 0
+    placed: list[tuple[str, Style, float, int]] = []
+    for number, (status, part) in enumerate(parts.items(), 1):
+        text = lettering.translator.render(part) + ("," if number < len(parts) else "")
+        style = Style(size, Face.MEDIUM, Role.TEXT if status is VmStatus.RUNNING else STATUS_ROLE[status])
+        if x + (width := lettering.width(text, style)) > box.width:
+            x, row = 0.0, row + 1
+        if width > box.width or (row and (row + 1) * size > box.height + _OVERHANG):
+            return ()
+        placed.append((text, style, x, row))
+        x += width + _SPACE * size
+    y = baseline((box.height - row * size) / 2, size)
+    return tuple(lettering.line(text, Point(x, y + at * size), style) for text, style, x, at in placed)
 
 
 def replica_texts(count: int, running: Message | None = None) -> tuple[Message, ...]:

@@ -552,7 +552,7 @@ class ReplicaState:
     gives each VM of an unplanned failover with the most time of changes that it lost, or None if that has no bound.
 
     ``full_volumes`` names the LUNs that the logs have filled, and ``never_resynchronized`` the VMs that were failed
-    over while a resynchronization was due.
+    over while a resynchronization was due. With ``is_outrun``, the latest backlog grows although changes are sent.
     """
 
     standby: QuorumState
@@ -564,6 +564,7 @@ class ReplicaState:
     lost: tuple[tuple[str, int | None], ...] = ()
     full_volumes: tuple[str, ...] = ()
     never_resynchronized: tuple[str, ...] = ()
+    is_outrun: bool = silent(default=False)
 
     @property
     def most_lost_us(self) -> int | None:

@@ -206,6 +206,7 @@ class Protection:
             before_gb = min(load.backlog_gb(backlog_s), load.data_gb)
             backlog_s = min(backlog_s + growth * seconds(mark_us - passed_us), load.log_limit_s)
             after_gb = min(load.backlog_gb(backlog_s), load.data_gb)
+            run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and passed_us < limit_us)
             yield self._tell(words, mark_us - passed_us, before_gb, after_gb)
             self._advance()
             passed_us = mark_us

@@ -147,16 +147,18 @@ def test_a_crowded_node_counts_its_vms_by_state():
     assert words(first, "p1:more") == [f"{len(design.vms_on('p1'))} down"]
     assert words(first, "p2:more") == [f"{own} VMs"]
     assert counts(first) == (40 - len(design.vms_on("p1")), 0, len(design.vms_on("p1")))
-    assert words(overview.frame(Cue(1, booting, 0)), "p2:more")[0].startswith(f"{own} + 1 starting")
+    assert words(overview.frame(Cue(1, booting, 0)), "p2:more")[:2] == [f"{own} running,", "1 starting,"]
 
 
-@pytest.mark.parametrize(("width", "text"), [(200, "20 + 20 starting"), (70, "20 of 40")])
+@pytest.mark.parametrize(
+    ("width", "text"), [(200, "20 running, 20 starting"), (100, "20 of 40 running"), (70, "20 of 40")]
+)
 def test_a_count_is_shortened_to_fit(width, text):
     statuses = [VmStatus.RUNNING, VmStatus.PENDING] * 20
 
-    marks = tally_marks(msg("{n} VMs", n=40), statuses, Rect(0, 0, width, 20), Lettering(RULER, ENGLISH))
+    marks = tally_marks(msg("{n} VMs", n=40), statuses, Rect(0, 0, width, 12), Lettering(RULER, ENGLISH))
 
-    assert [one.text for one, _ in texts_of(marks)] == [text]
+    assert " ".join(one.text for one, _ in texts_of(marks)) == text
 
 
 def test_a_frame_has_no_legend_and_no_counter_at_zero(recovery):
