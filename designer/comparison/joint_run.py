@@ -65,14 +65,18 @@ def run_jointly(designs: Sequence[Design], scenario: Scenario) -> tuple[JointRun
     return tuple(_run_one(design, scenario, designs) for design in designs)
 
 
+def refusal_text(error: DesignerError, designs: Sequence[Design]) -> Message:
+    """Say why a variant has no run."""
+    if isinstance(error, UnknownElement) and error.subjects:
+        return msg("This variant has no {names}.", names=tuple(_name_elsewhere(it, designs) for it in error.subjects))
+    return error.message
+
+
 def _run_one(design: Design, scenario: Scenario, designs: Sequence[Design]) -> JointRun:
     try:
         return JointRun(design, run(design, with_failover(design, scenario)))
-    except UnknownElement as error:
-        names = tuple(_name_elsewhere(element, designs) for element in error.subjects)
-        return JointRun(design, refusal=msg("This variant has no {names}.", names=names) if names else error.message)
     except DesignerError as error:
-        return JointRun(design, refusal=error.message)
+        return JointRun(design, refusal=refusal_text(error, designs))
 
 
 def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cache, cached_property
 from math import nextafter
 
-from designer.base.texts import Translator
+from designer.base.texts import Message, Translator
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.drawing.diagram.legibility import SCREEN_TEXT, least_text_in
 from designer.drawing.graphics.geometry import Rect
@@ -43,6 +43,7 @@ class Film:
         options: PictureOptions = DEFAULT_OPTIONS,
     ) -> None:
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
+        self.title: Message | str = design.label
         self.comparison = compare_with_lateral(design, timeline)
         self.beats = beats_of(design, timeline, finale_caption(self.comparison) if self.comparison else None)
         self._times_us = (*timeline.times_us, timeline.total_us)

@@ -3,15 +3,21 @@
 from argparse import Namespace
 from pathlib import PurePath
 
+from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input, write_output
-from designer.cli.scenario import add_scenario_options, scenario_from
-from designer.cli.usage import Options
+from designer.cli.scenario import add_scenario_options, has_scenario_options, scenario_from
+from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.engine.run import run as run_scenario
 from designer.film.film import Film
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import JointEvent, joint_events, joint_scenario
+from designer.film.joint.film import JointFilm
+from designer.film.playable import Playable
+from designer.model.project import Project
 from designer.report.animation.export import KINDS, animation
 from designer.report.animation.video import find_ffmpeg
 from designer.report.fonts.ruler import FallbackRuler
@@ -20,6 +26,8 @@ from designer.report.fonts.ruler import FallbackRuler
 def add_options(options: Options) -> None:
     add_project_options(options)
     options.option("-o", "--output", metavar="OUT.html|.gif|.mp4", required=True, about=msg("output file"))
+    about_all = msg("play all variants side by side; --fail then also takes node, link or array for the worst case")
+    options.flag("--all-designs", about=about_all)
     add_theme_option(options)
     options.flag(
         "--reproducible", about=msg("produce a byte-identical MP4 for the same input; HTML and GIF always are")
@@ -35,16 +43,15 @@ def run(arguments: Namespace, console: Console) -> int:
         raise unknown_format(arguments.output, KINDS)
     if kind == "mp4":
         find_ffmpeg()
-    project, design = open_design(arguments.file, arguments.design, console)
-    scenario = scenario_from(arguments, project, design)
     PreparedOutput(b"", arguments.output).discard()  # an unwritable destination is reported before the long part
     working = msg("Generating the animation")
     ruler = FallbackRuler()
+    film, title = (_film_of_all if arguments.all_designs else _film_of_one)(arguments, console, ruler)
     content = animation(
-        Film(design, run_scenario(design, scenario), ruler, console.translator),
+        film,
         kind,
         PALETTES[arguments.theme],
-        title=design.label if arguments.scenario is None else f"{design.label}: {console.text(scenario.name)}",
+        title=title,
         reproducible=arguments.reproducible,
         progress=lambda share: console.progress(working, share),
     )
@@ -53,3 +60,35 @@ def run(arguments: Namespace, console: Console) -> int:
         console.note(warning)
     console.note(msg("Animation written to {file}.", file=arguments.output))
     return 0
+
+
+def _film_of_one(arguments: Namespace, console: Console, ruler: FallbackRuler) -> tuple[Playable, str]:
+    project, design = open_design(arguments.file, arguments.design, console)
+    scenario = scenario_from(arguments, project, design)
+    title = design.label if arguments.scenario is None else f"{design.label}: {console.text(scenario.name)}"
+    return Film(design, run_scenario(design, scenario), ruler, console.translator), title
+
+
+def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -> tuple[Playable, str]:
+    if arguments.design is not None:
+        raise UsageError("designs-mixed", msg("--all-designs cannot be combined with --design."))
+    project, _ = open_design(arguments.file, None)
+    courses = joint_courses(project.designs, _event(arguments, project))
+    if not courses.is_playable:
+        message = msg("No variant can play this scenario. {reason}", reason=courses.courses[0].ending)
+        raise UsageError("scenario-no-design", message)
+    return JointFilm(courses, ruler, console.translator), " · ".join(design.label for design in project.designs)
+
+
+def _event(arguments: Namespace, project: Project) -> JointEvent:
+    """Read the options for the first variant that has what they name."""
+    listed = next((event for event in joint_events(project.designs) if arguments.fail == [event.key]), None)
+    if listed and not has_scenario_options(Namespace(**vars(arguments) | {"fail": []})):
+        return listed
+    errors = []
+    for design in project.designs:
+        try:
+            return joint_scenario(project.designs, scenario_from(arguments, project, design))
+        except DesignerError as error:
+            errors.append(error)
+    raise errors[0]

@@ -40,9 +40,7 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
             )
         )
         marks += _nodes(design.nodes_in(site.id), lettering, frame, role)
-        pools = [pool.id for pool in design.pools if pool.site in {None, site.id}]
-        hosts = [it.id for it in architecture_look(design).hosts_on_own_disks() if it.site == site.id and it.drives]
-        for store in (*pools, *hosts, *(array.id for array in design.arrays_in(site.id)))[:1]:
+        if store := store_at(design, site.id):
             box = Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT)
             boxes[store] = boxes[store].united(box) if store in boxes else box
     storage = list(boxes.values())
@@ -57,6 +55,13 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
     if design.witness is not None and design.is_stretched:
         marks.append(dot(Point(width / 2, _NODES_Y), 4.5, Role.THIRD))
     return tuple(marks)
+
+
+def store_at(design: Design, site_id: str) -> str | None:
+    """Return the id of the pool, host or array that stands for the site's storage."""
+    pools = [pool.id for pool in design.pools if pool.site in {None, site_id}]
+    hosts = [it.id for it in architecture_look(design).hosts_on_own_disks() if it.site == site_id and it.drives]
+    return next(iter((*pools, *hosts, *(array.id for array in design.arrays_in(site_id)))), None)
 
 
 def _nodes(nodes: Sequence[Node], lettering: Lettering, frame: Rect, role: Role) -> Iterator[Mark]:

@@ -4,14 +4,14 @@ from collections.abc import Callable
 from typing import Literal, get_args
 
 from designer.drawing.graphics.ink import Palette
-from designer.film.film import Film
+from designer.film.playable import Playable
 
 AnimationKind = Literal["html", "gif", "mp4"]
 KINDS: tuple[AnimationKind, ...] = get_args(AnimationKind)
 
 
 def animation(
-    film: Film,
+    film: Playable,
     kind: AnimationKind,
     palette: Palette,
     *,

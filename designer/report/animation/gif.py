@@ -7,7 +7,7 @@ from typing import cast
 from PIL import GifImagePlugin, Image, ImageChops
 
 from designer.drawing.graphics.ink import Palette, Role
-from designer.film.film import Film
+from designer.film.playable import Playable
 from designer.report.animation.raster import Raster
 from designer.report.animation.sampling import TimedCue, samples
 
@@ -26,7 +26,7 @@ _SHORTEST_CS = 2
 
 
 def gif(
-    film: Film,
+    film: Playable,
     palette: Palette,
     *,
     progress: Callable[[float], None],

@@ -15,13 +15,15 @@ from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Face, Palette, Role
 from designer.drawing.graphics.marks import Text
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.film.film import Film
+from designer.film.playable import Playable
 from designer.report.animation.parts import Parts
 from designer.report.animation.sampling import samples
 
 _MARGIN = 12.0
 _PER_SECOND, _MOST_FRAMES = 24, 1500
 _STILLS_PER_SECOND, _MOST_STILLS = 4, 300
+_SPOKEN_CAPTION = "#picture:not(:empty)+#caption{position:absolute;top:0;clip-path:inset(50%)}"
+"""Leaves the caption to screen readers, where the frames hold their own words."""
 _LABELS = {
     "play": msg_in("player", "Play"),
     "pause": msg_in("player", "Pause"),
@@ -33,7 +35,7 @@ _LABELS = {
 }
 
 
-def page(film: Film, palette: Palette, *, title: str, progress: Callable[[float], None]) -> bytes:
+def page(film: Playable, palette: Palette, *, title: str, progress: Callable[[float], None]) -> bytes:
     """Return the page in the film's language, with a second set of frames for viewers who prefer reduced motion."""
 
     def rendered(text: Message | str | None) -> str:
@@ -43,17 +45,16 @@ def page(film: Film, palette: Palette, *, title: str, progress: Callable[[float]
     moving, still = _tracks(film, parts, progress)
     beats = [(rendered(beat.title), rendered(beat.detail)) for beat in film.beats]
     data = {"parts": parts.table, "moving": moving, "still": still, "beats": beats}
-    labels = {name: rendered(label) for name, label in _LABELS.items()} | {
-        "title": rendered(title or film.design.label)
-    }
+    labels = {name: rendered(label) for name, label in _LABELS.items()} | {"title": rendered(title or film.title)}
     characters = "".join((*labels.values(), *map("".join, beats), "0123456789:/ "))
     page_texts = [Text(Point(0, 0), characters, 0, 0, face) for face in (Face.REGULAR, Face.SEMIBOLD)]
     colours = "".join(f"--{role}:#{palette[role]};" for role in Role)
+    hidden = _SPOKEN_CAPTION if film.captioned_bounds == film.bounds else ""
     view, script = film.bounds.grown(_MARGIN).whole(), _resource("player.js")
     filled = Template(_resource("player.html")).substitute(
         {name: escape(label) for name, label in labels.items()},
         language=film.translator.language,
-        style=f":root{{{colours}}}{style_sheet([*parts.texts, *page_texts])}\n{_resource('player.css')}",
+        style=f":root{{{colours}}}{style_sheet([*parts.texts, *page_texts])}\n{_resource('player.css')}{hidden}",
         view=f"{view.x:g} {view.y:g} {view.width:g} {view.height:g}",
         data=b64encode(zlib.compress(json.dumps(data, separators=(",", ":")).encode("ascii"))).decode("ascii"),
         script=script,
@@ -62,7 +63,7 @@ def page(film: Film, palette: Palette, *, title: str, progress: Callable[[float]
     return filled.encode()
 
 
-def _tracks(film: Film, parts: Parts, progress: Callable[[float], None]) -> list[list[tuple[int, int, int]]]:
+def _tracks(film: Playable, parts: Parts, progress: Callable[[float], None]) -> list[list[tuple[int, int, int]]]:
     """Return the frames with full and with reduced motion, each as its end in milliseconds, its beat and its part."""
     moving = samples(film, _PER_SECOND, most=_MOST_FRAMES)
     still = samples(film, _STILLS_PER_SECOND, most=_MOST_STILLS)

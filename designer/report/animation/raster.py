@@ -10,7 +10,7 @@ from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Cue
-from designer.film.film import Film
+from designer.film.playable import Playable
 from designer.report.picture import images
 
 Patch = tuple[Image.Image, tuple[int, int]]
@@ -27,7 +27,7 @@ _MAX_SCALE = 2.0
 class Raster:
     """Draws frames that fit into ``limit`` pixels. Width and height are even, as video encoders require."""
 
-    def __init__(self, film: Film, palette: Palette, limit: tuple[int, int]) -> None:
+    def __init__(self, film: Playable, palette: Palette, limit: tuple[int, int]) -> None:
         self._film, self._palette = film, palette
         self._view = film.captioned_bounds.grown(_MARGIN).whole()
         self._scale = min(limit[0] / self._view.width, limit[1] / self._view.height, _MAX_SCALE)

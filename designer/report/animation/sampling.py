@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.record import record
 from designer.film.beat import Cue
-from designer.film.film import Film
+from designer.film.playable import Playable
 
 _BEFORE_END_S = 1e-6
 
@@ -18,12 +18,12 @@ class TimedCue:
     end_s: float
 
 
-def samples(film: Film, per_second: float, *, most: int) -> tuple[TimedCue, ...]:
+def samples(film: Playable, per_second: float, *, most: int) -> tuple[TimedCue, ...]:
     """Return samples that cover the film. A film that would need more than about ``most`` gets a lower rate."""
     return tuple(_samples(film, min(per_second, most / film.length_s)))
 
 
-def _samples(film: Film, per_second: float) -> Iterator[TimedCue]:
+def _samples(film: Playable, per_second: float) -> Iterator[TimedCue]:
     for beat in film.beats:
         count = max(1, round(beat.length_s * per_second))
         for number in range(count):

@@ -13,7 +13,7 @@ from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.film.film import Film
+from designer.film.playable import Playable
 from designer.report.animation.raster import Patch, Raster
 from designer.report.animation.yuv_stream import yuv_stream
 
@@ -48,7 +48,9 @@ def find_ffmpeg() -> str:
     return program
 
 
-def video(film: Film, palette: Palette, *, title: str, reproducible: bool, progress: Callable[[float], None]) -> bytes:
+def video(
+    film: Playable, palette: Palette, *, title: str, reproducible: bool, progress: Callable[[float], None]
+) -> bytes:
     """Return the MP4 file. Raises ``ReportFailed``."""
     program = find_ffmpeg()
     raster, count = Raster(film, palette, _LIMIT), ceil(film.length_s * _PER_SECOND)

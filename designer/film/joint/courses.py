@@ -1,0 +1,202 @@
+"""The course of one event in each variant: counts from the engine's run, and the ending from the assessment."""
+
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from math import inf
+
+from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effects import FailureKind, evaluated, single_effects
+from designer.assessment.outcome_words import Judgement, joined
+from designer.base.errors import DesignerError
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.base.units import US_PER_MS, microseconds
+from designer.comparison.joint_run import JointRun, refusal_text
+from designer.comparison.summary.answers import failure_answer
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.state import ClusterState, VmCondition, VmState
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.tracking.differences import GroupIndex
+from designer.engine.run import run
+from designer.engine.scripted_failover import with_failover
+from designer.film.joint.events import JointEvent, counterpart, failure_scenario
+from designer.film.next_action import next_action
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind, Scenario
+from designer.resilience.cluster.condition import at_start
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.topology.down import Down
+
+_BY_HAND: dict[str, Message] = {
+    LossKind.QUORUM: msg("An administrator forces quorum"),
+    LossKind.PROMOTE: msg("An administrator promotes the replicas"),
+    LossKind.FAILOVER: msg("An administrator starts the replicas"),
+    LossKind.VM: msg("An administrator starts the VMs"),
+}
+_NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
+
+
+@record
+class Census:
+    """From ``time_us`` on: the VMs that run on each node, in design order, and whether any is starting."""
+
+    time_us: int
+    by_node: tuple[int, ...]
+    down: Down
+    is_starting: bool = False
+
+    @property
+    def running(self) -> int:
+        return sum(self.by_node)
+
+
+@record
+class VariantCourse:
+    """One variant's part. The first of ``counts`` precedes the event; without any, ``ending`` says why.
+
+    ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
+    and ``cause`` names the failure where each variant has its own.
+    """
+
+    design: Design
+    ending: Message
+    note: Message | None = None
+    tone: Judgement | None = None
+    counts: tuple[Census, ...] = ()
+    acts: tuple[tuple[int, Message], ...] = ()
+    recovery_us: int = 0
+    cause: Message | None = None
+    is_planned: bool = False
+
+    @property
+    def refusal(self) -> Message | None:
+        return None if self.counts else self.ending
+
+    @property
+    def settled_us(self) -> int:
+        return max(0, self.counts[-1].time_us) if self.counts else 0
+
+    def at(self, time_us: int) -> Census:
+        """A negative time is before the event."""
+        return self.counts[max(0, bisect_right(self.counts, time_us, key=lambda census: census.time_us) - 1)]
+
+    def doing(self, time_us: int) -> Message:
+        """Say what goes on at a time before the ending."""
+        now = self.at(time_us)
+        if self.is_planned and time_us >= 0:
+            return msg("The move is in progress")
+        if now.running >= self.counts[0].running:
+            return msg("The VMs are running")
+        if done := [text for at_us, text in self.acts if at_us <= time_us]:
+            return done[-1]
+        if now.is_starting:
+            return msg("The cluster restarts the VMs")
+        return msg("Waiting for an administrator") if self.acts else msg("VMs are down")
+
+
+@record
+class JointCourses:
+    title: Message
+    courses: tuple[VariantCourse, ...]
+
+    @property
+    def is_playable(self) -> bool:
+        return any(course.counts for course in self.courses)
+
+    @property
+    def end_us(self) -> int:
+        """When the last variant has settled; a minute where nothing changes after the event."""
+        return max((course.settled_us for course in self.courses), default=0) or microseconds(60)
+
+
+def joint_courses(
+    designs: Sequence[Design], event: JointEvent, progress: Callable[[float], None] = lambda _share: None
+) -> JointCourses:
+    """Run the event in each design. ``progress`` gets the share that is done, and may raise to cancel."""
+    courses = []
+    for number, design in enumerate(designs):
+        progress(number / len(designs))
+        try:
+            courses.append(_course(design, event.what, designs))
+        except DesignerError as error:
+            courses.append(VariantCourse(design, refusal_text(error, designs)))
+    progress(1.0)
+    return JointCourses(event.title, tuple(courses))
+
+
+def _course(design: Design, what: FailureKind | str | Scenario, designs: Sequence[Design]) -> VariantCourse:
+    if len(at_start(design).idle) == len(design.vms):
+        return VariantCourse(design, msg("VMs cannot run") if design.vms else msg("No VMs yet"))
+    if isinstance(what, Scenario):
+        actions = (action.evolve(target=counterpart(action.target, design, designs)) for action in what.actions)
+        return _played(design, what.evolve(actions=tuple(actions)))
+    if isinstance(what, FailureKind):
+        if (worst := single_effects(design).worst_case(what)) is None:
+            return VariantCourse(design, msg("This event does not apply to this variant."))
+        return replace(_assessed(design, what, worst), cause=worst.gravest.title)
+    instants = parse_target(counterpart(what, design, designs), design)
+    is_node = [loss.kind for instant in instants for loss in instant] == [LossKind.NODE]
+    kind = FailureKind.NODE if is_node else FailureKind.SITE
+    return _assessed(design, kind, WorstCase((evaluated(design, instants),)))
+
+
+def _assessed(design: Design, kind: FailureKind, worst: WorstCase) -> VariantCourse:
+    """Play the failure that Compare describes, with the worse ending of a race, and end on its cell."""
+    answer, effect = failure_answer(design, kind, worst), worst.gravest
+    endings = (_played(design, with_failover(design, failure_scenario(it))) for it in _endings(design, effect))
+    return replace(
+        max(endings, key=lambda course: (-course.counts[-1].running, course.settled_us)),
+        ending=answer.text,
+        note=joined(answer.note, None if worst.rpo_s else msg("no data lost")),
+        tone=answer.tone,
+        recovery_us=microseconds(worst.rto_s) if worst.rto_s < inf else 0,
+    )
+
+
+def _endings(design: Design, effect: Effect) -> list[str]:
+    winners = (Loss(LossKind.RACE, site.id) for site in design.sites if design.nodes_in(site.id))
+    return [f"{winner}+{effect.event}" for winner in winners] if effect.is_race else [effect.event]
+
+
+def _played(design: Design, scenario: Scenario) -> VariantCourse:
+    """Run the scenario, and continue with whatever an administrator can do for the VMs short of a repair."""
+    timeline = run(design, scenario)
+    while timeline.left_down and (step := next_action(design, scenario, timeline)) and any(map(_act, step.actions)):
+        scenario = step.applied_to(scenario)
+        timeline = run(design, scenario)
+    counts = tuple(_counts(design, timeline))
+    acts = {action.at_ms * US_PER_MS: text for action in scenario.actions if (text := _act(action))}
+    tone = Judgement.GOOD if timeline.outcome.is_favourable and not acts else Judgement.DOUBTFUL
+    return VariantCourse(
+        design,
+        JointRun(design, timeline).ending,
+        tone=Judgement.BAD if timeline.left_down else tone,
+        counts=counts,
+        acts=tuple(sorted(acts.items())),
+        is_planned=scenario.movement is not None,
+    )
+
+
+def _act(action: Action) -> Message | None:
+    return _BY_HAND.get(action.target.partition(":")[0]) if action.kind is ActionKind.REPAIR else None
+
+
+def _counts(design: Design, timeline: Timeline) -> Iterator[Census]:
+    index, last = GroupIndex(_place), None
+    states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
+    for time_us, state in states.items():
+        count, down = partial(index.count, state.vms), down_of(state)
+        shown = Down(nodes=down.nodes, arrays=down.arrays, sites=down.sites, links=down.links)
+        now = tuple(count(node.id) for node in design.nodes), shown, count(None) > 0
+        if now != last:
+            yield Census(time_us, *now)
+        last = now
+
+
+def _place(vm: VmState) -> str | None:
+    """Return the node on which the VM serves its users; None while it starts, and else an empty text."""
+    if vm.down_since_us is None and vm.condition not in _NOT_UP:
+        return vm.node
+    return None if vm.condition is VmCondition.STARTING else ""

@@ -1,0 +1,105 @@
+"""What can be played in all variants, and its counterpart in each of them."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.assessment.effects import FailureKind
+from designer.base.errors import UnknownElement
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind, MovementKind, Scenario
+from designer.model.site import SiteRole
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, format_target, parse_target
+
+_MOVEMENTS = {
+    MovementKind.LIVE: msg("Live migration"),
+    MovementKind.QUICK: msg("Quick migration"),
+    MovementKind.MOVE: msg("Planned move"),
+    MovementKind.DRAIN: msg("Drain roles"),
+    MovementKind.FAILBACK: msg("Failback"),
+    MovementKind.MOVE_VOLUME: msg("Move volume"),
+    MovementKind.PLANNED_FAILOVER: msg("Planned failover"),
+}
+
+
+@record
+class JointEvent:
+    """``what`` is each variant's worst failure of a kind, a fault expression, or a script that runs as it stands."""
+
+    key: str
+    title: Message
+    what: FailureKind | str | Scenario
+
+
+def joint_events(designs: Sequence[Design]) -> tuple[JointEvent, ...]:
+    """Return the loss of each site, then the worst failure of each other kind that some variant has."""
+    sites = {site.role: site.id for design in reversed(designs) for site in design.sites if design.nodes_in(site.id)}
+    kinds = (
+        (FailureKind.NODE, msg("A node fails"), sites),
+        (FailureKind.LINK, msg("A link or switch fails"), any(it.network_links or it.switches for it in designs)),
+        (FailureKind.ARRAY, msg("An array or drive fails"), any(it.arrays or it.pools for it in designs)),
+    )
+    return (
+        *(joint_failure(designs, str(Loss(LossKind.SITE, sites[role]))) for role in SiteRole if role in sites),
+        *(JointEvent(kind.value, title, kind) for kind, title, exists in kinds if exists),
+    )
+
+
+def joint_failure(designs: Sequence[Design], target: str) -> JointEvent:
+    title = msg("Failure: {what}", what=target)
+    if found := _parsed(designs, target):
+        design, instants = found
+        first, *others = (loss for instant in instants for loss in instant)
+        if first.kind is LossKind.SITE and not others:
+            title = msg_in("title", "{site} is lost", site=design.name_of(first.id))
+        else:
+            title = msg("Failure: {what}", what=describe(design, instants))
+    return JointEvent(target, title, target)
+
+
+def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
+    """Faults that all come at once are one failure, which the assessment can judge."""
+    if scenario.movement:
+        return JointEvent(scenario.id, _MOVEMENTS[scenario.movement.kind], scenario)
+    times = sorted({action.at_ms for action in scenario.actions})
+    faults = [action for action in scenario.actions if action.kind is ActionKind.FAIL]
+    if not faults:
+        return JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
+    together = ("+".join(fault.target for fault in faults if fault.at_ms == at_ms) for at_ms in times)
+    event = joint_failure(designs, ">".join(filter(None, together)))
+    is_plain = len(times) == 1 and len(faults) == len(scenario.actions)
+    return event if is_plain else JointEvent(scenario.id, event.title, scenario)
+
+
+def failure_scenario(target: str) -> Scenario:
+    return Scenario(id="failure", name="failure", actions=(Action(kind=ActionKind.FAIL, target=target),))
+
+
+def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:
+    """Word a fault for this design: a site, node or array that it lacks is its own one in the same position."""
+    if (found := _parsed((design, *designs), target)) is None:
+        return target
+    source, instants = found
+    own = _positions(design)
+    ids = {key: own.get(position, key) for position, key in _positions(source).items() if key not in design.by_id}
+    return format_target(tuple(tuple(replace(it, id=ids.get(it.id, it.id)) for it in instant) for instant in instants))
+
+
+def _positions(design: Design) -> dict[tuple[SiteRole, type, int], str]:
+    return {
+        (site.role, type(element), number): element.id
+        for site in design.sites
+        for elements in ((site,), design.nodes_in(site.id), design.arrays_in(site.id))
+        for number, element in enumerate(elements)
+    }
+
+
+def _parsed(designs: Sequence[Design], target: str) -> tuple[Design, tuple[Instant, ...]] | None:
+    """Parse a fault in the first design that has its elements."""
+    for design in designs:
+        try:
+            return design, parse_target(target, design)
+        except UnknownElement:
+            continue
+    return None
