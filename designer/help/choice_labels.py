@@ -11,6 +11,7 @@ from designer.model.array import (
     ReplicationMode,
     ReplicationTechnology,
 )
+from designer.model.defaults.names import BOX_NAMES
 from designer.model.era import Era, facts
 from designer.model.link import LinkProtocol, NetworkRole, Rdma, SanProtocol
 from designer.model.node import CpuVendor, Edition
@@ -30,6 +31,7 @@ from designer.model.replica import ReplicaAuthentication, ReplicaProduct, Replic
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
+from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout, Teaming
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, MemoryKind, RestartAction, ServiceRole, StartPriority, WorkloadKind
@@ -152,6 +154,7 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     *((product, ReplicaSettings(product=product).title) for product in ReplicaProduct),
     (ReplicaAuthentication.KERBEROS, "Kerberos (HTTP)"),
     (ReplicaAuthentication.CERTIFICATE, msg("Certificates (HTTPS)")),
+    *(BOX_NAMES | {BoxIcon.PLAIN: msg("No icon")}).items(),
     (PrecopyLaw.SATURATING, msg("Saturating")),
     (PrecopyLaw.LINEAR, msg("Linear")),
 )

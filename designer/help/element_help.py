@@ -590,6 +590,16 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Both arrays present the witness disk, so it stays online at the side that wins the arrays' arbitration.")
     ),
     "Note.text": Meaning(msg("The text of the note. Notes do not affect results and can be omitted from documents.")),
+    "ExternalBox.icon": Meaning(
+        msg("The symbol beside the name. A box that you have not named takes the icon's name.")
+    ),
+    "ExternalBox.detail": Meaning(msg("A short text under the name, such as a model or a capacity.")),
+    "ExternalBox.site": Meaning(msg("The box moves with this site. A variant without the site does not show the box.")),
+    "Price.once": Meaning(msg("Paid once, in the project's currency. A box with a price is in the bill of materials.")),
+    "Price.yearly": Meaning(msg("Paid every year, for example for support or a subscription.")),
+    "Arrow.name": Meaning(msg("The text on the arrow. It may be empty.")),
+    "Arrow.a": Meaning(msg("Where the arrow starts. Choose its other end to reverse it.")),
+    "Arrow.b": Meaning(msg("What the arrow points to. Choose its other end to reverse it.")),
     "Witness.kind": Meaning(
         msg(
             "A file share or cloud witness can be at a third location. A disk witness needs storage that both sites "

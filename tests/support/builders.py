@@ -15,7 +15,7 @@ from designer.editing.commands.comparison import (
     RemoveBaseline,
     RestoreDesign,
 )
-from designer.editing.commands.connections import AttachLun, Connect, DetachLun, Disconnect, MoveEnd
+from designer.editing.commands.connections import AddArrow, AttachLun, Connect, DetachLun, Disconnect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
@@ -59,6 +59,7 @@ from designer.editing.commands.resources import AddResource, RemoveResource, Rep
 from designer.editing.commands.server_model import ServerScope, UseServerModel
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.commands.surroundings import MoveOutOfSite, SetBoxIcon
 from designer.editing.commands.switches import RemovePort, SetPeer
 from designer.editing.commands.variants import (
     AddDesign,
@@ -118,6 +119,7 @@ from designer.model.project_data.reliability import (
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
@@ -410,6 +412,9 @@ DESIGN_COMMANDS = (
     "ClusterVm",
     "Connect",
     "MoveEnd",
+    "AddArrow",
+    "SetBoxIcon",
+    "MoveOutOfSite",
     "Disconnect",
     "AttachLun",
     "DetachLun",
@@ -621,6 +626,11 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "RenameElement": st.builds(RenameElement, this, known, words),
         "Connect": _joinable(design).map(lambda ends: Connect(design.id, *ends))
         | st.builds(Connect, this, known, known),
+        "AddArrow": st.builds(AddArrow, this, known, known),
+        "SetBoxIcon": st.builds(SetBoxIcon, this, _ids_of(design, "boxes"), st.sampled_from(BoxIcon)),
+        "MoveOutOfSite": st.builds(
+            MoveOutOfSite, this, st.tuples(_ids_of(design, "boxes")), st.integers(-900, 900), st.just(0)
+        ),
         "MoveEnd": st.builds(MoveEnd, this, links, known, known),
         "Disconnect": st.builds(Disconnect, this, st.lists(links, max_size=2).map(tuple)),
         "AttachLun": st.builds(AttachLun, this, vms, luns),

@@ -31,15 +31,11 @@ from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
 from designer.editing.layout.spacing import offset_into_site
 from designer.editing.support import allowed_connections
-from designer.editing.support.lookups import LINK_TYPES, caption
+from designer.editing.support.lookups import LINK_TYPES, caption, shown_elements
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.array import Array
 from designer.model.design import Design
-from designer.model.mediator import Mediator
-from designer.model.node import Node
 from designer.model.note import Note
-from designer.model.witness import Witness
 
 
 class CanvasHandlers(WindowPart):
@@ -217,7 +213,7 @@ def _targets(design: Design, source: str) -> tuple[str, ...]:
     boxes = bounds.boxes(design)
     legal = [
         element.id
-        for element in design.elements()
+        for element in shown_elements(design)
         if element.id != source
         and allowed_connections.can_start_link(element)
         and allowed_connections.refusal(design, source, element.id) is None
@@ -227,7 +223,7 @@ def _targets(design: Design, source: str) -> tuple[str, ...]:
         return ()
 
     def far(element_id: str) -> tuple[int, str]:
-        box = boxes[element_id]
+        box = boxes.get(element_id, start)  # a pool has no position
         across = 2 * box.x + box.width - 2 * start.x - start.width
         down = 2 * box.y + box.height - 2 * start.y - start.height
         return abs(across) + abs(down), element_id
@@ -236,4 +232,4 @@ def _targets(design: Design, source: str) -> tuple[str, ...]:
 
 
 def _may_live_in_site(design: Design, element_id: str) -> bool:
-    return isinstance(design.find(element_id), Node | Array | Witness | Mediator)
+    return isinstance(design.find(element_id), allowed_connections.SiteMember)

@@ -232,6 +232,7 @@ class EditHandlers(QObject):
         if design is not None:
             chosen = set(self._controller.selection)
             met = [(link.id, *ends_of(design, link.id)) for link in design.links()]
+            met += [(arrow.id, arrow.a, arrow.b) for arrow in design.shown_arrows]
             connected = [element_id for ids in met if chosen & set(ids) for element_id in ids]
             self._controller.select((*self._controller.selection, *connected))
 

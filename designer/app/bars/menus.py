@@ -56,7 +56,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
             "insert.site insert.third_site",
             "insert.node insert.vm insert.file_server insert.sql_server insert.generic_service",
             "insert.array insert.lun insert.mediator",
-            "insert.witness insert.network insert.note",
+            "insert.witness insert.network insert.box tool.arrow insert.note",
             "tool.link tool.join insert.quick",
         ),
     ),

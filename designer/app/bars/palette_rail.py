@@ -7,7 +7,7 @@ from PySide6.QtCore import QMimeData, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QAction, QDrag, QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
 
-from designer.app.canvas.placer import LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
+from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import shown
 from designer.app.services.context import AppContext
@@ -23,6 +23,8 @@ _RAIL = {
     "array": msg("Array"),
     LINK_ID: msg_in("palette", "Link"),
     "witness": msg("Witness"),
+    "box": msg("Box"),
+    ARROW_ID: msg("Arrow"),
     "note": msg("Note"),
 }
 _PRESETS = {ElementKind.NODE: msg("Node presets"), ElementKind.ARRAY: msg("Array presets")}
@@ -102,11 +104,11 @@ class PaletteRail(QToolBar):
     def mark_tool(self) -> None:
         """Release the pressed button after the canvas has changed its tool."""
         for entry_id, button in self.buttons.items():
-            button.setChecked(entry_id == LINK_ID and self._actions.action("tool.link").isChecked())
+            button.setChecked(button.placeable is None and self._actions.action(f"tool.{entry_id}").isChecked())
 
     def _add_button(self, entry_id: str, text: Message) -> RailButton:
         placeable = next((placeable for placeable in PLACEABLES if placeable.id == entry_id), None)
-        action = self._actions.action("tool.link" if placeable is None else placeable.action)
+        action = self._actions.action(f"tool.{entry_id}" if placeable is None else placeable.action)
         tip = msg("Drag onto the canvas, or click here and then on the canvas.")
         if placeable is None:
             tip = msg("Drag onto one element and click the other, or click here and then on both.")
@@ -115,13 +117,13 @@ class PaletteRail(QToolBar):
         button.setIcon(action.icon())
         button.setToolTip(f"{action.toolTip()}\n{self._context.text(tip)}")
         button.setCheckable(True)
-        button.clicked.connect(partial(self._take, button))
+        button.clicked.connect(partial(self._take, button, entry_id))
         self.addWidget(button)
         return button
 
-    def _take(self, button: RailButton) -> None:
+    def _take(self, button: RailButton, entry_id: str) -> None:
         if button.placeable is None:
-            self._actions.trigger("tool.link")
+            self._actions.trigger(f"tool.{entry_id}")
         else:
             self.chosen.emit(button.placeable)
         button.setChecked(self._actions.action("tool.link").isEnabled())

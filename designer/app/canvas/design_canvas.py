@@ -9,7 +9,7 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion, joinable
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.placer import PLACEABLES, Placeable
+from designer.app.canvas.placer import ARROW_ID, LINK_ID, PLACEABLES, Placeable
 from designer.app.canvas.tool_host import CanvasToolHost
 from designer.app.canvas.tools.connect import ConnectTool
 from designer.app.canvas.tools.host import Creating
@@ -44,7 +44,7 @@ class DesignCanvas(QWidget):
     """
 
     tool_changed = Signal(str)
-    """``select``, ``pan``, ``link``, ``join`` or ``place``."""
+    """``select``, ``pan``, ``link``, ``arrow``, ``join`` or ``place``."""
     insert_offered = Signal(object, object)
     """The insert menu is requested: :class:`Point`, id of the element to connect to or None."""
     properties_asked = Signal()
@@ -139,13 +139,12 @@ class DesignCanvas(QWidget):
     def use_pan(self) -> None:
         self._use("pan", PanTool(self.host))
 
-    def use_link(self) -> None:
-        self._use("link", ConnectTool(self.host))
-
-    def _start_link(self, at: Point) -> None:
-        tool = ConnectTool(self.host)
-        self._use("link", tool)
-        tool.start_at(at)
+    def use_link(self, name: str = LINK_ID, at: Point | None = None) -> None:
+        """Draw a link or an arrow, from the element at the point if one is given."""
+        tool = ConnectTool(self.host, draws_arrows=name == ARROW_ID)
+        self._use(name, tool)
+        if at is not None:
+            tool.start_at(at)
 
     def use_join(self, source: str, targets: tuple[str, ...]) -> None:
         """Let the user link ``source`` to one of the targets with the keyboard."""
@@ -275,7 +274,7 @@ class DesignCanvas(QWidget):
         self.host.insert_offered.connect(self.insert_offered)
         self.host.properties_asked.connect(self.properties_asked)
         self.host.previewing_changed.connect(self.previewing_changed)
-        self.host.link_started.connect(self._start_link)
+        self.host.link_started.connect(self.use_link)
         self.host.tool_finished.connect(self.use_select)
         self.view.menu_asked.connect(self._request_menu)
         self.view.selection_menu_asked.connect(self._request_selection_menu)

@@ -29,6 +29,8 @@ from designer.model.workload import WorkloadKind
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
+    BOX_HEIGHT,
+    BOX_WIDTH,
     EMPTY_HEIGHT,
     EMPTY_WIDTH,
     NODE_HEIGHT,
@@ -40,14 +42,15 @@ from designer.planning.auto_layout import (
 )
 
 MIME_TYPE = "application/x-geocluster-element"
-LINK_ID = "link"
-"""The palette entry that starts a link instead of placing an element."""
+LINK_ID, ARROW_ID = "link", "arrow"
+"""The palette entries that start the tool of that name instead of placing an element."""
 _SIZES = {
     ElementKind.SITE: (EMPTY_WIDTH, EMPTY_HEIGHT),
     ElementKind.NODE: (NODE_WIDTH, NODE_HEIGHT),
     ElementKind.ARRAY: (ARRAY_WIDTH, ARRAY_HEIGHT),
     ElementKind.WITNESS: (WITNESS_WIDTH, WITNESS_HEIGHT),
     ElementKind.MEDIATOR: (WITNESS_WIDTH, WITNESS_HEIGHT),
+    ElementKind.BOX: (BOX_WIDTH, BOX_HEIGHT),
     ElementKind.NOTE: (NOTE_WIDTH, NOTE_HEIGHT),
 }
 _SITED = frozenset({ElementKind.NODE, ElementKind.ARRAY})
@@ -157,7 +160,7 @@ class Placeable:
     def _host(self, design: Design, x: int, y: int) -> str | None:
         kinds = _HOSTED.get(self.kind)
         if kinds is None:
-            kinds = (Site,) if self.kind in {*_SITED, ElementKind.MEDIATOR} or self._is_share else ()
+            kinds = (Site,) if self.kind in {*_SITED, ElementKind.MEDIATOR, ElementKind.BOX} or self._is_share else ()
         by_id = boxes(design)
         hosts = {key: box for key, box in by_id.items() if isinstance(design.by_id[key], kinds)}
         inside = [key for key, box in hosts.items() if box.holds(x, y)]
@@ -197,6 +200,7 @@ PLACEABLES: tuple[Placeable, ...] = (
     Placeable("witness-disk", msg("Witness disk"), "database", ElementKind.WITNESS, witness_kind=WitnessKind.DISK),
     Placeable("witness-cloud", msg("Cloud witness"), "cloud", ElementKind.WITNESS, witness_kind=WitnessKind.CLOUD),
     Placeable("network", msg("Network"), "network", ElementKind.NETWORK, "insert.network"),
+    Placeable("box", msg("Box"), "square-rounded", ElementKind.BOX, "insert.box"),
     Placeable("note", msg("Note"), "note", ElementKind.NOTE, "insert.note"),
 )
 

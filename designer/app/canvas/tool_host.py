@@ -34,7 +34,7 @@ class CanvasToolHost(QObject):
     """Implements :class:`~designer.app.canvas.tools.host.ToolHost`, which documents the members."""
 
     insert_offered = Signal(object, object)
-    link_started = Signal(object)
+    link_started = Signal(str, object)
     properties_asked = Signal()
     part_opened = Signal(object, bool)
     previewing_changed = Signal()
@@ -175,8 +175,11 @@ class CanvasToolHost(QObject):
         self.vm_count.ask(before, command, host_id or node_id, self._view.mapFromScene(*corner))
         return True
 
-    def start_link(self, at: Point) -> None:
-        self.link_started.emit(at)
+    def show_overview(self) -> None:
+        self._actions.trigger("view.overview")
+
+    def start_link(self, name: str, at: Point) -> None:
+        self.link_started.emit(name, at)
 
     def rename(self, element_id: str, typed: str = "") -> None:
         """Edit the name or note text inline; fall back to the inspector if the canvas shows neither."""

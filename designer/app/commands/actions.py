@@ -37,7 +37,7 @@ class ActionState:
 
 LINK_KINDS = frozenset({"ReplicationLink", "NetworkLink", "SanLink", "WitnessPath"})
 FAILING_KINDS = LINK_KINDS | {"Site", "Node", "Array", "Switch", "Witness", "Mediator", "VirtualMachine"}
-_MEMBERS = frozenset({"Node", "Array", "Witness", "Mediator"})
+_MEMBERS = frozenset({"Node", "Array", "Witness", "Mediator", "ExternalBox"})
 Need = Callable[[ActionState], Message | None]
 """A precondition: returns why the action is disabled, or None if it is enabled."""
 
@@ -106,7 +106,7 @@ def needs_clipboard(now: ActionState) -> Message | None:
 
 
 def needs_link(now: ActionState) -> Message | None:
-    return needs_selection(now) or (None if now.kinds & LINK_KINDS else msg("Select a link."))
+    return needs_selection(now) or (None if now.kinds & {*LINK_KINDS, "Arrow"} else msg("Select a link."))
 
 
 def needs_failable(now: ActionState) -> Message | None:
@@ -181,6 +181,7 @@ class ActionSpec:
     """Extra search keywords for the command palette."""
 
 
+_BOXES = msg("firewall, backup server, router, users, clients, cloud, internet, shape")
 _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
 _TEXT_SIZE = msg("text size, font size, scale")
@@ -332,6 +333,8 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("insert.generic_service", msg("Generic service"), (), "settings", needs_canvas),
     ActionSpec("insert.witness", msg("Witness"), (), "scale", needs_canvas, "W"),
     ActionSpec("insert.network", msg("Network"), (), "network", needs_canvas),
+    ActionSpec("insert.box", msg("Box"), (), "square-rounded", needs_canvas, "B", also=_BOXES),
+    ActionSpec("tool.arrow", msg("Arrow"), (), "arrow-right", needs_canvas, "R", is_checkable=True),
     ActionSpec("insert.note", msg("Note"), (), "note", needs_canvas, "T"),
     ActionSpec("insert.quick", msg("Insert here…"), (), "plus", needs_canvas, "Shift+A"),
     ActionSpec("arrange.left", msg("Align left edges"), (), "layout-align-left", needs_two_placed),

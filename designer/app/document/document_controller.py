@@ -21,6 +21,7 @@ from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.changes import ChangeSet, diff
+from designer.editing.support.lookups import hidden_ids
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import PrecomputedCommand
 from designer.editing.undo.session import Session
@@ -328,11 +329,10 @@ class DocumentController(QObject):
         self._switch_design(design_id)
 
     def select(self, element_ids: Iterable[str]) -> None:
-        """Select these elements of the shown variant; ids it does not have are left out."""
+        """Select these elements of the shown variant; ids it does not show are left out."""
         design = self.design
-        chosen = tuple(
-            dict.fromkeys(element_id for element_id in element_ids if design is not None and element_id in design.by_id)
-        )
+        known, hidden = ({}, ()) if design is None else (design.by_id, hidden_ids(design))
+        chosen = tuple(dict.fromkeys(key for key in element_ids if key in known and key not in hidden))
         if chosen != self._selection:
             self.cancel_gesture()
             self._selection = chosen

@@ -19,6 +19,7 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind
@@ -67,6 +68,8 @@ def count_of(elements: Sequence[Element]) -> Message:
         Witness: msg_n("{n} witness", "{n} witnesses", n),
         StoragePool: msg_n("{n} storage pool", "{n} storage pools", n),
         Mediator: msg_n("{n} mediator", "{n} mediators", n),
+        ExternalBox: msg_n("{n} box", "{n} boxes", n),
+        Arrow: msg_n("{n} arrow", "{n} arrows", n),
         Note: msg_n("{n} note", "{n} notes", n),
     }
     return counts[type(elements[0])]
@@ -92,6 +95,8 @@ _KINDS: dict[type, Message] = {
     Witness: msg_in("kind", "witness"),
     StoragePool: msg_in("kind", "storage pool"),
     Mediator: msg_in("kind", "mediator"),
+    ExternalBox: msg_in("kind", "box"),
+    Arrow: msg_in("kind", "arrow"),
     Note: msg_in("kind", "note"),
 }
 _ICONS: dict[type, str] = {
@@ -110,6 +115,8 @@ _ICONS: dict[type, str] = {
     Witness: "scale",
     StoragePool: "database",
     Mediator: "target",
+    ExternalBox: "square-rounded",
+    Arrow: "arrow-right",
     Note: "note",
 }
 
@@ -125,6 +132,7 @@ def place_of(design: Design, element: Element) -> Message | str:
             Node(site=site)
             | Array(site=site)
             | Switch(site=site)
+            | ExternalBox(site=str() as site)
             | WitnessPath(site=site)
             | Witness(site=str() as site)
         ):
@@ -137,8 +145,8 @@ def place_of(design: Design, element: Element) -> Message | str:
             product_of(design, element)
         ).has_one_source:
             return msg("{a} – {b}", a=design.name_of(a), b=design.name_of(b))
-        case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)):
-            return msg("{a} → {b}", a=design.name_of(a), b=design.name_of(b))
+        case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)) | Arrow(a=a, b=b) if element.name:
+            return msg("{a} → {b}", a=caption(design, a), b=caption(design, b))
         case ReplicationLink(a=a, b=b) | NetworkLink(a=a, b=b):
             return msg("{a} – {b}", a=design.name_of(a), b=design.name_of(b))
         case Site(place=place):

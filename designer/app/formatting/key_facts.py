@@ -12,6 +12,7 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.products import words_of
 from designer.model.site import Site
+from designer.model.surroundings import ExternalBox
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
@@ -40,6 +41,8 @@ def key_facts(design: Design, element: Element) -> _Facts:
             return _of_role(design, element)
         case LunPair():
             return _of_lun(design, element)
+        case ExternalBox(detail=detail) if detail:
+            return (detail,)
         case StoragePool():
             volumes = msg_n(
                 "{n} volume", "{n} volumes", sum(len(it.luns_on(element.id)) for it in each_cluster(design))

@@ -85,6 +85,7 @@ LATENCY = Quantity((("ms", 1000), ("µs", 1), ("us", 1), ("s", 1_000_000)), "0.6
 DURATION = Quantity((("ms", 1), ("s", 1000), ("min", 60_000), ("h", 3_600_000)), "5\u00a0s")
 SECONDS = Quantity((("s", 1), ("min", 60), ("h", 3600), ("d", 86_400)), "5\u00a0min", digits=1)
 WRITE_TIME = Quantity((("ms", 1), ("s", 1000)), "5\u00a0ms", is_whole=False)
+PRICE = Quantity((("", 1),), "9000", is_whole=False)
 RATIO = Quantity((("", 1),), "1.5", is_whole=False)
 CALENDAR_YEAR = Quantity((("", 1),), "2023", digits=0, groups_digits=False)
 HOURS = Quantity((("h", 1),), "6\u00a0h", digits=0)

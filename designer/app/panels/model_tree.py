@@ -18,6 +18,7 @@ from designer.app.services.icons import ICON_SIZE
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
+from designer.editing.support.lookups import shown_elements
 from designer.editing.undo.command import Command
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -35,6 +36,7 @@ _SECTIONS = {
     "section:switches": msg("Switches"),
     "section:groups": msg("Resource groups"),
     "section:sets": msg("Consistency groups"),
+    "section:surroundings": msg("Boxes and arrows"),
     "section:notes": msg("Notes"),
 }
 _Branches = dict[str, list[str]]
@@ -259,6 +261,7 @@ def _branches(design: Design) -> _Branches:
         design.switches,
         design.groups,
         design.consistency_groups,
+        design.shown_boxes + design.shown_arrows,
         design.notes,
     )
     sections = {key: _ids(listed) for key, listed in zip(_SECTIONS, members, strict=True) if listed}
@@ -283,14 +286,14 @@ def _elements_to_relabel(before: Design, after: Design) -> Iterable[Element]:
 
     Returns all elements if a site, node or array was renamed, since other labels use those names.
     """
-    altered = [element for element in after.elements() if element is not before.by_id.get(element.id, element)]
+    altered = [element for element in shown_elements(after) if element is not before.by_id.get(element.id, element)]
     renamed = {element.id for element in altered if before.name_of(element.id) != after.name_of(element.id)}
     if any(isinstance(after.by_id[element_id], Site | Node | Array) for element_id in renamed):
-        return after.elements()
+        return shown_elements(after)
     # A group's row shows only its name, and adding or removing a node alters every group.
     changed = (element for element in altered if element.id in renamed or not isinstance(element, ResourceGroup))
     hosts = (node for node in after.nodes if len(before.vms_on(node.id)) != len(after.vms_on(node.id)))
-    return [*changed, *after.sites, *hosts, *after.arrays, *after.pools]
+    return [*changed, *after.sites, *hosts, *after.arrays, *after.pools, *after.shown_arrows]
 
 
 def _neighbour_ids(item: QTreeWidgetItem | None) -> tuple[str, ...]:

@@ -5,12 +5,9 @@ from designer.editing.commands.properties import MoveVms
 from designer.editing.layout.spacing import offset_into_site
 from designer.editing.support import allowed_connections
 from designer.editing.undo.command import Command
-from designer.model.array import Array
 from designer.model.design import Design, Element
-from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.site import Site
-from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 
 
@@ -21,7 +18,7 @@ def drop_of(design: Design, element_ids: tuple[str, ...], target_id: str) -> Com
         return None
     if all(isinstance(element, VirtualMachine) for element in elements):
         return _onto_node(design, element_ids, target)
-    if all(isinstance(element, Node | Array | Witness | Mediator) for element in elements):
+    if all(isinstance(element, allowed_connections.SiteMember) for element in elements):
         return _into_site(design, element_ids, target)
     return None
 

@@ -19,6 +19,7 @@ from designer.assets.samples import SAMPLES
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg
 from designer.drawing.graphics.ink import Role
+from designer.editing.support.lookups import shown_elements
 from designer.help.glossary import TERMS
 
 _SWITCHES: tuple[tuple[str, Message], ...] = (
@@ -133,7 +134,7 @@ class SearchIndex(QObject):
 
     def _element_entries(self) -> Iterator[PaletteEntry]:
         design = self._controller.design
-        for element in () if design is None else design.elements():
+        for element in () if design is None else shown_elements(design):
             assert design is not None
             name = self._context.text(title_of(design, element.id))
             kind, place = self._context.text(kind_of(element, design)), self._context.text(place_of(design, element))
@@ -147,12 +148,12 @@ class SearchIndex(QObject):
     def _elsewhere_entries(self) -> Iterator[PaletteEntry]:
         """Yield the elements that exist only in other variants."""
         shown = self._controller.design
-        known = set() if shown is None else set(shown.by_id)
+        known = set() if shown is None else {element.id for element in shown_elements(shown)}
         for design in self._controller.project.designs:
             if design is shown:
                 continue
             place = self._context.text(msg("in variant {label}", label=design.label))
-            for element in design.elements():
+            for element in shown_elements(design):
                 if element.id in known or not hasattr(element, "name"):
                     continue
                 known.add(element.id)

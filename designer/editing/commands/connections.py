@@ -1,5 +1,6 @@
 """Commands that connect and disconnect elements, and attach LUNs to VMs."""
 
+from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
@@ -12,13 +13,14 @@ from designer.editing.support.lookups import (
     check_is_link,
     design_for_label,
     element_of,
+    in_design,
     with_element,
     with_new,
 )
-from designer.editing.support.naming import free_id, free_name, names_in
+from designer.editing.support.naming import free_id, free_name, names_in, shared_ids
 from designer.editing.support.new_elements import new_witness_path
 from designer.editing.support.removal import without
-from designer.editing.undo.command import refusal
+from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.design import Design, Link
 from designer.model.layout import Route
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink, SanLink, WitnessPath
@@ -27,12 +29,14 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site
+from designer.model.surroundings import Arrow
 from designer.model.witness import WitnessKind
 from designer.planning.platforms import platform_of, template
 
 _ENDS: dict[type, tuple[str, ...]] = {
     ReplicationLink: ("a", "b"),
     NetworkLink: ("a", "b"),
+    Arrow: ("a", "b"),
     SanLink: ("node", "array"),
     WitnessPath: ("site",),
 }
@@ -44,7 +48,7 @@ class Connect(DesignCommand):
     """Connect two elements, in either order; their types determine the type of link.
 
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
-    Site and witness or mediator: witness path. A note and another element: callout.
+    Site and witness or mediator: witness path. A note and another element: callout. A box and anything: arrow.
     """
 
     a: str
@@ -52,6 +56,14 @@ class Connect(DesignCommand):
 
     def label(self, project: Project) -> Message:
         return msg("Connect {a} and {b}", a=self._captions(project, self.a), b=self._captions(project, self.b))
+
+    def apply(self, project: Project) -> Project:
+        arrow = self._arrow(project)
+        return arrow.apply(project) if arrow else in_design(project, self.design_id, self._edit)
+
+    def _arrow(self, project: Project) -> "AddArrow | None":
+        is_arrow = _kind(project.design(self.design_id), self.a, self.b) is ConnectionKind.ARROW
+        return AddArrow(self.design_id, self.a, self.b) if is_arrow else None
 
     def _edit(self, design: Design) -> Design:
         """Refuse what :func:`designer.editing.support.allowed_connections.refusal` does not allow."""
@@ -65,6 +77,8 @@ class Connect(DesignCommand):
 
     def new_id(self, project: Project) -> str:
         """Return the id that the link will get; for a callout, the note's id."""
+        if arrow := self._arrow(project):
+            return arrow.new_id(project)
         design = project.design(self.design_id)
         note = self._note(design)
         return self._link(design).id if note is None else note.id
@@ -92,6 +106,40 @@ class Connect(DesignCommand):
 
 
 @record
+class AddArrow(BaseCommand):
+    """Draw an arrow from the element ``a`` to the element ``b``."""
+
+    design_id: str
+    a: str
+    b: str
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Add an arrow")
+
+    def apply(self, project: Project) -> Project:
+        _check_arrow(project.design(self.design_id), self.a, self.b)
+        arrow = Arrow(id=self.new_id(project), a=self.a, b=self.b)
+        return in_design(project, self.design_id, lambda design: with_new(design, [arrow]))
+
+    def new_id(self, project: Project) -> str:
+        return next_id("arrow-", shared_ids(project))
+
+
+def with_arrow_end(design: Design, arrow: Arrow, field: str, to: str) -> Design:
+    """Move the end ``a`` or ``b``. Moving it to the other end reverses the arrow."""
+    if getattr(arrow, field) == to:
+        return design
+    moved = arrow.evolve(a=arrow.b, b=arrow.a) if to in {arrow.a, arrow.b} else arrow.evolve(**{field: to})
+    _check_arrow(design, moved.a, moved.b)
+    return with_element(design, moved).evolve(layout=design.layout.without(frozenset({arrow.id})))
+
+
+def _check_arrow(design: Design, a: str, b: str) -> None:
+    if (reason := allowed_connections.arrow_refusal(design, a, b)) is not None:
+        raise refusal("cannot-connect", reason, a, b)
+
+
+@record
 class MoveEnd(DesignCommand):
     """Reconnect a link from ``end`` to another element. It keeps its properties and loses its waypoints."""
 
@@ -112,6 +160,8 @@ class MoveEnd(DesignCommand):
             raise refusal(
                 "not-an-end", msg("{line} is not connected to {element}.", line=line, element=element), self.link_id
             )
+        if isinstance(link, Arrow):
+            return with_arrow_end(design, link, field, self.to)
         if self.to == self.end:
             return design
         other = next(end for end in ends_of(design, self.link_id) if end != self.end)

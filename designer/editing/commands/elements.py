@@ -4,6 +4,7 @@ from functools import partial
 from operator import is_
 
 from designer.base.errors import DesignerError
+from designer.base.ids import next_id
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
@@ -25,7 +26,7 @@ from designer.editing.support.lookups import (
     with_element,
     with_new,
 )
-from designer.editing.support.naming import copied_id
+from designer.editing.support.naming import copied_id, shared_ids
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
@@ -39,6 +40,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from designer.model.surroundings import Arrow, BoxIcon, ExternalBox
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
@@ -62,7 +64,7 @@ class AddElement(BaseCommand):
     node (or its site) for a VM. The default is the site under the point (for a share, under the centre of its card),
     else the first host. A VM comes with its LUN pair and resource group, the first node with the default networks.
     ``name`` is the text of a note. ``role`` applies only to sites, ``witness_kind`` only to the witness.
-    ``workload_kind`` makes a VM another clustered role, such as a file server.
+    ``workload_kind`` makes a VM another clustered role, such as a file server. A box is in a site only by ``inside``.
 
     With ``wired``, as in the window, the element follows the design's platform and brings its links, volumes, mediator
     or third site (see :mod:`designer.editing.support.auto_wiring`).
@@ -82,7 +84,7 @@ class AddElement(BaseCommand):
 
     def label(self, project: Project) -> Message:
         what = new_elements.kind_label(self.kind, self.workload_kind)
-        if self.kind is ElementKind.NOTE:
+        if self.kind in {ElementKind.NOTE, ElementKind.BOX}:
             return what
         try:
             after = self.apply(project).design(self.design_id)
@@ -92,6 +94,8 @@ class AddElement(BaseCommand):
         return msg("{step} {name}", step=what, name=shortened(name))
 
     def apply(self, project: Project) -> Project:
+        if self.kind is ElementKind.BOX:
+            return in_design(project, self.design_id, partial(self._with_box, next_id("box-", shared_ids(project))))
         added = in_design(project, self.design_id, lambda design: _with_addition(design, self))
         return in_design(added, self.design_id, partial(kept_over_gap, project.design(self.design_id)))
 
@@ -106,6 +110,17 @@ class AddElement(BaseCommand):
         design = auto_wiring.prepared(design)
         after = self._placed(design)
         return auto_wiring.wired(design, after, _new_id(design, after, self.kind), self.wording)
+
+    def _with_box(self, box_id: str, design: Design) -> Design:
+        """Without a point, the box is left to the automatic layout."""
+        site_id = None if self.inside is None else design.site(self.inside).id
+        after = with_new(
+            design, [ExternalBox(id=box_id, name=self.name or self.wording.box(BoxIcon.PLAIN), site=site_id)]
+        )
+        if self.x is None or self.y is None:
+            return after
+        placed = pinned(design, with_places(after, [Place(element=box_id, x=self.x, y=self.y)]))
+        return kept_level(design, uncovered(placed, box_id))
 
     def _placed(self, design: Design) -> Design:
         after, new_id = self._create(design)
@@ -269,7 +284,7 @@ def renamed(design: Design, element_id: str, name: str) -> Design:
     if isinstance(element, SanLink):
         raise refusal("no-name", msg("A SAN link cannot be renamed; it is named after its endpoints."), element_id)
     wanted = " ".join(name.split())
-    if not wanted:
+    if not wanted and not isinstance(element, Arrow):
         raise refusal("name-empty", msg("{what} needs a name.", what=element.name), element_id)
     group = design.group_of(element_id) if isinstance(element, VirtualMachine) else None
     named_after = () if group is None or group.name != element.name else (group.evolve(name=wanted),)

@@ -31,15 +31,13 @@ from designer.editing.support.lookups import (
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.removal import without
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
-from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.mediator import Mediator
-from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.site import Site
-from designer.model.witness import Witness
+from designer.model.surroundings import ExternalBox
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
 
 _MAX_PASSES = 24
@@ -72,7 +70,7 @@ class MoveElements(DesignCommand):
 
 @record
 class MoveIntoSite(DesignCommand):
-    """Move nodes, arrays or the witness share into a site, shifting their symbols by an offset.
+    """Move nodes, arrays, boxes or the witness share into a site, shifting their symbols by an offset.
 
     SAN links that would cross sites are removed, and a node left without an array is cabled like its new neighbours. A
     site's witness path is removed if the witness is now in that site. Locked symbols stay in their site; refused if all
@@ -430,10 +428,12 @@ def put_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) ->
         if reason is not None:
             raise refusal("cannot-stand-there", reason, element_id, site_id)
         element = element_of(design, element_id)
-        if isinstance(element, Node | Array | Witness | Mediator) and element.site != site_id:
+        if isinstance(element, allowed_connections.SiteMember) and element.site != site_id:
             design = with_element(design, element.evolve(site=site_id))
             design = with_mediator_paths(design) if isinstance(element, Mediator) else design
             newcomers.append(element_id)
+    if all(isinstance(design.by_id[key], ExternalBox) for key in element_ids):
+        return design
     carried = {vm.id for vm in design.vms if vm.node in newcomers}
     design = cabled(without(design, _invalid_links(design)), newcomers)
     return with_volumes_following(with_site_pools(design) if newcomers else design, carried)

@@ -8,6 +8,7 @@ from typing import Any, Union, get_args, get_origin
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.commands.connections import with_arrow_end
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.placement import moved_into_site, put_into_site
 from designer.editing.layout.spacing import offset_into_site, with_free_positions
@@ -27,6 +28,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import Translation
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import OFFERED
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.topology.fibre import rtt_after_change_us
@@ -62,6 +64,11 @@ class SetProperty(DesignCommand):
             return renamed(design, element.id, self.value)
         if self.path == "site" and isinstance(self.value, str) and isinstance(element, Node | Array | Witness):
             return _at_site(design, element, self.value)
+        if self.path in {"a", "b"} and isinstance(element, Arrow):
+            return with_arrow_end(design, element, self.path, str(self.value))
+        if self.path == "site" and isinstance(element, ExternalBox) and self.value != element.site:
+            box = element.evolve(site=None if self.value is None else design.site(str(self.value)).id)
+            return with_element(design, box).evolve(layout=design.layout.without(frozenset({box.id})))
         after = with_element(design, _with_value(element, self.path, self.value, captions(design, (element.id,))))
         if self.path == "kind" and isinstance(element, Witness):
             return following_witness_type(after, element)

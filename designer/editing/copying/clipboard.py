@@ -18,6 +18,7 @@ from designer.editing.copying.cut_restore import Cutting, restore_cut
 from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
 from designer.editing.support.lookups import in_design, in_listing_order, shortened
+from designer.editing.support.naming import shared_ids
 from designer.editing.support.volumes import is_shared
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
@@ -43,6 +44,7 @@ def cut(design: Design, element_ids: Iterable[str]) -> str:
     """Serialize like :func:`copy`, adding the VMs of nodes and the LUN copies on arrays."""
     chosen = set(in_listing_order(design, element_ids))
     bare, whole = _with_dependants(design, chosen), _with_dependants(design, _with_hosted_vms(design, chosen))
+    whole |= {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} & whole}
     document = _document(design, whole)
     others = (lun for lun in design.luns if lun.id not in whole)
     halves = [lun for lun in others if whole.intersection(lun_copy.array for lun_copy in lun.copies)]
@@ -141,7 +143,7 @@ class Paste(BaseCommand):
                 back = restore_cut(design, self.cutting, offset=offset, inside=self.inside)
                 if back is not None:
                     return back
-            return pasted(design, fragment, offset=offset, inside=self.inside)
+            return pasted(design, fragment, offset=offset, inside=self.inside, elsewhere=shared_ids(project))
 
         return in_design(project, self.design_id, received)
 
@@ -166,7 +168,7 @@ def _with_dependants(design: Design, ids: set[str]) -> set[str]:
     closure |= {link.id for link in design.network_links if {link.a, link.b} & closure}
     if design.witness is not None and design.witness.id in closure:
         closure |= {path.id for path in design.witness_paths}
-    return closure
+    return closure | {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} <= closure}
 
 
 def _used_by(design: Design, ids: set[str]) -> set[str]:

@@ -173,6 +173,7 @@ def _move_to_host(design: Design, was: Design, cut: tuple[str, ...], inside: str
     target = None if inside is None else design.find(inside)
     if isinstance(target, Site):
         loose = [key for key in cut if _site_of(was, key) is not None and _site_of(was, key) not in cut]
+        loose += [box.id for box in was.boxes if box.id in cut and box.site is None]
         unlocked = [element_id for element_id in loose if not bounds.is_locked(was, element_id)]
         fitting = tuple(key for key in unlocked if allowed_connections.move_refusal(design, key, target.id) is None)
         return put_into_site(design, fitting, target.id) if fitting else design

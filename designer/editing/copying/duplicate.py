@@ -8,7 +8,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste, fragment_of
+from designer.editing.layout import bounds
 from designer.editing.layout.collision import free_space_for
+from designer.editing.layout.shifting import with_boxes_pinned
 from designer.editing.support import allowed_connections, new_elements
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -102,8 +104,16 @@ class CopyElements(BaseCommand):
                 reason = allowed_connections.placement_refusal(design, type(element), target.id)
                 if reason is not None:
                     raise refusal("cannot-stand-there", reason, element_id, target.id)
-        text = clipboard.copy(design, self.element_ids)
+        text = clipboard.copy(self._with_boxes_outside(design), self.element_ids)
         return Paste(self.design_id, text, self.dx, self.dy, inside=self.inside).apply(project)
+
+    def _with_boxes_outside(self, design: Design) -> Design:
+        """Take the boxes whose copies land outside all sites out of their site."""
+        for box in (box for box in design.shown_boxes if box.id in self.element_ids):
+            card = bounds.boxes(design)[box.id]
+            if bounds.site_at(design, card.x + self.dx + card.width // 2, card.y + self.dy + card.height // 2) is None:
+                design = with_element(with_boxes_pinned(design), box.evolve(site=None))
+        return design
 
 
 @record

@@ -46,6 +46,7 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.reference import limits
 from designer.model.site import Site
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import NetworkLayout, Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -72,8 +73,10 @@ _ORDER: tuple[type[Element], ...] = (
     Witness,
     WitnessPath,
     Note,
+    ExternalBox,
+    Arrow,
 )
-_ANYTHING: tuple[type[Element], ...] = tuple(kind for kind in _ORDER if kind is not Note)
+_ANYTHING: tuple[type[Element], ...] = _ORDER[: _ORDER.index(Note)]
 _BLUEPRINT_NODE = re.compile(r"^[psw]\d+$")
 
 
@@ -97,9 +100,19 @@ class Fragment:
     san: SanProtocol = SanProtocol.FC
 
 
-def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None, inside: str | None) -> Design:
-    """Add the fragment at the offset or at a free position; refuse if nothing can be added."""
-    receiver = _PasteContext(design, inside, fragment.along)
+def pasted(
+    design: Design,
+    fragment: Fragment,
+    *,
+    offset: tuple[int, int] | None,
+    inside: str | None,
+    elsewhere: frozenset[str] = frozenset(),
+) -> Design:
+    """Add the fragment at the offset or at a free position; refuse if nothing can be added.
+
+    Boxes and arrows also avoid the ids that are in use ``elsewhere``.
+    """
+    receiver = _PasteContext(design, inside, fragment.along, elsewhere)
     added = tuple(receiver.receive(_wanted(design, fragment)))
     if not added and any(isinstance(element, Witness) for element in fragment.elements):
         raise refusal("nothing-to-paste", msg("This cluster already has a witness and can have only one."))
@@ -190,6 +203,7 @@ class _PasteContext:
     design: Design
     inside: str | None
     along: frozenset[str] = frozenset()
+    elsewhere: frozenset[str] = frozenset()
     new_ids: dict[str, str] = field(default_factory=dict)
     added: dict[str, Element] = field(default_factory=dict)
     met: dict[str, str] = field(default_factory=dict)
@@ -231,19 +245,19 @@ class _PasteContext:
             case Note():
                 fitted = element.evolve(about=self._resolve(element.about, _ANYTHING))
             case _:
-                fitted = element
+                fitted = self._box_or_arrow(element) if isinstance(element, ExternalBox | Arrow) else element
         if fitted is not None:
             yield self._named(element.id, fitted)
 
     def _named(self, old_id: str, element: Element) -> Element:
         taken = self.design.by_id.keys() | self.added.keys()
-        new_id = copied_id(old_id, taken)
+        new_id = copied_id(old_id, taken | self.elsewhere if isinstance(element, ExternalBox | Arrow) else taken)
         if isinstance(element, Node) and _BLUEPRINT_NODE.match(old_id) and new_id != old_id:
             new_id = node_id(self._site(element.site), taken)
         changes: dict[str, object] = {"id": new_id}
         if isinstance(element, ResourceGroup):
             changes["name"] = getattr(self.added[element.vm], "name", element.name)
-        elif not isinstance(element, SanLink | Note):
+        elif not isinstance(element, SanLink | Note | ExternalBox | Arrow):
             wanted = new_id.upper() if element.name == old_id.upper() else element.name
             names = names_in(self.design) | {getattr(other, "name", "") for other in self.added.values()}
             if isinstance(element, Node) and (wanted in names or wanted != element.name):
@@ -273,6 +287,20 @@ class _PasteContext:
     def _site(self, site_id: str) -> Site:
         site = self.added.get(site_id)
         return site if isinstance(site, Site) else self.design.site(site_id)
+
+    def _box_or_arrow(self, element: ExternalBox | Arrow) -> Element | None:
+        """Skip an arrow that exists, and a box that comes with its site to a variant that shares it."""
+        if isinstance(element, Arrow):
+            a, b = self._end(element.a, _ORDER), self._end(element.b, _ORDER)
+            is_drawn = any((other.a, other.b) == (a, b) for other in self.design.arrows)
+            return element.evolve(a=a, b=b) if a and b and not is_drawn else None
+        home, brings_site = self._resolve(element.site, Site), element.site in self.new_ids | self.met
+        if brings_site and element in self.design.boxes:
+            return None
+        site_id = home if brings_site else self._resolve(self.inside, Site) or home
+        if site_id != element.site:
+            self.strayed.add(element.id)
+        return element.evolve(site=site_id)
 
     def _singleton(self, element: Site | Witness) -> Element | None:
         """Return the site or witness to add, or None if the design already has one."""
@@ -454,7 +482,7 @@ class _PasteContext:
             return None
         return link.evolve(node=node, array=array, carried_by=carrier)
 
-    def _end(self, old_id: str, kind: type[Element]) -> str | None:
+    def _end(self, old_id: str, kind: type[Element] | tuple[type[Element], ...]) -> str | None:
         """Resolve a link's end to its copy, else the original; never to an unrelated copy that took its id."""
         here = self.new_ids.get(old_id) or self.met.get(old_id)
         return here or (old_id if isinstance(self.design.find(old_id), kind) else None)

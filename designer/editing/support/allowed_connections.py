@@ -15,9 +15,12 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import ExternalBox
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.planning.storage_choice import host_paths
+
+SiteMember = Node | Array | Witness | Mediator | ExternalBox
 
 
 class ConnectionKind(StrEnum):
@@ -26,10 +29,13 @@ class ConnectionKind(StrEnum):
     LAN = "lan"
     WITNESS_PATH = "witness-path"
     CALLOUT = "callout"
+    ARROW = "arrow"
 
 
 def link_kind(first: Element | None, second: Element | None) -> ConnectionKind | None:
     """Return the type of link between two elements, in either order; None if they cannot be connected."""
+    if isinstance(first, ExternalBox) or isinstance(second, ExternalBox):
+        return ConnectionKind.ARROW
     for end, other in ((first, second), (second, first)):
         match end, other:
             case Note(), Site() | Node() | Array() | StoragePool() | Mediator() | Witness() | VirtualMachine():
@@ -49,17 +55,45 @@ def link_kind(first: Element | None, second: Element | None) -> ConnectionKind |
 
 def can_start_link(element: Element | None) -> bool:
     is_site_pool = isinstance(element, StoragePool) and element.site is not None
-    return is_site_pool or isinstance(element, Site | Node | Array | Witness | Mediator | Note)
+    return is_site_pool or isinstance(element, Site | Node | Array | Witness | Mediator | Note | ExternalBox)
+
+
+def can_end_arrow(element: Element | None) -> bool:
+    return can_start_link(element) or isinstance(element, StoragePool | VirtualMachine)
+
+
+def arrow_refusal(design: Design, a: str, b: str) -> Message | None:
+    """Return why no further arrow can lead from ``a`` to ``b``, or None if one can."""
+    if a == b:
+        return msg("An arrow needs two different ends.")
+    for key, other in ((a, b), (b, a)):
+        end = design.find(key)
+        if not can_end_arrow(end) or (isinstance(end, ExternalBox) and end not in design.shown_boxes):
+            return msg("An arrow cannot start or end at {name}.", name=design.name_of(key))
+        hosts = (
+            (end.node, design.node(end.node).site) if isinstance(end, VirtualMachine) else (getattr(end, "site", None),)
+        )
+        if other in hosts:
+            return msg("An arrow cannot connect {name} to what contains it.", name=design.name_of(key))
+    if any((arrow.a, arrow.b) == (a, b) for arrow in design.arrows):
+        return _already_connected(design.name_of(a), design.name_of(b))
+    return None
 
 
 def refusal(design: Design, a: str, b: str) -> Message | None:
-    """Return why the two elements cannot be connected, or None if they can. The order does not matter."""
+    """Return why the two elements cannot be connected, or None if they can. Only arrows have a direction."""
     first, second = design.find(a), design.find(b)
     if first is None or second is None:
         return msg("The design {design} has no element “{id}”.", design=design.label, id=a if first is None else b)
     if a == b:
         return msg("A link needs two different ends.")
+    return _refusal_by_kind(design, first, second)
+
+
+def _refusal_by_kind(design: Design, first: Element, second: Element) -> Message | None:
     match link_kind(first, second):
+        case ConnectionKind.ARROW:
+            return arrow_refusal(design, first.id, second.id)
         case ConnectionKind.SAN:
             return _san_refusal(design, first, second)
         case ConnectionKind.REPLICATION:
@@ -74,8 +108,8 @@ def refusal(design: Design, a: str, b: str) -> Message | None:
             return msg(
                 "{a} and {b} cannot be connected. Connect a node and an array, two arrays, two sites, or a site and "
                 "the witness.",
-                a=design.name_of(a),
-                b=design.name_of(b),
+                a=design.name_of(first.id),
+                b=design.name_of(second.id),
             )
 
 
@@ -107,8 +141,8 @@ def placement_refusal(design: Design, kind: type[Element], site_id: str) -> Mess
         return msg("The design {design} has no site “{id}”.", design=design.label, id=site_id)
     if issubclass(kind, Node | Array) and site.role is SiteRole.THIRD:
         return msg("{site} is a third site and can host only the witness.", site=site.name)
-    if not issubclass(kind, Node | Array | Witness | Mediator):
-        return msg("Only nodes, arrays and the witness can be placed in a site.")
+    if not issubclass(kind, SiteMember):
+        return msg("Only nodes, arrays, boxes and the witness can be placed in a site.")
     return None
 
 

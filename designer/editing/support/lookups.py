@@ -1,6 +1,6 @@
 """Helpers for commands: look up and replace elements, and name them in undo labels."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from designer.base.errors import EditRefused
 from designer.base.grouping import group_by
@@ -15,10 +15,11 @@ from designer.model.design import COLLECTION_TYPES, Design, Element
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.note import Note
 from designer.model.project import Project
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup
 from designer.planning.network.layouts import with_following_network
 
-LINK_TYPES = (ReplicationLink, NetworkLink, SanLink, WitnessPath)
+LINK_TYPES = (ReplicationLink, NetworkLink, SanLink, WitnessPath, Arrow)
 _Merge = Callable[[Sequence[Element], Sequence[Element]], tuple[Element, ...]]
 _COLLECTION_OF: dict[type, str] = {kind: name for name, kind in COLLECTION_TYPES.items()}
 
@@ -50,6 +51,24 @@ def group_with_id(design: Design, group_id: str) -> ResourceGroup:
     if not isinstance(group, ResourceGroup):
         raise _unknown(design, group_id)
     return group
+
+
+def box_with_id(design: Design, box_id: str) -> ExternalBox:
+    """Return the shown box with this id; raises ``EditRefused``."""
+    box = design.find(box_id)
+    if not isinstance(box, ExternalBox) or box not in design.shown_boxes:
+        raise _unknown(design, box_id)
+    return box
+
+
+def hidden_ids(design: Design) -> set[str]:
+    """Return the boxes and arrows that are kept for other variants."""
+    return {it.id for it in design.boxes + design.arrows} - {it.id for it in design.shown_boxes + design.shown_arrows}
+
+
+def shown_elements(design: Design) -> Iterator[Element]:
+    hidden = hidden_ids(design)
+    return (element for element in design.elements() if element.id not in hidden)
 
 
 def check_is_link(design: Design, element_id: str) -> None:
@@ -95,11 +114,13 @@ def in_listing_order(design: Design, element_ids: Iterable[str]) -> tuple[str, .
 
 
 def caption(design: Design, element_id: str) -> Message | str:
-    """Name an element for an undo label: its name, both ends of a SAN link, or the start of a note."""
+    """Name an element for an undo label: its name, both ends of a nameless link, or the start of a note."""
     element = design.find(element_id)
     match element:
         case SanLink(node=node, array=array):
             return msg("{a} – {b}", a=design.name_of(node), b=design.name_of(array))
+        case Arrow(name="", a=a, b=b) if element in design.shown_arrows:
+            return msg("{a} → {b}", a=caption(design, a), b=caption(design, b))
         case Note(text=text) if text.strip():
             return shortened(text)
         case _:

@@ -6,7 +6,9 @@ from collections.abc import Callable, Collection, Container, Sequence
 from designer.base.ids import ID_PATTERN, next_id
 from designer.model.design import Design
 from designer.model.node import NETBIOS_LENGTH, Node, computer_name, host_name
+from designer.model.project import Project
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import Arrow, ExternalBox
 
 ROLE_LETTERS: dict[SiteRole, str] = {SiteRole.PRIMARY: "p", SiteRole.SECONDARY: "s", SiteRole.THIRD: "w"}
 _NUMBERED = re.compile(r"^(.*?)(\d+)$", re.DOTALL)
@@ -22,6 +24,11 @@ def free_id(wanted: str, taken: Container[str]) -> str:
     while (candidate := f"{wanted[: _LONGEST_ID - len(str(number)) - 1]}-{number}") in taken:
         number += 1
     return candidate
+
+
+def shared_ids(project: Project) -> frozenset[str]:
+    """Return the ids of all variants. A new box or arrow must avoid them, since it has one id in all."""
+    return frozenset(key for design in project.designs for key in design.by_id)
 
 
 def node_id(site: Site, taken: Container[str]) -> str:
@@ -96,4 +103,5 @@ def network_names_in(design: Design) -> frozenset[str]:
 
 
 def names_in(design: Design) -> frozenset[str]:
-    return frozenset(getattr(element, "name", "") for element in design.elements())
+    """Return the names that must stay unique; those of boxes and arrows may repeat."""
+    return frozenset(getattr(it, "name", "") for it in design.elements() if type(it) not in {ExternalBox, Arrow})

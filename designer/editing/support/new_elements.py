@@ -54,6 +54,7 @@ class ElementKind(StrEnum):
     WITNESS = "witness"
     NOTE = "note"
     MEDIATOR = "mediator"
+    BOX = "box"
 
 
 WITNESS_NAMES = {
@@ -363,6 +364,7 @@ _ADD_LABELS: dict[ElementKind, Message] = {
     ElementKind.CONSISTENCY_GROUP: msg("Add a consistency group"),
     ElementKind.NETWORK: msg("Add a network"),
     ElementKind.WITNESS: msg("Add a witness"),
+    ElementKind.BOX: msg("Add a box"),
     ElementKind.NOTE: msg("Add a note"),
     ElementKind.MEDIATOR: msg("Add a mediator"),
 }

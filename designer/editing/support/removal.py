@@ -12,6 +12,7 @@
 - A pool takes its volumes. A replication link takes the host paths that it carries.
 - A replication link whose carrier link is removed becomes a dedicated link.
 - A note that points to a removed element loses its callout.
+- A box takes its arrows. Boxes and arrows outlast any other site or end, which another variant may have.
 - Removed ids are dropped from waivers and from lists of owners, networks and LUNs. A waiver goes with its last subject.
 """
 
@@ -98,6 +99,8 @@ def _dependants(design: Design, gone: set[str]) -> set[str]:
     dependants |= {lun.id for lun in design.luns if lun.arrays <= gone}
     if all(node.id in gone for node in design.nodes):
         dependants |= {vm.id for vm in design.vms}
+    boxes = gone.intersection(box.id for box in design.boxes)
+    dependants |= {arrow.id for arrow in design.arrows if {arrow.a, arrow.b} & boxes}
     dependants |= _orphaned_luns(design, gone)
     if design.witness is not None and {design.witness.site, design.witness.array} & gone:
         dependants.add(design.witness.id)

@@ -5,6 +5,17 @@ from collections.abc import Iterable
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.model.site import SiteRole
+from designer.model.surroundings import BoxIcon
+
+BOX_NAMES = {
+    BoxIcon.SERVER: msg_in("name", "Server"),
+    BoxIcon.BACKUP: msg_in("name", "Backup server"),
+    BoxIcon.FIREWALL: msg_in("name", "Firewall"),
+    BoxIcon.ROUTER: msg_in("name", "Router"),
+    BoxIcon.USERS: msg_in("name", "Users"),
+    BoxIcon.CLOUD: msg_in("name", "Cloud"),
+    BoxIcon.PLAIN: msg_in("name", "Box"),
+}
 
 
 @record
@@ -22,6 +33,10 @@ class DefaultNames:
     document_title: str = "Hyper-V failover cluster"
     one_site: str = "{nodes}, one site"
     stretched: str = "{nodes} stretched"
+    boxes: tuple[str, ...] = tuple(name.text for name in BOX_NAMES.values())
+
+    def box(self, icon: BoxIcon) -> str:
+        return self.boxes[list(BOX_NAMES).index(icon)]
 
     def rack(self, role: SiteRole) -> str:
         """Return the name of the primary or secondary site in a campus cluster."""
@@ -54,6 +69,7 @@ def default_names_in(translator: Translator) -> DefaultNames:
         document_title=translator.render(msg("Hyper-V failover cluster")),
         one_site=translator.render(msg_in("name", "{nodes}, one site", nodes="{nodes}")),
         stretched=translator.render(msg_in("name", "{nodes} stretched", nodes="{nodes}")),
+        boxes=tuple(map(translator.render, BOX_NAMES.values())),
     )
 
 

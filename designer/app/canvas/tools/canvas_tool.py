@@ -4,7 +4,7 @@ from math import hypot
 
 from PySide6.QtCore import QMimeData, Qt
 
-from designer.app.canvas.placer import LINK_ID, MIME_TYPE, Placeable
+from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, Placeable
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, resize_command
 from designer.app.canvas.tools.tool import Tool
@@ -59,13 +59,13 @@ class CanvasTool(Tool):
         """Preview the dragged palette entry."""
         placeable = self._placeable(data)
         if placeable is None:
-            return entry_id_of(data) == LINK_ID
+            return entry_id_of(data) in {LINK_ID, ARROW_ID}
         return self.show_placing(placeable, at)
 
     def drop(self, data: QMimeData, at: Point) -> bool:
         """Place the dragged palette entry, or start a link."""
-        if entry_id_of(data) == LINK_ID:
-            self._host.start_link(at)
+        if entry_id_of(data) in {LINK_ID, ARROW_ID}:
+            self._host.start_link(entry_id_of(data), at)
             return True
         placeable = self._placeable(data)
         return placeable is not None and self.place(placeable, at, asks=True)
@@ -105,7 +105,7 @@ class CanvasTool(Tool):
             return self._host.commit_vms(command, placeable.host_at(design, x, y))
         if not self._host.commit_new(command):
             return False
-        if placeable.kind is ElementKind.NOTE and self._host.selection:
+        if placeable.kind in {ElementKind.NOTE, ElementKind.BOX} and self._host.selection:
             self._host.rename(self._host.selection[0])
         return True
 

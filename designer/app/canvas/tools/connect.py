@@ -1,4 +1,4 @@
-"""The link tool: click or drag from one element to another. It stays active until Escape."""
+"""The link and arrow tools: click or drag from one element to another, or press Enter on each."""
 
 from PySide6.QtCore import Qt
 
@@ -10,7 +10,9 @@ from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Point
 
 _CLICK_PIXELS = 5
+_STEPS = {Qt.Key.Key_Tab, Qt.Key.Key_Backtab, Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down}
 _FIRST_END = msg("Click the two sites, nodes or arrays to connect. Esc cancels.")
+_ARROW_START = msg("Click where the arrow starts, or choose each end with Tab and Enter. Esc cancels.")
 
 
 class ConnectTool(CanvasTool):
@@ -18,9 +20,10 @@ class ConnectTool(CanvasTool):
 
     cursor = Qt.CursorShape.CrossCursor
 
-    def __init__(self, host: ToolHost) -> None:
+    def __init__(self, host: ToolHost, *, draws_arrows: bool = False) -> None:
         super().__init__(host)
-        self._pull = LinkDrag(host)
+        self._pull = LinkDrag(host, draws_arrows=draws_arrows)
+        self._hint = _ARROW_START if draws_arrows else _FIRST_END
         self._pressed: Pointer | None = None
 
     @property
@@ -33,7 +36,25 @@ class ConnectTool(CanvasTool):
         if element_id is not None and self._pull.begin(element_id, at):
             self._host.show_hint(msg("Now click the other end. Esc cancels."))
         else:
-            self._host.show_hint(_FIRST_END)
+            self._host.show_hint(self._hint)
+
+    def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
+        """Take the selected element as the next end on Enter; Tab and the arrows choose it."""
+        source, chosen = self._pull.source, self._host.selection
+        if key in _STEPS:
+            self._pull.drop()  # selecting would cancel the tool
+            if not super().key(key, Qt.KeyboardModifier.AltModifier):
+                self._host.select(())  # the next Tab starts again
+        elif key not in {Qt.Key.Key_Return, Qt.Key.Key_Enter} or not chosen:
+            return super().key(key, modifiers)
+        elif source is None:
+            source = chosen[-1]
+        else:
+            self._pull.connect(chosen[-1])
+            return True
+        if source and (item := self._host.picture.symbol_of(source)) and self._pull.begin(source, item.bounds.centre):
+            self._host.show_hint(msg("Select the other end with Tab or the arrows, then press Enter."), beside=source)
+        return True
 
     def press(self, pointer: Pointer) -> None:
         """Start a link at an element, or finish the link started by a click."""
@@ -53,7 +74,7 @@ class ConnectTool(CanvasTool):
             return
         joint = self._pull.joint_at(pointer.at)
         self._host.adorn(focused=joint)
-        self._host.show_hint(_FIRST_END if joint is None else None)
+        self._host.show_hint(self._hint if joint is None else None)
 
     def leave(self) -> None:
         super().leave()

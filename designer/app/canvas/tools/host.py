@@ -104,7 +104,10 @@ class ToolHost(Protocol):
         """Add one VM as ``commit_new`` does, and ask how many the node or site should get."""
         ...
 
-    def start_link(self, at: Point) -> None:
+    def show_overview(self) -> None:
+        """Switch to the overview and its select tool."""
+
+    def start_link(self, name: str, at: Point) -> None:
         """Switch to the link tool, with a link begun at the element here, if any."""
         ...
 

@@ -37,15 +37,16 @@ class PickTool(CanvasTool):
         return super().key(key, Qt.KeyboardModifier.AltModifier if key in _ARROWS else modifiers)
 
     def drag_over(self, data: QMimeData, at: Point) -> bool:
-        """Outline the site that would get the node or array. The other entries are placed in the overview."""
+        """Outline the site that would get the node or array. The other entries switch to the overview."""
         placeable = self._placeable(data)
         if not entry_id_of(data):
             return False
-        is_sited = placeable is not None and placeable.kind in _SITED
-        site_id = self._site_at(at) if is_sited else None
+        if placeable is None or placeable.kind not in _SITED:
+            self._host.show_overview()
+            return True
+        site_id = self._site_at(at)
         self._host.adorn(target=site_id)
-        hint = msg("Drop it on a site.") if is_sited else msg("Add this in the Overview.")
-        self._host.show_hint(None if site_id else hint)
+        self._host.show_hint(None if site_id else msg("Drop it on a site."))
         return site_id is not None
 
     def drop(self, data: QMimeData, at: Point) -> bool:

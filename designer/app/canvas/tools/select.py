@@ -21,6 +21,7 @@ from designer.drawing.routes.waypoints import bend_at, bent_at_corner, bent_at_p
 from designer.editing.commands.connections import ends_of
 from designer.editing.commands.placement import MoveElements, MoveIntoSite, SetWaypoints
 from designer.editing.commands.properties import MoveVms
+from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
 from designer.editing.layout.collision import FreeSpace, free_space_for
@@ -33,6 +34,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import SITE_HEAD
@@ -205,7 +207,7 @@ class SelectTool(CanvasTool):
         element = self._find(part.element_id)
         name = getattr(element, "name", None)
         if name is None or part.is_vm_count or self._is_line(part.element_id):
-            return isinstance(element, Note)
+            return isinstance(element, Note | Arrow)
         return not part.text or part.is_name(name)
 
     def _is_line(self, element_id: str) -> bool:
@@ -304,7 +306,7 @@ class SelectTool(CanvasTool):
         if item is None or under == element_id:
             return item is not None
         around = item.outline.bounds().grown(_HOVER_REACH / pointer.scale)
-        over_other = isinstance(self._find(under), Node | Array | Witness | Mediator)
+        over_other = isinstance(self._find(under), allowed_connections.SiteMember)
         return around.holds(pointer.at) and not over_other
 
     def _find(self, element_id: str | None) -> object:
@@ -401,6 +403,8 @@ class SelectTool(CanvasTool):
             dx, dy, guides = rest.dx, rest.dy, rest.guides
             if pointer.holds(Qt.KeyboardModifier.ShiftModifier):
                 dx, dy = (dx, 0) if offset.y == 0 else (0, dy)
+        if not copied and _leaves_sites(around, pointer.at):
+            return _Drag(MoveOutOfSite(design.id, chosen, dx, dy), guides)
         aimed_at = dx, dy
         if site is not None and self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier):
             dx, dy, guides = *_offset_into_row(design, around, site, aimed_at), ()
@@ -446,11 +450,11 @@ class SelectTool(CanvasTool):
         the others. A selection that spans both sites and is moved slightly stays in both.
         """
         elements = [design.find(element_id) for element_id in around.chosen]
-        if not all(isinstance(element, Node | Array | Witness | Mediator) for element in elements):
+        if not all(isinstance(element, allowed_connections.SiteMember) for element in elements):
             return None
         x, y = round(pointer.at.x), round(pointer.at.y)
         site = next((site_id for site_id, box in around.sites if box.holds(x, y)), None)
-        if site is None and not any(isinstance(element, Witness | Mediator) for element in elements):
+        if site is None and not any(isinstance(element, Witness | Mediator | ExternalBox) for element in elements):
             fit = [
                 candidate
                 for candidate in around.sites
@@ -530,6 +534,12 @@ class SelectTool(CanvasTool):
         self._host.preview(None)
         self._host.adorn(guides=(), target=None, is_target_allowed=True, carried=None)
         self._host.show_hint(None)
+
+
+def _leaves_sites(around: _DragContext, at: Point) -> bool:
+    """Return whether only boxes are dragged, each from a site, to a point outside all sites."""
+    housed = {box.id for box in around.design.boxes if box.site}
+    return housed.issuperset(around.chosen) and not any(frame.holds(*_rounded(at)) for _, frame in around.sites)
 
 
 def _offset_into_row(design: Design, around: "_DragContext", site_id: str, offset: tuple[int, int]) -> tuple[int, int]:

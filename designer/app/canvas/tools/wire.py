@@ -4,18 +4,20 @@ from designer.app.canvas.overlays.adornments import Wire
 from designer.app.canvas.tools.host import ToolHost
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point
-from designer.editing.commands.connections import Connect, MoveEnd, ends_of
+from designer.editing.commands.connections import AddArrow, Connect, MoveEnd, ends_of
 from designer.editing.support import allowed_connections
 from designer.model.array import Array
-from designer.model.design import Design
+from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.site import Site
+from designer.model.surroundings import Arrow
 
 
 class LinkDrag:
     """A link drag: starts at an element, dims invalid targets and ends in at most one command."""
 
-    def __init__(self, host: ToolHost) -> None:
+    def __init__(self, host: ToolHost, *, draws_arrows: bool = False) -> None:
+        self._draws_arrows = draws_arrows
         self._host = host
         self._source: str | None = None
         self._start = Point(0, 0)
@@ -28,13 +30,34 @@ class LinkDrag:
         """The element at which the link starts; None unless a drag is in progress."""
         return self._source
 
+    @property
+    def _moved_arrow(self) -> Arrow | None:
+        design = self._host.design
+        line = design.find(self._reconnected[0]) if design and self._reconnected else None
+        return line if isinstance(line, Arrow) else None
+
+    @property
+    def _is_arrow(self) -> bool:
+        return self._draws_arrows or self._moved_arrow is not None
+
+    def _is_joint(self, element: Element | None) -> bool:
+        return (allowed_connections.can_end_arrow if self._is_arrow else allowed_connections.can_start_link)(element)
+
+    def _refusal(self, design: Design, source: str, target: str) -> Message | None:
+        if (arrow := self._moved_arrow) is not None and source == arrow.b:
+            source, target = target, source
+        return (allowed_connections.arrow_refusal if self._is_arrow else allowed_connections.refusal)(
+            design, source, target
+        )
+
     def begin(self, element_id: str, at: Point) -> bool:
         """Start at the element; return False if no link can start there."""
         design = self._host.design
-        if design is None or not allowed_connections.can_start_link(design.find(element_id)):
+        if design is None or not self._is_joint(design.find(element_id)):
             return False
         self._source, self._start = element_id, at
-        self._refusals = _refusals(design, element_id)
+        others = (it.id for it in design.elements() if it.id != element_id and self._is_joint(it))
+        self._refusals = {key: reason for key in others if (reason := self._refusal(design, element_id, key))}
         self._host.adorn(refused=frozenset(self._refusals), handles_of=None, wire=Wire(at, at), focused=element_id)
         return True
 
@@ -42,11 +65,12 @@ class LinkDrag:
         """Start dragging one end of an existing link; ``at`` is the position of its fixed end."""
         design = self._host.design
         other = None if design is None else next((end_id for end_id in ends_of(design, link_id) if end_id != end), None)
-        if design is None or other is None or not self.begin(other, at):
-            return False
         self._reconnected = link_id, end
+        if design is None or other is None or not self.begin(other, at):
+            self._reconnected = None
+            return False
         kind = allowed_connections.link_kind(design.find(other), design.find(end))
-        for element in design.elements():
+        for element in () if self._is_arrow else design.elements():
             if (
                 allowed_connections.can_start_link(element)
                 and allowed_connections.link_kind(design.find(other), element) is not kind
@@ -73,18 +97,28 @@ class LinkDrag:
             self.drop()
             return True
         if target is None:
-            is_new = self._reconnected is None
+            is_new = self._reconnected is None and not self._draws_arrows
             self.drop()
             if is_new:
                 self._host.offer_insert(at, connected_to=source)
             return True
+        return self.connect(target)
+
+    def connect(self, target: str) -> bool:
+        """End at this element unless it is refused. A new arrow ends the tool and asks for its label."""
+        design, source = self._host.design, self._source
+        if design is None or source is None or target == source:
+            return False
         if target in self._refusals:
             self._host.show_hint(self._refusals[target])
             return False
         reconnected = self._reconnected
         self.drop()
         if reconnected is None:
-            self._host.commit_new(Connect(design.id, source, target))
+            is_done = self._host.commit_new((AddArrow if self._draws_arrows else Connect)(design.id, source, target))
+            if is_done and self._host.design and self._host.design.arrows != design.arrows:
+                self._host.finish_tool()
+                self._host.rename(self._host.selection[0])
         elif target != reconnected[1]:
             self._host.commit(MoveEnd(design.id, *reconnected, target))
         return True
@@ -99,7 +133,7 @@ class LinkDrag:
         if design is None or target is None or self._source is None or self._reconnected is not None:
             return target
         is_background = isinstance(design.find(target), Site) and isinstance(design.find(self._source), Node | Array)
-        return None if is_background else target
+        return None if is_background and not self._draws_arrows else target
 
     def joint_at(self, at: Point) -> str | None:
         """Return the connectable element here; for an item drawn on a card, the card."""
@@ -107,9 +141,7 @@ class LinkDrag:
         element_id = self._host.element_at(at)
         if design is None or element_id is None:
             return None
-        return (
-            element_id if allowed_connections.can_start_link(design.find(element_id)) else self._card_under(design, at)
-        )
+        return element_id if self._is_joint(design.find(element_id)) else self._card_under(design, at)
 
     def _card_under(self, design: Design, at: Point) -> str | None:
         """Return the node or array under an item that cannot be connected itself, such as a LUN."""
@@ -125,14 +157,3 @@ class LinkDrag:
         self._refusals = {}
         self._host.adorn(refused=frozenset(), wire=None, target=None, is_target_allowed=True, focused=None)
         self._host.show_hint(None)
-
-
-def _refusals(design: Design, source: str) -> dict[str, Message]:
-    """Map each connectable element that ``source`` cannot be linked to, to the reason."""
-    others = [
-        element.id
-        for element in design.elements()
-        if element.id != source and allowed_connections.can_start_link(element)
-    ]
-    reasons = {target: allowed_connections.refusal(design, source, target) for target in others}
-    return {target: reason for target, reason in reasons.items() if reason is not None}

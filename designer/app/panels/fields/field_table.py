@@ -13,7 +13,10 @@ from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
+from designer.editing.commands.surroundings import SetBoxIcon
 from designer.editing.commands.switches import SetPeer, set_switch_speed
+from designer.editing.support.allowed_connections import can_end_arrow
+from designer.editing.support.lookups import caption
 from designer.editing.undo.command import Command
 from designer.help.choice_labels import name_of_choice
 from designer.help.role_texts import role_kind_name
@@ -28,6 +31,7 @@ from designer.model.array import (
     ReplicationMode,
     ReplicationTechnology,
 )
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.era import Era
 from designer.model.link import (
@@ -57,6 +61,7 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import Arrow, BoxIcon, ExternalBox
 from designer.model.switch import Switch
 from designer.model.tiers import start_priority, tier_of, tier_title
 from designer.model.witness import Witness, WitnessKind
@@ -273,7 +278,9 @@ def _relabelled(sections: tuple[SectionSpec, ...], labels: dict[str, Message]) -
     )
 
 
-def command_for(design: Design, element: Element | None, path: str, value: object) -> Command:
+def command_for(
+    design: Design, element: Element | None, path: str, value: object, *, wording: DefaultNames = ENGLISH_NAMES
+) -> Command:
     """Return the command that sets the field; ``element=None`` means the cluster settings."""
     if element is None:
         return SetClusterSetting(design.id, path, value)
@@ -281,6 +288,8 @@ def command_for(design: Design, element: Element | None, path: str, value: objec
         return SetVote(design.id, element.id, value)
     if isinstance(element, VirtualMachine) and path == "node" and isinstance(value, str):
         return MoveVms(design.id, (element.id,), value)
+    if path == "icon":
+        return SetBoxIcon(design.id, element.id, BoxIcon(str(value)), wording)
     if isinstance(element, Switch) and path == "speed":
         return set_switch_speed(design, element, value)
     if isinstance(element, Switch) and path == "peer":
@@ -312,6 +321,13 @@ def default_at(owner: object, path: str) -> object:
 
 def _named(elements: Callable[[Design], Iterable[Element]]) -> Options:
     return lambda design: tuple((element.id, design.name_of(element.id)) for element in elements(design))
+
+
+def _arrow_ends(design: Design) -> tuple[tuple[str, str], ...]:
+    """Offer the boxes first, each with its site because their names may repeat, and the VMs last."""
+    boxes = ((it.id, f"{it.name} · {design.name_of(it.site)}" if it.site else it.name) for it in design.shown_boxes)
+    others = (it for it in design.elements() if can_end_arrow(it) and not isinstance(it, ExternalBox | VirtualMachine))
+    return *boxes, *((it.id, str(caption(design, it.id))) for it in (*others, *design.vms))
 
 
 _sites = _named(lambda design: design.sites)
@@ -717,6 +733,29 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
             ),
         ),
         SectionSpec(_STORAGE, (_amount("size_mib", q.MEMORY, optional=True), _flag("disk_csv"), _flag("mirrored"))),
+    ),
+    ExternalBox: (
+        SectionSpec(
+            _IDENTITY,
+            (
+                _text("name"),
+                _choice("icon", BoxIcon),
+                _text("detail"),
+                replace(_reference("site", _sites, optional=True), unset=msg("Outside the sites")),
+                _amount("price.once", q.PRICE, optional=True),
+                _amount("price.yearly", q.PRICE, optional=True),
+            ),
+        ),
+    ),
+    Arrow: (
+        SectionSpec(
+            _IDENTITY,
+            (
+                replace(_text("name"), label=msg_in("arrow", "Label")),
+                replace(_reference("a", _arrow_ends), label=msg_in("arrow", "From")),
+                replace(_reference("b", _arrow_ends), label=msg_in("arrow", "To")),
+            ),
+        ),
     ),
     Note: (SectionSpec(msg("Text"), (FieldSpec("text", EditorKind.LONG_TEXT),)),),
 }

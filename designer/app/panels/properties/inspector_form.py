@@ -60,6 +60,7 @@ from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.topology.carriers import is_on_routes
 
@@ -70,6 +71,10 @@ _MAX_NAMES = 12
 """The maximum number of selected elements listed by name."""
 _LAYOUT_DEPTH = 4
 """A change of size climbs one widget with each round of layout requests: two folds, the body and the scroll area."""
+_NOT_SIMULATED: dict[type, Message] = {
+    ExternalBox: msg("A box is not simulated. It only goes dark when its site fails."),
+    Arrow: msg("An arrow is not simulated and carries no traffic."),
+}
 _ASSUMED = (
     "timings.",
     "migration.",
@@ -253,6 +258,8 @@ class InspectorForm(QScrollArea):
             layout.addWidget(kinds)
         usual, others = split_usual(type(elements[0]) if elements else ClusterSettings, sections_for(design, elements))
         self._add_fields(usual, layout)
+        if usual and elements and (caveat := _NOT_SIMULATED.get(type(elements[0]))):
+            layout.addWidget(styled_label(self._context.text(caveat), role="field", wrap=True))
         if not elements:
             self.layout_choice = LayoutChoice(self._controller, self._context)
             layout.addWidget(self.layout_choice)
@@ -477,7 +484,7 @@ class InspectorForm(QScrollArea):
         if self._is_inactive or design is None or not isinstance(row, FieldRow):
             return
         elements = selected(self._controller)
-        commands = [command_for(design, element, path, value) for element in elements]
+        commands = [command_for(design, element, path, value, wording=self._context.wording) for element in elements]
         command = self._as_one_step(design, row, commands or [command_for(design, None, path, value)])
         before = self._before_typing
         try:
