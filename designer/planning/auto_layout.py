@@ -34,11 +34,12 @@ EMPTY_WIDTH, EMPTY_HEIGHT = 264, 160
 """Size of an empty site."""
 
 
-def arrange(design: Design) -> Layout:
+def arrange(design: Design, former: Layout | None = None) -> Layout:
     """Place every site, node, array, note, the witness and the mediator; link routes are left to the router.
 
     The witness is above the lanes. A mediator that does not share its site is below them, next to the arrays.
-    Boxes get no place here: see ``box_places``.
+    Boxes get no place here: see ``box_places``. A note stays in the lane that holds it in ``former``, which by
+    default is the design's own layout.
     """
     lanes = [site for site in design.sites if site.role is not SiteRole.THIRD]
     thirds = [site for site in design.sites if site.role is SiteRole.THIRD]
@@ -64,6 +65,10 @@ def arrange(design: Design) -> Layout:
         width = _lane_width(design, site)
         places += _lane(design, site, x, top, width, height, rows, spare)
         x += width + gap
+    frames = [place for place in places if place.height]
+    notes = _lane_notes(design, former or design.layout, frames)
+    height = max([height, *(note.y + NOTE_HEIGHT + SITE_PADDING - top for note in notes.values())])
+    places = [place.evolve(height=height) if notes and place in frames else place for place in places]
     centre = (MARGIN + max(x - gap, MARGIN + EMPTY_WIDTH)) // 2
     middle = (centre - WITNESS_WIDTH // 2) // 8 * 8
     places += _third_sites(design, above, centre, MARGIN)
@@ -76,7 +81,8 @@ def arrange(design: Design) -> Layout:
     elif design.mediator is not None and design.mediator.site is None:
         places.append(Place(element=design.mediator.id, x=middle, y=bottom))
         bottom += MEDIATOR_HEIGHT + MARGIN
-    places += _notes(design, bottom)
+    others = (note.id for note in design.notes if note.id not in notes)
+    places += (*notes.values(), *(_note(key, MARGIN, column, bottom) for column, key in enumerate(others)))
     return Layout(places=tuple(places), routes=design.layout.routes)
 
 
@@ -185,9 +191,27 @@ def _third_sites(design: Design, thirds: Sequence[Site], centre: int, top: int) 
     return places
 
 
-def _notes(design: Design, top: int) -> list[Place]:
-    step = NOTE_WIDTH + COLUMN_GAP
-    return [
-        Place(element=note.id, x=MARGIN + index * step, y=top, width=NOTE_WIDTH, height=NOTE_HEIGHT)
-        for index, note in enumerate(design.notes)
-    ]
+def _lane_notes(design: Design, former: Layout, frames: Sequence[Place]) -> dict[str, Place]:
+    """Place the notes that stood in a lane in rows at its end."""
+    places = {}
+    for frame in frames:
+        columns, top = ((frame.width or 0) - SITE_PADDING) // (NOTE_WIDTH + COLUMN_GAP), frame.y + (frame.height or 0)
+        for index, key in enumerate(note.id for note in design.notes if _stands_in(former, note.id, frame.element)):
+            row, column = divmod(index, columns)
+            places[key] = _note(key, frame.x + SITE_PADDING, column, top + row * (NOTE_HEIGHT + SITE_PADDING))
+    return places
+
+
+def _note(note_id: str, left: int, column: int, top: int) -> Place:
+    return Place(
+        element=note_id, x=left + column * (NOTE_WIDTH + COLUMN_GAP), y=top, width=NOTE_WIDTH, height=NOTE_HEIGHT
+    )
+
+
+def _stands_in(layout: Layout, note_id: str, site_id: str) -> bool:
+    """Whether the middle of the note is within the site's frame."""
+    note, site = layout.place_of(note_id), layout.place_of(site_id)
+    if note is None or site is None:
+        return False
+    x, y = note.x + (note.width or NOTE_WIDTH) // 2, note.y + (note.height or NOTE_HEIGHT) // 2
+    return 0 <= x - site.x <= (site.width or EMPTY_WIDTH) and 0 <= y - site.y <= (site.height or EMPTY_HEIGHT)

@@ -27,7 +27,7 @@ from designer.planning.footprints import Box, footprint
 _GAP = 48
 """Room for an arrow between two cards."""
 _ROW = BOX_HEIGHT + _GAP
-_LETTER, _LONGEST_LABEL = 12, 16
+_LETTER, _LONGEST_LABEL = 14, 18
 """The width that a letter of an arrow's label is given, and the most letters that get it."""
 
 
@@ -108,7 +108,7 @@ class _BoxPlan:
             self._put(box, ((x, whole.bottom + _GAP) for x in _outwards(middle, BOX_WIDTH + _GAP)))
             return
         letters = max((len(it.name) for it in self.arrows if box.id in {it.a, it.b}), default=0)
-        gap = _GAP + SITE_PADDING + _LETTER * min(letters, _LONGEST_LABEL)
+        gap = _GAP * (1 + bool(letters)) + SITE_PADDING + _LETTER * min(letters, _LONGEST_LABEL)
         x = whole.right + gap if sides.pop() else whole.x - gap - BOX_WIDTH
         x = near[0].x if near[0].right < whole.x or near[0].x > whole.right else x
         self._put(box, ((x, y) for y in _outwards(near[0].y + (near[0].height - BOX_HEIGHT) // 2, _ROW)))
@@ -141,6 +141,7 @@ class _BoxPlan:
         frame, boxes = Box.of(self._of(level)), {box.id for box in self.design.boxes}
         cards = (key for site_id in level for key in self.members[site_id] if key not in boxes)
         bottoms = [self.rects[key].bottom + _GAP * (key in self.design.node_ids) for key in cards]
+        bottoms += (note.bottom for note in self._of(it.id for it in self.design.notes) if note.meets(frame))
         bottoms += (pool.bottom for pool in self._pools() if pool.grown(POOL_GAP).meets(frame))
         return max(bottoms) + _GAP if bottoms else frame.y + SITE_HEAD
 

@@ -200,7 +200,7 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
     )
     notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
     reshaped = with_following_network(design, with_fitting_pools(design, _with_fitting_lan(design, reshaped)))
-    return reshaped.evolve(notes=notes, layout=arrange(reshaped))
+    return reshaped.evolve(notes=notes, layout=arrange(reshaped, design.layout))
 
 
 def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
@@ -220,7 +220,7 @@ def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAME
     changed = design.evolve(nodes=nodes, notes=notes, layout=design.layout.evolve(places=(), routes=()), **parts)
     notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
     changed = with_following_network(design, changed)
-    return changed.evolve(notes=notes, layout=arrange(changed))
+    return changed.evolve(notes=notes, layout=arrange(changed, design.layout))
 
 
 def _product_for(design: Design, product_id: str) -> StorageProduct:

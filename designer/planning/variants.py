@@ -34,7 +34,7 @@ def variant_of(
     if shape.storage:
         variant = _with_defaults_of(design, variant, product_named(shape.storage))
     variant = _resized(design, variant, ALL_PARTS if resize_nodes else ALL_PARTS - _OF_NODES, grows_nodes=True)
-    return variant.evolve(layout=arrange(variant))
+    return variant.evolve(layout=arrange(variant, design.layout))
 
 
 def with_product(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:

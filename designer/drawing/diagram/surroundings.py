@@ -6,9 +6,10 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.links import LinkPainter
-from designer.drawing.graphics.geometry import Point, Rect, rectangle, rounded_polyline
+from designer.drawing.graphics.geometry import Rect, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Mark, Text, bounds_of
+from designer.drawing.graphics.ruler import elided
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SITE_Z, Scene, SceneItem, placed
 from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes
 from designer.drawing.symbols.box import RADIUS, box_card
@@ -16,7 +17,7 @@ from designer.drawing.symbols.link import CORNER, directed
 from designer.drawing.symbols.pill import label, label_height, label_style, label_width
 
 _FADED = 0.35
-_LONGEST_LABEL = 130.0
+_LONGEST_LABEL = 160.0
 
 
 def surrounding_items(wiring: LinkPainter, cluster: Sequence[SceneItem], dark: Collection[str]) -> Iterator[SceneItem]:
@@ -31,12 +32,14 @@ def surrounding_items(wiring: LinkPainter, cluster: Sequence[SceneItem], dark: C
 
 def _arrows(wiring: LinkPainter, scene: Scene, dark: Collection[str]) -> Iterator[SceneItem]:
     design, placing, lettering = wiring.design, wiring.placing, wiring.lettering
+    style, room = label_style(Role.DIM), _LONGEST_LABEL * lettering.weight**0.5
     shown, wanted = [], []
     for arrow in design.shown_arrows:
         ends = _card_of(arrow.a, wiring, scene), _card_of(arrow.b, wiring, scene)
         if (a := placing.rect(ends[0])) and (b := placing.rect(ends[1])):
-            room = _LONGEST_LABEL * lettering.weight
-            text = lettering.line(arrow.name, Point(0, 0), label_style(Role.DIM), room=room).text
+            text = elided(
+                lettering.ruler, lettering.shown(arrow.name), room, size=lettering.size(style), face=style.face
+            )
             size = (label_width(lettering, text), label_height(lettering)) if text else None
             shown.append((arrow, ends, text))
             wanted.append(ArrowEnds(a, b, size, wiring.waypoints(arrow.id)))

@@ -1,18 +1,32 @@
 """Routes of the user's arrows: between the sides that give the shortest free path with room for the label."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise, product
 from math import inf
 
 from designer.base.record import record
-from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, point_along
-from designer.drawing.routes.routing import OPPOSITE, LinkAnchor, LinkRouter, facing_ports, port, port_towards, through
+from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, point_along, rectangle
+from designer.drawing.routes.routing import (
+    OPPOSITE,
+    LinkAnchor,
+    LinkRouter,
+    facing_ports,
+    port,
+    port_towards,
+    stub,
+    through,
+)
 
 _SHARES = (0.5, 0.25, 0.75, 0.37, 0.63, 0.12, 0.88)
-_HEAD, _APART = 16.0, 12.0
-_COVERS_CARD, _COVERS_LINE, _BESIDE_LINE, _CRAMPED, _BEND = 900.0, 250.0, 60.0, 200.0, 20.0
+_HEAD, _APART, _CLEAR = 16.0, 12.0, 12.0
+_COVERS_CARD, _COVERS_LINE, _BESIDE_LINE, _CRAMPED, _BEND = 900.0, 150.0, 60.0, 200.0, 70.0
 """Costs, as the length of a detour that is as bad."""
+
+_OVER_CARDS = 4.5
+"""A label may stand this many times farther from its line, to clear two boxes that are close together."""
+_TRIES, _BLOCKED = 6, 50_000.0
+"""Only this many pairs of ports are tried, unless the cost shows that all their paths cross a card."""
 
 _Path = tuple[Point, ...]
 
@@ -32,35 +46,45 @@ def arrow_routes(
     arrows: tuple[ArrowEnds, ...], cards: tuple[Rect, ...], sites: tuple[Rect, ...], lines: tuple[_Path, ...]
 ) -> tuple[tuple[_Path, Rect | None], ...]:
     """Return each arrow's path and label. Short arrows choose first, and the others avoid them."""
-    router, routes = LinkRouter(cards, sites), {}
-    for points in lines:
+    router, wide, routes = LinkRouter(cards), LinkRouter([card.grown(_CLEAR - 0.5) for card in cards], sites), {}
+    edges = (rectangle(site.grown(side)).flattened()[0] for site in sites for side in (-2.5, 2.5))
+    for points in (*lines, *edges):
         router.take(points)
+        wide.take(points)
     for index, arrow in sorted(enumerate(arrows), key=lambda it: distance(it[1].a.centre, it[1].b.centre)):
         has_twin = sum({other.a, other.b} == {arrow.a, arrow.b} for other in arrows) > 1
-        points, label = routes[index] = _route(arrow, router, (0.2, 0.8, 0.5) if has_twin else _SHARES[:3])
+        points, label = routes[index] = _route(arrow, router, wide, (0.2, 0.8, 0.5) if has_twin else _SHARES[:3])
         router.take(points)
-        router = router.avoiding([label]) if label else router
+        wide.take(points)
+        if label:
+            router, wide = router.avoiding([label]), wide.avoiding([label])
     return tuple(routes[index] for index in range(len(arrows)))
 
 
-def _route(arrow: ArrowEnds, router: LinkRouter, shares: Sequence[float]) -> tuple[_Path, Rect | None]:
+def _route(
+    arrow: ArrowEnds, router: LinkRouter, wide: LinkRouter, shares: Sequence[float]
+) -> tuple[_Path, Rect | None]:
+    """``wide`` proposes paths that keep clear of the cards, and ``router`` judges them."""
     pieces = [piece for points in router.taken for piece in pairwise(points)]
     if stops := arrow.waypoints:
         points = through(port_towards(arrow.a, stops[0]), stops, port_towards(arrow.b, stops[-1]))
         return points, _label(arrow, points, router, pieces)[1]
-    straight = (pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share)))
-    pairs = [*straight, *product(_ports(arrow.a, pieces), _ports(arrow.b, pieces))]
+    straight = [pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share))]
+    pairs = list(product(_ports(arrow.a, pieces, wide), _ports(arrow.b, pieces, wide)))
     if arrow.a == arrow.b:
-        pairs = [(port(arrow.a, side, 0.15), port(arrow.a, side, 0.4)) for side in OPPOSITE]
+        pairs = [(port(arrow.a, side, 0.1), port(arrow.a, side, 0.4)) for side in OPPOSITE]
     elif arrow.b.contains(arrow.a):
-        pairs = [(end, _on_frame(end, arrow.b)) for end in _ports(arrow.a, pieces)]
+        straight, pairs = [(end, _on_frame(end, arrow.b)) for end, _ in pairs], []
     elif arrow.a.contains(arrow.b):
-        pairs = [(_on_frame(end, arrow.a), end) for end in _ports(arrow.b, pieces)]
+        straight, pairs = [(_on_frame(end, arrow.a), end) for _, end in pairs], []
     best: tuple[float, _Path, Rect | None] = inf, (), None
-    for pair in sorted(pairs, key=_reach):
-        if _reach(pair) >= best[0]:
-            break
-        points = router.cheapest([pair], room=_HEAD)
+    for number, (start, end) in enumerate((*straight, *sorted(pairs, key=_reach))):
+        points = start.point, end.point
+        if number >= len(straight):
+            if _reach((start, end)) + _BEND >= best[0] or (number >= len(straight) + _TRIES and best[0] < _BLOCKED):
+                break
+            points = start.point, *wide.cheapest([(_outside(start), _outside(end))])[1:-1], end.point
+            points = points if router.is_free(points) and points[2:] else router.cheapest([(start, end)])
         cost = router.cost_of(points) + _BEND * len(points[2:]) + _CRAMPED * (distance(*points[-2:]) < _HEAD)
         if cost < best[0]:
             extra, label = _label(arrow, points, router, pieces)
@@ -72,12 +96,17 @@ def _reach(pair: tuple[LinkAnchor, LinkAnchor]) -> float:
     return abs(pair[0].point.x - pair[1].point.x) + abs(pair[0].point.y - pair[1].point.y)
 
 
-def _ports(rect: Rect, pieces: Sequence[tuple[Point, Point]]) -> Iterator[LinkAnchor]:
-    """Yield a port on each side, where no other line arrives if that is possible."""
-    ends = [point for piece in pieces for point in piece if rect.grown(_APART).holds(point)]
-    for side in OPPOSITE:
-        ports = (port(rect, side, share) for share in _SHARES)
-        yield min(ports, key=lambda it: any(distance(it.point, end) < _APART for end in ends))
+def _ports(rect: Rect, pieces: Sequence[tuple[Point, Point]], wide: LinkRouter) -> list[LinkAnchor]:
+    """Return a port on each side that has room, where no other line arrives if that is possible."""
+    reach = rect.grown(_APART)
+    ends = [point for piece in pieces for point in piece if reach.holds(point)]
+    sides = ([port(rect, side, share) for share in _SHARES] for side in OPPOSITE)
+    ports = [min(side, key=lambda it: any(distance(it.point, end) < _APART for end in ends)) for side in sides]
+    return [it for it in ports if wide.is_free((_outside(it).point, stub(it, _CLEAR + 5)))] or ports
+
+
+def _outside(end: LinkAnchor) -> LinkAnchor:
+    return LinkAnchor(stub(end, _CLEAR), end.side)
 
 
 def _on_frame(inner: LinkAnchor, frame: Rect) -> LinkAnchor:
@@ -94,14 +123,17 @@ def _label(
         return 0.0, None
     (width, height), own = arrow.label, sorted(pairwise(points), key=lambda piece: -distance(*piece))
     least, best = inf, None
-    for side, (a, b), share in product((0, -1, 1), own, _SHARES):
+    for side, (a, b), share in product((0, -1, 1, -_OVER_CARDS, _OVER_CARDS), own, _SHARES):
         x, y = point_along((a, b), share)
-        x, y = (x + side * (width + _HEAD) / 2, y) if a.x == b.x else (x, y + side * (height + _HEAD) / 2)
+        off = side * _HEAD / 2 + ((side > 0) - (side < 0)) * (width if a.x == b.x else height) / 2
+        x, y = (x + off, y) if a.x == b.x else (x, y + off)
         rect = Rect(x - width / 2, y - height / 2, width, height)
-        cost = _COVERS_CARD * router.count_near(rect, 2) + _BESIDE_LINE * abs(side)
+        cost = _COVERS_CARD * router.count_near(rect, 2) + _BESIDE_LINE * abs(side) ** 0.5
         cost += _CRAMPED * (not side and rect.grown(_HEAD).holds(points[-1]))
         if cost < least:
             room = rect.grown(2)
             cost += _COVERS_LINE * any(crosses(*piece, room) for piece in pieces)
             least, best = (cost, rect) if cost < least else (least, best)
+        if not least:
+            break
     return least, best

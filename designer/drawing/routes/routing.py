@@ -209,7 +209,7 @@ class LinkRouter:
 
     def _stubs(self, start: LinkAnchor, end: LinkAnchor, room: float) -> Iterator[tuple[Point, Point]]:
         for first, last in _STUB_PAIRS[: _STUBS_WHEN_CROWDED if len(self._taken) > _CROWD else None]:
-            yield _stub(start, first + room), _stub(end, last + room)
+            yield stub(start, first + room), stub(end, last + room)
 
     def _channels_in_sight(self, points: Iterable[Point]) -> _Channels:
         """Return the channels in line of sight of all the points, which must be outside obstacles."""
@@ -272,8 +272,8 @@ def through(start: LinkAnchor, waypoints: Sequence[Point], end: LinkAnchor) -> t
     for stop in (*waypoints, end.point):
         following: dict[tuple[int, int], tuple[float, tuple[Point, ...]]] = {}
         for heading, (cost, way) in ways.items():
-            starts = ((), (_stub(start, _STUB),)) if len(way) == 1 else ((),)
-            ends = ((), (_stub(end, _STUB),)) if stop == end.point else ((),)
+            starts = ((), (stub(start, _STUB),)) if len(way) == 1 else ((),)
+            ends = ((), (stub(end, _STUB),)) if stop == end.point else ((),)
             for first, last in product(starts, ends):
                 for corner in _corners_between((*way, *first)[-1], (*last, stop)[0]):
                     leg = (way[-1], *first, *corner, *last, stop)
@@ -377,7 +377,7 @@ def _lower_bound(start: LinkAnchor, end: LinkAnchor) -> float:
     return abs(start.point.x - end.point.x) + abs(start.point.y - end.point.y) + _BEND_COST * bends - 1
 
 
-def _stub(start: LinkAnchor, reach: float) -> Point:
+def stub(start: LinkAnchor, reach: float) -> Point:
     dx, dy = _OUTWARD[start.side]
     return Point(start.point.x + dx * reach, start.point.y + dy * reach)
 

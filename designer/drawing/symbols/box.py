@@ -6,13 +6,14 @@ from designer.drawing.graphics.geometry import Point, Rect, Transform
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
+from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols import icons
 from designer.model.surroundings import BoxIcon, ExternalBox
 from designer.planning.auto_layout import BOX_HEIGHT, BOX_WIDTH
 
 RADIUS = 8.0
 _INSET, _ICON = 10.0, 28.0
-_DETAIL_UP_TO = 27.0
+_THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 16.0, 30.0
 _DETAIL = Style(12, role=Role.DIM)
 _ICONS = {
     BoxIcon.SERVER: icons.server_icon,
@@ -26,25 +27,29 @@ _ICONS = {
 
 @lru_cache(maxsize=256)
 def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -> tuple[Mark, ...]:
-    """The marks of a box, corner at the origin. An enlarged name takes the icon's room if it then fits."""
-    name, weight = Style(15, Face.SEMIBOLD, Role.DIM if is_dark else Role.TEXT), lettering.weight
+    """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail."""
+    name, weight = Style(13.5, Face.SEMIBOLD, Role.DIM if is_dark else Role.TEXT), lettering.weight
     outline = Stroke(Role.DIM, weight**0.5, (4 * weight, 3 * weight) if is_dark else ())
     marks: list[Mark] = [
         card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.TRACK if is_dark else Role.PANEL, outline)
     ]
     left, right = 2 * _INSET + _ICON, BOX_WIDTH - _INSET / 2
-    is_tight = lettering.least > name.size and right - left < lettering.width(box.name, name) <= right - _INSET
-    if box.icon in _ICONS and not is_tight:
-        scale = _ICON / icons.SIZE
-        marks.append(
-            Group(_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=(BOX_HEIGHT - _ICON) / 2))
-        )
-    else:
-        left = _INSET
-    rows = ((box.name, name), (box.detail, _DETAIL))[: 2 if box.detail and lettering.least <= _DETAIL_UP_TO else 1]
+    lines = 2 if lettering.least <= _TWO_LINES_UP_TO else 1
+
+    def broken(start: float, most: int) -> list[str]:
+        return [
+            it.text for it in lettering.block(box.name, Point(0, 0), name, room=right - start, leading=0, lines=most)
+        ]
+
+    forms = [(start, most) for most in (1 if box.detail else lines, lines) for start in (left, _INSET)]
+    forms = forms[1::2] if box.icon not in _ICONS else forms if lettering.least > name.size else forms[::2]
+    left, most = next((form for form in forms if ELLIPSIS not in "".join(broken(*form))), forms[-1])
+    if left > _INSET:
+        scale, top = _ICON / icons.SIZE, (BOX_HEIGHT - _ICON) / 2
+        marks.append(Group(_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=top)))
+    rows = [(text, name) for text in broken(left, most)] + [(box.detail, _DETAIL)] * bool(box.detail)
+    rows, pitch = rows[: lines + (lettering.least <= _THREE_LINES_UP_TO)], 7 + 0.75 * lettering.size(name)
     for number, (text, style) in enumerate(rows):
-        middle = BOX_HEIGHT / 2 + (number - (len(rows) - 1) / 2) * (9 + 0.75 * lettering.size(name))
-        marks.append(
-            lettering.line(text, Point(left, baseline(middle, lettering.size(style))), style, room=right - left)
-        )
+        at = Point(left, baseline(BOX_HEIGHT / 2 + (number - (len(rows) - 1) / 2) * pitch, lettering.size(style)))
+        marks += lettering.block(text, at, style, room=right - left, leading=0, lines=1)
     return tuple(marks)

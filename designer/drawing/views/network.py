@@ -149,13 +149,14 @@ class _Layout:
         return self.frame.is_compact and not self.frame.is_on_screen and self.row_width > PAPER_WIDTH
 
     def _end(self, link: _Span, side: int, lane: int) -> tuple[Point, Point]:
-        """Return where a route leaves its switch, and the point above in its lane. Without one, the site's middle."""
+        """Return where a route leaves its switch, and the point above in its lane. Without one, it leaves the core."""
         site_id, switch = (link.a, link.b)[side], link.switches[side] if link.switches else None
         box = self.content(site_id)
         twins = [other for other in self.routes if (switch in other.switches if switch else not other.switches)]
-        x = self.plans[site_id].switch_rects(box).get(switch or site_id, box).centre.x
-        x += ((len(twins) - 1) / 2 - twins.index(link)) * _PIN_STEP * (1 if box.x == 0 else -1)
-        return Point(x, box.y), Point(x, box.y - (self._core_lanes + lane + 0.6) * _LANE)
+        rects = self.plans[site_id].switch_rects(box)
+        rect = rects.get(switch or site_id) or self.plans[site_id].core_rect(box) or next(iter(rects.values()))
+        x = rect.centre.x + ((len(twins) - 1) / 2 - twins.index(link)) * _PIN_STEP * (1 if box.x == 0 else -1)
+        return Point(x, rect.y), Point(x, box.y - (self._core_lanes + lane + 0.6) * _LANE)
 
     def _is_dead(self, link: _Span) -> bool:
         return any(map(self.frame.is_down, (link.id, *link.switches)))

@@ -26,7 +26,7 @@ from designer.drawing.views.frame import (
 from designer.drawing.views.network_node import NodeCard, cabling_of
 from designer.model.site import Site
 from designer.model.switch import Switch
-from designer.planning.network.cables import PEER_CABLES, CableUse, core_id, ports_used
+from designer.planning.network.cables import PEER_CABLES, Cable, CableUse, core_id, ports_used
 
 _SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 44.0, (108.0, 168.0), 24.0
 _CABLE_DROP, _CARD_GAP = 62.0, 12.0
@@ -78,6 +78,14 @@ class SitePlan:
             for at, switch in enumerate(self.switches)
         }
 
+    def core_rect(self, box: Rect) -> Rect | None:
+        """Return the place of the client's core network; None without uplinks."""
+        if not self._uplink_cables:
+            return None
+        *others, last = (rect.centre.x for rect in self.switch_rects(box).values())
+        left, right = others[0] + _CORE_INSET if others else box.x + PADDING, last - _CORE_INSET
+        return Rect(left, box.y - _CORE_RISE - _CORE_HEIGHT, right - left, _CORE_HEIGHT)
+
     def items(self, box: Rect) -> Iterator[SceneItem]:
         switches, cards = self.switch_rects(box), list(self._card_rects(box))
         yield from (node_card.item(rect, self.roles) for node_card, rect in cards)
@@ -92,6 +100,10 @@ class SitePlan:
             if first in switches and second in switches:
                 yield self._peer_link(first, second, switches)
         yield from self._uplinks(switches, box)
+
+    @cached_property
+    def _uplink_cables(self) -> list[Cable]:
+        return [cable for cable in self.frame.cables if cable.use is CableUse.UPLINK and cable.a.element in self.roles]
 
     @cached_property
     def _cards(self) -> tuple[NodeCard, ...]:
@@ -154,12 +166,9 @@ class SitePlan:
 
     def _uplinks(self, switches: Mapping[str, Rect], box: Rect) -> Iterator[SceneItem]:
         """Yield the client's core network, above the switches and between their routes, and the uplinks to it."""
-        cables = [cable for cable in self.frame.cables if cable.use is CableUse.UPLINK and cable.a.element in switches]
-        if not cables:
+        if (rect := self.core_rect(box)) is None:
             return
-        *others, last = (rect.centre.x for rect in switches.values())
-        left, right = others[0] + _CORE_INSET if others else box.x + PADDING, last - _CORE_INSET
-        rect = Rect(left, box.y - _CORE_RISE - _CORE_HEIGHT, right - left, _CORE_HEIGHT)
+        cables = self._uplink_cables
         lettering, name, key = self.frame.lettering, msg("Core network"), core_id(self.site.id)
         at = Point(rect.width / 2, baseline(rect.height / 2, DIM.size))
         marks = (
@@ -169,7 +178,7 @@ class SitePlan:
         hint = msg("Uplinks to the client's core network: {rates}", rates=rates_text(cables))
         yield placed(key, marks, rect, 5, element_id="", hint=hint)
         for at_cable, switch_id in enumerate(cable.a.element for cable in cables):
-            x = min(max(switches[switch_id].centre.x, left + _CORE_INSET), right - _CORE_INSET)
+            x = min(max(switches[switch_id].centre.x, rect.x + _CORE_INSET), rect.right - _CORE_INSET)
             curve = polyline((Point(x, box.y), Point(x, rect.bottom)))
             stroke = self._stroke(Stroke(Role.DIM, 1.6), switch_id)
             yield _line_item(f"{key}:{at_cable}", switch_id, curve, stroke, hint=hint)

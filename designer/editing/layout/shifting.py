@@ -45,10 +45,15 @@ def pinned(before: Design, after: Design) -> Design:
     """Pin automatically placed symbols to their previous positions once any symbol has a stored position.
 
     The automatic layout depends on all symbols, so adding one would otherwise move the others. Boxes keep
-    following their cluster.
+    following their cluster until a box or note is put at a chosen place.
     """
     if after.layout == before.layout and after.by_id.keys() <= before.by_id.keys():
         return after
+    if any(it.id not in before.by_id and after.layout.place_of(it.id) for it in after.boxes + after.notes):
+        kept = (it for it in box_places(before) if it.element in after.by_id)
+        after = with_places(
+            after, [it for it in kept if after.layout.place_of(it.element) == before.layout.place_of(it.element)]
+        )
     placed = {place.element for place in after.layout.places}
     boxes = {box.id for box in before.boxes}
     loose = [key for key in bounds.positioned_ids(before) if key not in placed and key not in boxes]

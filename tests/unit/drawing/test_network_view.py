@@ -189,3 +189,11 @@ def test_only_a_page_stacks_wide_sites(is_on_screen, rows):
 
     assert_clean(scene)
     assert len({item.bounds.y for item in scene.items if item.z == SITE_Z}) == rows
+
+
+def test_a_route_without_switches_ends_on_the_core_networks():
+    design = changed_all(USUAL, "network_links", switches=())
+    scene = network_view(design)
+    points = scene.by_key[design.network_links[0].id].outline.flattened()[0]
+    cores = [item.bounds for item in scene.items if words(scene, item.key) == ["Core network"]]
+    assert [core.holds(end) for core, end in zip(cores, (points[0], points[-1]), strict=True)] == [True, True]
