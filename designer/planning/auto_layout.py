@@ -59,16 +59,14 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     gap, height = gap + _ARROW_ROOM * bool(design.replica), height + _cluster_head(design)
     has_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
     height += _DISKS_HEIGHT * (has_host and not storage and bool(design.vms))
-    places: list[Place] = []
-    x = MARGIN
+    places, x = list[Place](), MARGIN
     for site in lanes:
         width = _lane_width(design, site)
         places += _lane(design, site, x, top, width, height, rows, spare)
         x += width + gap
-    frames = [place for place in places if place.height]
-    notes = _lane_notes(design, former or design.layout, frames)
+    notes = _lane_notes(design, former or design.layout, [place for place in places if place.height])
     height = max([height, *(note.y + NOTE_HEIGHT + SITE_PADDING - top for note in notes.values())])
-    places = [place.evolve(height=height) if notes and place in frames else place for place in places]
+    places = [place.evolve(height=height) if notes and place.height else place for place in places]
     centre = (MARGIN + max(x - gap, MARGIN + EMPTY_WIDTH)) // 2
     middle = (centre - WITNESS_WIDTH // 2) // 8 * 8
     places += _third_sites(design, above, centre, MARGIN)

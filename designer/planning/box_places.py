@@ -10,6 +10,7 @@ from statistics import fmean
 
 from designer.model.design import Design
 from designer.model.layout import Place
+from designer.model.site import SiteRole
 from designer.model.surroundings import ExternalBox
 from designer.planning.auto_layout import (
     BOX_HEIGHT,
@@ -78,18 +79,20 @@ class _BoxPlan:
         ]
 
     def fill(self, level: list[str]) -> None:
-        """Place the boxes of sites that are level and equally tall, and keep them so."""
+        """Place the boxes of sites that are level and equally tall, and keep them so. A third site on top grows up."""
         if not (rows := max(ceil(len(self.waiting(key)) / len(self._columns(key))) for key in level)):
             return
         old = Box.of(self._of(level))
         top = max(self._first_row(level), old.bottom - SITE_PADDING - rows * _ROW + _GAP)
         below = {key: self.rects.pop(key) for key, rect in list(self.rects.items()) if rect.y >= old.bottom}
+        is_topmost = all(self.design.site(key).role is SiteRole.THIRD for key in level) and below.keys() & self.members
+        top, step = (old.y + SITE_HEAD, -BOX_HEIGHT - SITE_PADDING) if is_topmost else (top, _ROW)
         for site_id in level:
             columns = self._columns(site_id)
             while waiting := self.waiting(site_id):
                 box = max(waiting, key=lambda box: self._pull(box)[0])
                 order = sorted((abs(x - self._pull(box)[1]), x) for x in columns)
-                self._put(box, ((x, y) for y in count(top, _ROW) for _, x in order))
+                self._put(box, ((x, y) for y in count(top, step) for _, x in order))
         self._enclose()
         new = Box.of(self._of(level))
         for key in set(level) - self.locked:
