@@ -121,6 +121,8 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
         label = msg_in("outcome", "Unreachable until migrated")
     elif verdict.outcome in {Outcome.N, Outcome.O} and planned_off_count(design, verdict) and not affected(verdict.vms):
         return Impact(OUTCOME_WORDS[Outcome.O].label, Judgement.DOUBTFUL, _notes(design, verdict))
+    elif _io_pause_note(verdict) is not None:
+        label = msg("No restart")
     elif verdict.outcome is Outcome.L:
         label = _AUTOMATIC_FAILOVER if changes_site(design, verdict) else worded_for(_RESTARTS_ON_SITE, design)
     elif (verdict.outcome is Outcome.Q and changes_site(design, verdict)) or (

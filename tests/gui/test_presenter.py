@@ -5,6 +5,7 @@ from collections.abc import Callable
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton
 from pytestqt.qtbot import QtBot
 
 from designer.app.canvas.picture_view import FIT_MARGIN
@@ -16,6 +17,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import BADGE_Z
 from designer.drawing.views.view import View
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.sample_projects import article
 
 Key = Qt.Key
@@ -72,15 +74,20 @@ def test_a_clicker_goes_through_views_comparison_and_scenarios(window: MainWindo
         QTest.keyClick(window, key)
         return window.canvas.shown_view if controller.mode is Mode.DESIGN else controller.mode
 
-    assert [turn(Key.Key_PageDown) for _ in range(4)] == [View.NETWORK, View.STORAGE, Mode.COMPARE, Mode.SIMULATE]
+    assert [turn(Key.Key_PageDown) for _ in range(6)] == [
+        View.NETWORK,
+        View.STORAGE,
+        *[Mode.COMPARE] * 3,
+        Mode.SIMULATE,
+    ]
     page = window.pages.simulate
     first, second = (offer.scenario for offer in page.scenarios.offers[:2])
     assert page.request.scenario == first
     page.playback.to_end()
     turn(Key.Key_PageDown)
     assert page.request.scenario == second
-    back = [turn(Key.Key_PageUp) for _ in range(6)]
-    assert back == [Mode.SIMULATE, Mode.COMPARE, View.STORAGE, View.NETWORK, View.OVERVIEW, View.OVERVIEW]
+    back = [turn(Key.Key_PageUp) for _ in range(7)]
+    assert back == [Mode.SIMULATE, *[Mode.COMPARE] * 2, View.STORAGE, View.NETWORK, View.OVERVIEW, View.OVERVIEW]
 
     assert controller.project is project
     assert window.canvas.tool_name == "pan", "a drag on the screen moves no symbol"
@@ -113,17 +120,34 @@ def test_the_picture_fills_the_screen_and_the_word_about_keys_goes_with_it(windo
     assert not window.strip.isVisible()
 
 
-def test_a_clicker_goes_through_the_phases_while_all_variants_play(window: MainWindow, workspace: Workspace) -> None:
-    workspace.set_mode(Mode.COMPARE)
-    QTest.mouseClick(window.pages.compare.failures.play_all, Qt.MouseButton.LeftButton)
-    playback, shown = window.pages.compare.player.playback, workspace.controller.design_id
-    playback.to_start()
+def test_each_slide_has_a_title_and_its_variant(window: MainWindow) -> None:
+    bar, seen = window.slide_title, []
+    for _ in range(7):
+        film = window.pages.plays_jointly and str(window.pages.compare.player.courses.title)
+        seen.append((bar.title.text(), bar.variant.text()) if bar.isVisible() else film)
+        QTest.keyClick(window, Key.Key_PageDown)
+    QTest.keyClick(window, Key.Key_Escape)
 
-    QTest.keyClick(window.pages.compare, Key.Key_PageDown)
+    assert seen[:3] == [(view, "Variant: 2+1") for view in ("Overview", "Network", "Storage")]
+    assert seen[3:6] == [("Comparison of the variants", ""), "A node fails", "A node fails"]
+    assert seen[6] == (window.pages.simulate.view.title, "Variant: 2+1")
+    assert not bar.isVisible()
 
-    assert playback.cursor.step == playback.track.phase_starts[1]
-    assert workspace.controller.design_id == shown
-    QTest.keyClick(window.pages.compare, Key.Key_Escape)
+
+@pytest.mark.parametrize("vms", [(2, 2), (2, 3), (2, 0), (0, 0), (2,)])
+def test_no_slide_has_a_button_that_edits(open_window, vms) -> None:
+    designs = tuple(build(Blueprint(nodes, 1, vms=count)) for nodes, count in enumerate(vms, start=1))
+    window = open_window(Project(designs=designs))
+    window.presenter.toggle()
+    window.strip.hide()
+    seen = set()
+    for _ in range(7):
+        seen |= {button.objectName() for button in window.findChildren(QAbstractButton) if button.isVisible()}
+        QTest.keyClick(window, Key.Key_PageDown)
+    window.presenter.toggle()
+
+    assert seen <= {"risks", "nextAction"}
+    assert window.pages.has("simulate")
 
 
 def test_a_point_covers_the_screen_and_uncovers_it(window: MainWindow) -> None:

@@ -201,8 +201,7 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
     workspace.set_mode(Mode.COMPARE)
     first.pages.compare.choose(("one-plus-one", "two-plus-one"))
     qtbot.mouseClick(first.pages.compare.failures.play_all, Qt.MouseButton.LeftButton)
-    first.pages.compare.player.playback.pause()
-    first.pages.compare.player.playback.go_to_step(5)
+    first.pages.compare.player.to_end()
 
     workspace.context.preferences.language = "cs"
     qtbot.waitUntil(lambda: workspace.window is not first)
@@ -210,8 +209,7 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
     compare = workspace.window.pages.compare
     assert compare.chosen == ("one-plus-one", "two-plus-one")
     assert compare.player.isVisible()
-    assert compare.player.playback.cursor.step == 5
-    assert compare.pictures.caption("two-plus-one").ending == "Start VM"
+    assert compare.player.button.text() == "Přehrát znovu"
 
 
 @pytest.mark.quick
@@ -609,7 +607,7 @@ def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
     window = open_window(article())
     workspace.set_mode(Mode.COMPARE)
     qtbot.mouseClick(window.pages.compare.failures.play_all, LEFT)
-    playback = window.pages.compare.player.playback
+    playback = window.pages.compare.player
 
     qtbot.keyClick(window, Qt.Key.Key_F5)
     was_playing = playback.is_playing
@@ -617,7 +615,7 @@ def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
     qtbot.keyClick(window, Qt.Key.Key_F8)
 
     assert not was_playing
-    assert playback.cursor.step == 1
+    assert playback.slider.value() == 1000
     assert not window.actions_set.action("simulate.fork").isEnabled()
 
 

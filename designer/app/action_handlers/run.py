@@ -12,6 +12,7 @@ from designer.app.services.notices import Notice, NoticeSeverity
 from designer.model.scenario import Scenario
 
 if TYPE_CHECKING:
+    from designer.app.modes.compare.joint_player import JointPlayer
     from designer.app.modes.simulate.playback import Playback
     from designer.app.modes.simulate.simulate_page import SimulatePage
 
@@ -23,7 +24,7 @@ class RunHandlers(QObject):
         self,
         controller: DocumentController,
         simulate: "Callable[[], SimulatePage]",
-        playback: "Callable[[], Playback]",
+        playback: "Callable[[], Playback | JointPlayer]",
         window: QWidget,
     ) -> None:
         """``simulate`` returns the lazily built page, ``playback`` the currently active playback."""

@@ -23,8 +23,8 @@ def plain_stem(*parts: str) -> str:
     return f"{stem}-project" if is_device_name(stem) else stem
 
 
-def stem_of_variant(controller: DocumentController, subject: str = "") -> str:
+def stem_of_variant(controller: DocumentController, subject: str = "", *, of_all: bool = False) -> str:
     """Return the file's stem or the title without its subtitle, the variant and the subject: ``article 2+1``."""
     path, design = controller.path, controller.design
     name = controller.project.title.partition(":")[0] if path is None else path.stem
-    return plain_stem(name, "" if design is None else design.label, subject)
+    return plain_stem(name, "" if design is None or of_all else design.label, subject)

@@ -137,9 +137,12 @@ class CapacityTable(QWidget):
             unplaced = msg("{roles} not placed", roles=role_counts(map(design.vm, waiting)))
             message = msg("{here}, {waiting}", here=here, waiting=unplaced)
             return FactCell(self._context.text(message), Role.FAILED, bold=True, wraps=True)
-        if worst <= 100:
+        if worst > 100:
+            message = msg("{here}, memory pressure up to {share}", here=here, share=percent_text(worst))
+        elif any(share.assigned_mib < share.target_mib for share in shares):
+            message = msg("{here}, no free memory", here=here)
+        else:
             return FactCell(self._context.text(msg("{here}, no memory pressure", here=here)), Role.DIM, wraps=True)
-        message = msg("{here}, memory pressure up to {share}", here=here, share=percent_text(worst))
         return FactCell(self._context.text(message), Role.PENDING, wraps=True)
 
     def _select(self, index: QModelIndex) -> None:

@@ -63,11 +63,13 @@ class ScenePreview(QWidget):
             paint_fitted(painter, self._prepared, self._bounds, QRectF(self.rect().marginsRemoved(_MARGINS)))
 
 
-def paint_fitted(painter: QPainter, prepared: tuple[Prepared, ...], bounds: Rect, area: QRectF) -> None:
-    """Paint prepared marks centred in the area, scaled down to fit."""
+def paint_fitted(
+    painter: QPainter, prepared: tuple[Prepared, ...], bounds: Rect, area: QRectF, *, most: float = 1.0
+) -> None:
+    """Paint prepared marks centred in the area, scaled to fit, by ``most`` at most."""
     if bounds.width <= 0 or bounds.height <= 0 or area.isEmpty():
         return
-    scale = min(area.width() / bounds.width, area.height() / bounds.height, 1.0)
+    scale = min(area.width() / bounds.width, area.height() / bounds.height, most)
     painter.save()
     painter.translate(area.center())
     painter.scale(scale, scale)

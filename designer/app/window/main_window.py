@@ -47,6 +47,7 @@ from designer.app.window.pages import Pages
 from designer.app.window.panel_handlers import PanelHandlers
 from designer.app.window.part_opener import PartOpener
 from designer.app.window.slide_show import SlideShow
+from designer.app.window.slide_title import SlideTitle
 from designer.app.window.window_layout import WindowLayout
 from designer.base.texts import msg, msg_in
 from designer.editing.layout import bounds
@@ -159,7 +160,7 @@ class MainWindow(QMainWindow):
         page.prices_asked.connect(self._variant.enter_prices)
         page.new_asked.connect(self._variant.ask_new)
         page.copy_asked.connect(self._variant.duplicate)
-        page.player.playing_changed.connect(self.refresh)
+        page.player.open_changed.connect(self.refresh)
 
     @cached_property
     def empty(self) -> EmptyCanvas:
@@ -210,6 +211,8 @@ class MainWindow(QMainWindow):
         self._column = column(self.projects, self.variants, self._line, grows(self.pages), spacing=0)
         self.setCentralWidget(container(self._column))
         self.presenter = Presenter(self, self.projects)
+        self.slide_title = SlideTitle(controller, context, self.pages, self.presenter)
+        self._column.insertWidget(0, self.slide_title)
 
     def _build_bars(self) -> None:
         self.search = SearchHandlers(self._controller, self._context, self.actions_set, canvas=self.canvas, window=self)

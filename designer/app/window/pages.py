@@ -13,6 +13,7 @@ from designer.app.services.context import AppContext
 if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage
     from designer.app.modes.compare.compare_page import ComparePage
+    from designer.app.modes.compare.joint_player import JointPlayer
     from designer.app.modes.document.document_page import DocumentPage
     from designer.app.modes.requirements.requirements_page import RequirementsPage
     from designer.app.modes.simulate.playback import Playback
@@ -26,6 +27,8 @@ class Pages(QStackedWidget):
     """Carries the newly built :class:`WelcomePage`, so that its signals can be connected."""
     compare_made = Signal(object)
     """The :class:`ComparePage`, likewise."""
+    subject_changed = Signal()
+    """Another view, run or film is shown."""
     vms_asked = Signal()
     import_asked = Signal()
     update_asked = Signal()
@@ -37,6 +40,7 @@ class Pages(QStackedWidget):
         self._context = context
         self.canvas = canvas
         self.addWidget(canvas)
+        canvas.view_shown.connect(self.subject_changed)
 
     @cached_property
     def welcome(self) -> "WelcomePage":
@@ -64,6 +68,7 @@ class Pages(QStackedWidget):
         from designer.app.modes.compare.compare_page import ComparePage  # noqa: PLC0415 - loads a mode's page
 
         page = ComparePage(self._controller, self._context)
+        page.player.open_changed.connect(self.subject_changed)
         self.addWidget(page)
         self.compare_made.emit(page)
         return page
@@ -73,6 +78,7 @@ class Pages(QStackedWidget):
         from designer.app.modes.simulate.simulate_page import SimulatePage  # noqa: PLC0415 - loads a mode's page
 
         page = SimulatePage(self._controller, self._context)
+        page.requested.connect(self.subject_changed)
         self.addWidget(page)
         return page
 
@@ -90,13 +96,13 @@ class Pages(QStackedWidget):
 
     @property
     def plays_jointly(self) -> bool:
-        """Whether Compare is playing the runs of all variants."""
-        return self.has("compare") and self._controller.mode is Mode.COMPARE and self.compare.player.is_shown
+        """Whether Compare is playing the film of all variants."""
+        return self.has("compare") and self._controller.mode is Mode.COMPARE and self.compare.player.is_open
 
     @property
-    def playback(self) -> "Playback":
+    def playback(self) -> "Playback | JointPlayer":
         """The active playback: that of Compare while its player is shown, otherwise that of Simulate."""
-        return self.compare.player.playback if self.plays_jointly else self.simulate.playback
+        return self.compare.player if self.plays_jointly else self.simulate.playback
 
     def of(self, mode: Mode) -> QWidget:
         return self.canvas if mode is Mode.DESIGN else getattr(self, mode.value)

@@ -1,4 +1,4 @@
-"""The slides of a presentation: the views of the design, the comparison of the variants, and the scenarios."""
+"""The slides of a presentation: the views of the design, the variants compared and in one film, and the scenarios."""
 
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
@@ -37,27 +37,31 @@ class SlideShow(QObject):
         self._controller.notify(Notice(msg("Page Down goes forward, Page Up goes back; Esc ends the presentation.")))
 
     def _turn(self, back: bool) -> None:
-        """Go one slide on; a run is stepped through by its beats, and the runs of all variants by their phases."""
+        """Go one slide on; a run is stepped through by its beats."""
         self._strip.hide()  # it would cover the slide
         mode, slides = self._controller.mode, self._slides()
         if mode is Mode.SIMULATE:
             if not self._pages.simulate.turn_slide(back=back) and back:
                 self._show(slides[-2])
+                if slides[-2] is Mode.COMPARE:
+                    self._pages.compare.play_deciding()
             return
-        if self._pages.plays_jointly:
-            self._turn_phase(back=back)
+        if mode is Mode.COMPARE and self._turn_film(back=back):
             return
         here = self._canvas.shown_view if mode is Mode.DESIGN else mode
         place = (slides.index(here) if here in slides else len(slides) - 2) + (-1 if back else 1)
         self._show(slides[max(place, 0)])
 
-    def _turn_phase(self, *, back: bool) -> None:
-        """Beyond either end of the runs lies the comparison again."""
-        playback = self._pages.playback
-        if playback.cursor == playback.pace.start if back else playback.is_at_end:
-            self._pages.compare.player.stop()
-        else:
-            (playback.previous_phase if back else playback.next_phase)()
+    def _turn_film(self, *, back: bool) -> bool:
+        """Go from the comparison to its film, and from there to the film's end. False if the turn leaves Compare."""
+        player = self._pages.compare.player
+        if not player.is_open:
+            return not back and self._pages.compare.play_deciding()
+        if player.is_playing and not back:
+            player.to_end()
+            return True
+        player.stop()
+        return back
 
     def _slides(self) -> list[View | Mode]:
         design = self._controller.design
@@ -78,3 +82,5 @@ class SlideShow(QObject):
             self._controller.set_mode(slide)
             if slide is Mode.SIMULATE:
                 self._pages.simulate.present_first()
+            else:
+                self._pages.compare.player.stop()

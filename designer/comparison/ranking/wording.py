@@ -221,7 +221,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
     )
     names = {"label": variant.design.label, "rival": rival.design.label}
-    return (msg("Compared with {rival}, {label} {claims}.", claims=claims, **names),) if claims else ()
+    return (msg("Compared with “{rival}”, “{label}” {claims}.", claims=claims, **names),) if claims else ()
 
 
 def _by_targets(first: Assessment, rivals: Sequence[Assessment]) -> Message:

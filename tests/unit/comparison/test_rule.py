@@ -223,8 +223,8 @@ def test_another_choice_is_set_beside_the_first():
     choice = architects_choice(project, comparison)
 
     assert (choice.design, choice.reason) == (large.id, "Full racks.")
-    assert plain(*choice.worse).startswith("Compared with 2+2, 3+3 costs 3,000 less")
-    assert plain(*choice.better) == "Compared with 3+3, 2+2 has fewer servers (4 against 6)."
+    assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 3,000 less")
+    assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 against 6)."
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
 
 

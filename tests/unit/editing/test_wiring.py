@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from designer.analysis.run import analyse
+from designer.assessment.effects import FailureKind, single_effects
 from designer.base.errors import EditRefused
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.changes import diff
@@ -155,7 +156,9 @@ def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -
 
 
 def test_an_array_failure_that_stops_no_vm_names_its_io_pause() -> None:
-    array = if_this_fails(drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness").design(DESIGN))[3]
+    design = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness").design(DESIGN)
+    array = if_this_fails(design)[3]
+    assert {str(effect.impact.label) for effect in single_effects(design).of(FailureKind.ARRAY)} == {"No restart"}
     assert (str(array.text), str(array.note)) == ("No restart", "I/O pauses for 30\u00a0s")
 
 

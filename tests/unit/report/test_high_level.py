@@ -59,7 +59,7 @@ def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Eviden
 
     assert "Only two rack slots are free." in summary
     assert "2+1" in summary.partition("By the figures alone:")[2].splitlines()[0]
-    assert "What this choice gives up.\nCompared with 1+1, 2+1 " in text
+    assert "What this choice gives up.\nCompared with “1+1”, “2+1” " in text
 
 
 @pytest.mark.parametrize("profile", Profile)

@@ -1,17 +1,23 @@
 """The options chapter of the high-level design."""
 
+import re
+
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.base.units import duration_text
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.deciding import deciding_event
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Storyboard, Table, texts_in
+from designer.report.content import Figure, Storyboard, Table, texts_in
 from designer.report.evidence import gather
 from designer.report.sections.hld.options import options_chapter
+from tests.support.shipped import gathered
 
 
 def chapter_of(*shapes, **choice):
@@ -49,7 +55,7 @@ def test_the_overview_says_what_compare_says():
 def test_a_choice_against_the_figures_says_what_it_gives_up():
     _, chapter = chapter_of((1, 1), (2, 1), recommended="one-plus-one")
 
-    assert "What this choice gives up.\nCompared with 1+1, 2+1 " in text_of(chapter)
+    assert "What this choice gives up.\nCompared with “1+1”, “2+1” " in text_of(chapter)
     assert [str(frame.title) for frame in only(Storyboard, chapter)[0].frames] == ["1+1 (recommended)", "2+1"]
 
 
@@ -68,3 +74,27 @@ def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
     labels = [label for label, _ in texts_of(scene.marks)]
     assert shown in {label.text for label in labels}
     assert min(label.size for label in labels) >= 7
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("sample", "event", "row"),
+    [("article", "A node fails", "A node fails"), ("stretch-or-replicate", "Primary site is lost", "A site is lost")],
+)
+def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample, event, row):
+    chapter = options_chapter(gathered(sample))
+    (figure,), (table,) = only(Figure, chapter), only(Table, chapter)
+    (cells,) = (cells[1:] for cells in table.rows if str(cells[0].text) == row)
+    times = [found[0] for cell in cells if (found := re.search(r"[\d.]+\smin", str(cell.text)))]
+    variants = gathered(sample).compared.assessments
+    courses = joint_courses([variant.design for variant in variants], deciding_event(variants)).courses
+
+    assert str(figure.caption).startswith(f"{event}:")
+    assert len(times) > 1
+    assert [str(duration_text(course.settled_us)) for course in courses if course.counts[-1].running] == times
+
+
+def test_one_variant_with_vms_gets_no_chart():
+    project = Project(designs=(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=0))))
+
+    assert not only(Figure, options_chapter(gather(project, ENGLISH, BundledRuler())))

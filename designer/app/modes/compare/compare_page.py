@@ -7,9 +7,9 @@ from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
-from designer.app.layouts import column, grows, row, splitter, stack
+from designer.app.layouts import column, container, grows, row, splitter, stack
 from designer.app.modes.compare.comparer import Comparer
-from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
+from designer.app.modes.compare.joint_player import JointPlayer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
@@ -21,7 +21,6 @@ from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
-from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -34,8 +33,9 @@ from designer.comparison.ranking.order import ranked
 from designer.comparison.summary.key_rows import OverviewTopic, first_rows
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import RecommendDesign
+from designer.film.joint.deciding import deciding_event, has_joint_film
+from designer.film.joint.events import joint_failure
 from designer.model.design import Design
-from designer.model.scenario import Scenario
 
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
@@ -45,7 +45,7 @@ _IRRELEVANT_FIELDS = frozenset(
 _WAITING = msg("Comparing the variants…"), msg("Every failure is evaluated for each variant.")
 _CARD_WIDTH, _LOWEST_RESULTS = 336, 200
 _GAP = 8
-_DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
+_DIFFERENCES_SHARE = 0.4
 """The fraction of the height that the diagrams take."""
 _CRITERION_OF = {
     OverviewTopic.SITE_SWITCH: "blackout-s",
@@ -119,13 +119,17 @@ class ComparePage(QWidget):
         self.refresh()
 
     def copy_state_from(self, former: "ComparePage") -> None:
-        """Copy the selected variants, tabs and runs from the page of a window that is being replaced."""
+        """Copy the selected variants, tabs and film from the page of a window that is being replaced."""
         self.tabs.setCurrentIndex(former.tabs.currentIndex())
         self.choose(former.chosen)
         self.player.copy_state_from(former.player)
 
     def set_presenting(self, *, presenting: bool) -> None:
-        """Use larger type during a presentation."""
+        """Leave only the overview and the recommendation, in larger type, or bring everything back."""
+        if presenting:
+            self.tabs.setCurrentWidget(self.overview)
+        for controls in (self._bar, self.player.controls):
+            controls.setVisible(not presenting)
         self.overview.set_presenting(presenting=presenting)
         self.card.set_presenting(presenting=presenting)
 
@@ -134,15 +138,15 @@ class ComparePage(QWidget):
         project = self._controller.project
         designs = self._designs()
         self._debounce.stop()
+        self.player.stop()
         if not designs:
             self._stack.setCurrentWidget(self._empty)
             return
         self._stack.setCurrentWidget(self._body)
         for button in self._ways_to_another:
             button.setVisible(len(project.designs) == 1)
-        self._together.setVisible(len(project.designs) > 1)
+        self.together.setVisible(has_joint_film(designs))
         self.pictures.show_designs(designs)
-        self.player.update_designs(designs)
         self._show_stale(stale=True)
         if self._comparison is None or self._chosen != tuple(column.design.id for column in self._comparison.columns):
             self._comparison = None
@@ -155,17 +159,19 @@ class ComparePage(QWidget):
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
         self._build_empty()
-        self._build_pictures()
+        self.pictures = VariantPictures(self._context)
+        self.pictures.picture_chosen.connect(self._open_variant)
+        self.player = JointPlayer(self._controller, self._context)
+        self.player.open_changed.connect(self._show_film_or_results)
         self._build_tabs()
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
         self._results = stack(self.waiting, self.tabs)
         self._results.setMinimumHeight(_LOWEST_RESULTS)  # or the tallest panel would squeeze the diagrams
-        self._down = splitter(self._diagrams, self._results, vertical=True)
+        self._down = splitter(self.pictures, self._results, vertical=True)
         self._down.setHandleWidth(9)
         self._down.setStyleSheet("QSplitter::handle { background: transparent; }")  # the gap between the cards
-        left = column(
-            self._build_bar(), self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP
-        )
+        self._bar = container(self._build_bar())
+        left = column(self._bar, self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP)
         self.card = RecommendationCard(self._controller, self._context)
         self.card.play_requested.connect(self.play_requested)
         self.card.prices_asked.connect(self.prices_asked)
@@ -177,20 +183,13 @@ class ComparePage(QWidget):
         self._share_height()
         self._stack.addWidget(self._body)
         self._stack.addWidget(self._empty)
+        self._stack.addWidget(self.player)
 
     def _build_empty(self) -> None:
         text = msg("Create one with the wizard, or use Undo to restore a removed variant.")
         self._empty = EmptyState(self._context, "git-compare", msg("This project has no variants"), text)
         new = push_button(self._context, msg("New variant…"), self.new_asked, accent=True)
         self._empty.buttons.addWidget(new)
-
-    def _build_pictures(self) -> None:
-        """Build the full diagrams and the player, which are shown only for differences and playback."""
-        self.pictures = VariantPictures(self._context)
-        self.pictures.picture_chosen.connect(self._open_variant)
-        self.player = JointPlayer(self._context, self.pictures)
-        self.player.playing_changed.connect(self._resize_for_playback)
-        self._diagrams = plain_area(column(grows(self.pictures), self.player, spacing=_GAP))
 
     def _build_bar(self) -> QHBoxLayout:
         context = self._context
@@ -203,11 +202,8 @@ class ComparePage(QWidget):
         new = push_button(context, msg("New variant…"), self.new_asked)
         copy = push_button(context, msg("Duplicate variant"), self.copy_asked)
         self._ways_to_another = (new, copy)
-        tip = msg("Plays the same migration or failure in every diagram, in sync")
-        self._together = push_button(
-            context, msg("Play in all variants…"), self._ask_scenario, icon="player-play", tip=tip
-        )
-        self._together.setObjectName("playTogether")
+        text, tip = msg("Play in all variants"), msg("Plays one failure in all variants side by side")
+        self.together = push_button(context, text, self.play_deciding, icon="player-play", accent=True, tip=tip)
         self._fit = push_button(context, msg("Fit diagrams"), self.pictures.fit, icon="zoom-scan")
         self.variants = VariantMenu(context)
         self.variants.variant_toggled.connect(self._toggle_variant)
@@ -217,7 +213,7 @@ class ComparePage(QWidget):
         ):
             self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
         self.again.hide()
-        buttons = (self.again, new, copy, self._fit, self._together, self.variants)
+        buttons = (self.again, new, copy, self._fit, self.together, self.variants)
         return row(self.tabs.bar, grows(self._state), self._progress, *buttons, spacing=6)
 
     def _build_tabs(self) -> None:
@@ -229,7 +225,7 @@ class ComparePage(QWidget):
         self.overview.table.heads.star_clicked.connect(self._toggle_star)
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
-        self.failures.joint_play_requested.connect(lambda event: self._play_scenario(failure(event)))
+        self.failures.joint_play_requested.connect(self._play_failure)
         self.criteria = CriteriaPanel(context)
         self.memory = MemoryPanel(context)
         self.year = DowntimePanel(controller, context)
@@ -278,11 +274,10 @@ class ComparePage(QWidget):
 
     def _share_height(self) -> None:
         """Divide the height between the diagrams and the tab below them."""
-        has_diagrams = self.player.is_shown or self.tabs.currentWidget() is self.differences
-        self._diagrams.setVisible(has_diagrams)
+        has_diagrams = self.tabs.currentWidget() is self.differences
+        self.pictures.setVisible(has_diagrams)
         self._fit.setVisible(has_diagrams)
-        share = _PLAYBACK_SHARE if self.player.is_shown else _DIFFERENCES_SHARE
-        self._down.setSizes([round(10_000 * share), round(10_000 * (1 - share))])
+        self._down.setSizes([round(10_000 * _DIFFERENCES_SHARE), round(10_000 * (1 - _DIFFERENCES_SHARE))])
 
     # Results
 
@@ -311,6 +306,7 @@ class ComparePage(QWidget):
             self._progress.hide()
             self.again.setVisible(outcome.is_cancelled)
             self.overview.abandon()
+            self.player.stop()
             self.card.clear(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
@@ -321,8 +317,6 @@ class ComparePage(QWidget):
         self._show_stale(stale=False)
         self.overview.show_comparison(comparison)
         self.failures.show_comparison(comparison)
-        if (played := self.player.played[0]) is not None:
-            self.failures.follow(played)
         self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
         self.cost.show_comparison(comparison)
@@ -330,6 +324,8 @@ class ComparePage(QWidget):
         self.differences.show_designs(designs)
         self.memory.show_memory(designs, outcome.value.memory)
         self.card.show_comparison(comparison)
+        if self.player.awaits_event:
+            self.play_deciding()
 
     def _ask_targets(self, design_id: str) -> None:
         self._controller.show_design(design_id)
@@ -338,26 +334,25 @@ class ComparePage(QWidget):
     def _toggle_star(self, design_id: str) -> None:
         self._controller.run(RecommendDesign(None if design_id == self._controller.project.recommended else design_id))
 
-    # Runs in all variants
+    # The film of all variants
 
-    def _ask_scenario(self) -> None:
-        dialog = JointScenarioDialog(self._context, self._controller.project, self._designs(), self)
-        dialog.accepted.connect(lambda: self._play_scenario(dialog.scenario))
-        dialog.open_once()
+    def play_deciding(self) -> bool:
+        """Play the failure that tells the variants apart best, once they are compared. False if there is no film."""
+        if not has_joint_film(designs := self._designs()):
+            return False
+        if self._debounce.isActive() or not self.again.isHidden():
+            self.refresh()
+        comparison = None if self._is_stale else self._comparison
+        self.player.play(designs, None if comparison is None else deciding_event(comparison.assessments))
+        return True
 
-    def _play_scenario(self, scenario: Scenario | None) -> None:
-        if scenario is not None:
-            self.player.play(self._designs(), scenario)
-            self.failures.follow(scenario)
+    def _play_failure(self, event: str) -> None:
+        self.player.play(self._designs(), joint_failure(self._designs(), event))
 
-    def _resize_for_playback(self, playing: bool) -> None:
-        """Enlarge the diagrams during playback, and restore the tables and the recommendation afterwards."""
-        self.card.setVisible(not playing)
-        if playing and self.tabs.currentWidget() in {self.overview, self.cost}:
-            self.tabs.setCurrentWidget(self.failures)
-        for panel in (self.failures, self.criteria):
-            panel.set_brief(playing)
-        self._share_height()
+    def _show_film_or_results(self) -> None:
+        self._stack.setCurrentWidget(self.player if self.player.is_open else self._body)
+        if self.isVisible():
+            (self.player if self.player.is_open else self._shown_table() or self.tabs.bar).setFocus()
 
     # Variants and changes
 
@@ -409,6 +404,7 @@ class ComparePage(QWidget):
             self.choose((*(variant.design.id for variant in kept), design_id))
 
     def _on_document_changed(self, change: DocumentChange) -> None:
+        self.player.stop()
         self.overview.table.heads.show_star(change.after.recommended)
         if not _affects_results(change):
             if self._comparison is not None and not self._is_stale:

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
+from designer.app.layouts import LEFT, aligned, column, container, extend, gap, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
@@ -48,7 +48,7 @@ class RecommendationCard(QWidget):
         self._comparison: Comparison | None = None
         self._recommendation: Recommendation | None = None
         self._label = ""
-        self._points = _POINTS
+        self._is_presenting = False
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
@@ -62,7 +62,8 @@ class RecommendationCard(QWidget):
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
-        parts = (self._head, self.name, grows(scroll), self._adopted, self.adopt, row(self.record, self.prices))
+        self._buttons = container(column(self._adopted, self.adopt, row(self.record, self.prices), spacing=6))
+        parts = (self._head, self.name, grows(scroll), self._buttons)
         self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
 
     def show_comparison(self, comparison: Comparison) -> None:
@@ -94,9 +95,10 @@ class RecommendationCard(QWidget):
         self._show_buttons()
 
     def set_presenting(self, *, presenting: bool) -> None:
-        points = _PRESENTED_POINTS if presenting else _POINTS
-        if points != self._points:
-            self._points = points
+        """An audience gets larger type, and nothing that edits the project."""
+        if presenting != self._is_presenting:
+            self._is_presenting = presenting
+            self._buttons.setVisible(not presenting)
             if self._comparison is not None:
                 self.show_comparison(self._comparison)
 
@@ -124,6 +126,7 @@ class RecommendationCard(QWidget):
             link = self._link(msg("Open Requirements"), "openRequirements")
             link.clicked.connect(lambda _checked: self._controller.set_mode(Mode.REQUIREMENTS))
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
+            link.setVisible(not self._is_presenting)
         self._add(recommendation.deciding)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
@@ -162,6 +165,7 @@ class RecommendationCard(QWidget):
         box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 2 * UNIT)))
         self._texts.addSpacing(2 * UNIT)
         self._add_widget(box)
+        button.setVisible(not self._is_presenting)
 
     def _show_risks(self, recommendation: Recommendation, *, is_overruled: bool) -> None:
         """List the risks behind a link that unfolds them."""
@@ -203,7 +207,8 @@ class RecommendationCard(QWidget):
         widget.show()
 
     def _paragraph(self, text: Message | str, role: Role = Role.TEXT) -> QLabel:
-        return plain_label(self._context, text, points=self._points, role=role, wrap=True)
+        points = _PRESENTED_POINTS if self._is_presenting else _POINTS
+        return plain_label(self._context, text, points=points, role=role, wrap=True)
 
     def _link(self, text: Message, name: str) -> QPushButton:
         link = push_button(self._context, text)

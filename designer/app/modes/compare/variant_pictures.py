@@ -3,22 +3,21 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 
-from PySide6.QtCore import QEvent, QObject, QPointF, Qt, QTimer, Signal
+from PySide6.QtCore import QEvent, QObject, QPointF, QTimer, Signal
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.layouts import column, extend, grows, row
+from designer.app.layouts import extend, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, Panel, clear, hint_label
+from designer.app.widgets.parts import PADDING, Panel, clear
 from designer.app.widgets.preview import scene_of
 from designer.base.record import record
 from designer.base.texts import msg
-from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.diagram.level_of_detail import is_tiny
 from designer.drawing.graphics.geometry import Rect
-from designer.drawing.graphics.ink import Face, Role
+from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.differences import Missing, Sign, marked_differences
 from designer.model.design import Design
@@ -41,16 +40,6 @@ _USER_INPUT = frozenset(
 
 
 @record
-class RunCaption:
-    """The caption below a played diagram: the phase or the outcome, its colour role and the current step."""
-
-    ending: str
-    role: Role
-    step: str = ""
-    is_over: bool = False
-
-
-@record
 class _Signs:
     """The difference markers drawn over one diagram."""
 
@@ -62,7 +51,6 @@ class _Signs:
 class VariantPictures(QWidget):
     """A row of diagrams that share one scale and one offset from their centres."""
 
-    rescaled = Signal()
     picture_chosen = Signal(str)
     """The id of the design whose diagram was double-clicked."""
 
@@ -103,32 +91,6 @@ class VariantPictures(QWidget):
             picture.show_signs(_Signs(dict(signs.get(picture.design_id, {})), chosen, lacks))
         if self._fitted:
             self._fit_later.start()
-
-    def show_scene(self, design_id: str, scene: Scene) -> None:
-        """Show a variant in a simulated state."""
-        for picture in self._pictures:
-            if picture.design_id == design_id:
-                picture.show_scene(scene)
-
-    @property
-    def least_text(self) -> float:
-        """The text size that is readable at the diagrams' scale."""
-        return least_text_at(self.views[0].current_scale) if self.views else 0.0
-
-    def set_caption(self, design_id: str, caption: RunCaption) -> None:
-        """Set the playback caption below a variant's diagram."""
-        for picture in self._pictures:
-            if picture.design_id == design_id:
-                picture.set_caption(caption)
-
-    def caption(self, design_id: str) -> RunCaption | None:
-        """Return the playback caption of a variant; None when nothing is played."""
-        return next((picture.foot.caption for picture in self._pictures if picture.design_id == design_id), None)
-
-    def show_as_designed(self) -> None:
-        """Show the designs without simulated state or captions."""
-        for picture in self._pictures:
-            picture.show_as_designed()
 
     def fit(self) -> None:
         """Zoom to the largest common scale at which every diagram fits."""
@@ -185,7 +147,6 @@ class VariantPictures(QWidget):
                 view.zoom_to(scale)
                 view.centerOn(QPointF(*view.canvas.value.bounds.centre) + offset)
         self._is_syncing = False
-        self.rescaled.emit()
 
 
 class _VariantPicture(Panel):
@@ -195,7 +156,6 @@ class _VariantPicture(Panel):
         super().__init__(padding=1, spacing=0)
         self._context = context
         self.design_id = design_id
-        self._designed = Scene()
         self._scene = Scene()
         self._signs = _Signs()
         self._name = ElidedLabel()
@@ -203,34 +163,16 @@ class _VariantPicture(Panel):
         self._name.setContentsMargins(PADDING, 6, PADDING, 5)
         self.view = CanvasView(context.ink)
         self.view.show_grid(shown=False)
-        self._far_scale = self.view.canvas.far_scale
         self.view.setMinimumHeight(_LOW)
         hint = msg("Ctrl+wheel zooms all diagrams; double-click to open the variant")
         self.view.setToolTip(context.text(hint))
-        self.foot = _CaptionArea(context)
-        extend(self.column, self._name, grows(self.view), self.foot)
+        extend(self.column, self._name, grows(self.view))
 
     def show_design(self, design: Design) -> None:
         self._name.setText(design.label)
-        self._designed = self._scene = scene_of(self._context, design)
+        self._scene = scene_of(self._context, design)
         self._draw()
         self.view.setAccessibleName(self._context.text(msg("Diagram of variant {label}", label=design.label)))
-
-    def show_scene(self, scene: Scene) -> None:
-        self._scene = scene
-        self._draw()
-
-    def set_caption(self, caption: RunCaption) -> None:
-        """Set the playback caption; the first one also hides the difference markers."""
-        begins = self.foot.caption is None
-        self.foot.set_caption(caption)
-        if begins:
-            self._draw()
-
-    def show_as_designed(self) -> None:
-        if self.foot.caption is not None or self._scene is not self._designed:
-            self.foot.clear()
-            self.show_scene(self._designed)
 
     def show_signs(self, signs: _Signs) -> None:
         if signs != self._signs:
@@ -238,43 +180,10 @@ class _VariantPicture(Panel):
             self._draw()
 
     def _draw(self) -> None:
-        """Draw the scene. Difference markers are hidden during playback, where “absent” would look like “failed”."""
-        is_played = self.foot.caption is not None or self._scene is not self._designed
-        self.view.canvas.far_scale = SCREEN_TEXT / LARGEST_TEXT if is_played else self._far_scale
-        lettering, signs = self._context.lettering, _Signs() if is_played else self._signs
+        lettering, signs = self._context.lettering, self._signs
         self.view.show_scene(
             marked_differences(lettering, self._scene, signs.elements, signs.chosen, missing=signs.missing)
         )
-
-
-class _CaptionArea(QWidget):
-    """The caption below a diagram. Its height is fixed, so that the diagrams do not jump during playback."""
-
-    def __init__(self, context: AppContext) -> None:
-        super().__init__()
-        self._context = context
-        self.caption: RunCaption | None = None
-        self._ending = ElidedLabel()
-        self._ending.setFont(interface_font(9.5, Face.SEMIBOLD))
-        self._step = hint_label(context)
-        self._step.setAlignment(Qt.AlignmentFlag.AlignTop)
-        self._step.setFixedHeight(2 * self._step.fontMetrics().lineSpacing() + 1)
-        self.setLayout(column(self._ending, self._step, margins=(PADDING, 5, PADDING, 6), spacing=1))
-        self.hide()
-
-    def set_caption(self, caption: RunCaption) -> None:
-        if caption == self.caption:
-            return
-        self.caption = caption
-        self._ending.setText(caption.ending)
-        self._ending.setStyleSheet(f"color: #{self._context.ink[caption.role]};")
-        self._step.setText(caption.step)
-        self._step.setToolTip(caption.step)
-        self.show()
-
-    def clear(self) -> None:
-        self.caption = None
-        self.hide()
 
 
 def _fitting_scale(view: CanvasView) -> float:

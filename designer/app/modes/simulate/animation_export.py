@@ -1,4 +1,4 @@
-"""Export the run shown in Simulate as an animation, in the background."""
+"""Export a film as an animation, in the background."""
 
 from functools import partial
 from pathlib import Path
@@ -6,11 +6,10 @@ from pathlib import Path
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QProgressDialog, QWidget
 
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import stem_of_variant
 from designer.app.document.window_part import WindowPart
-from designer.app.modes.simulate.animation_job import AnimationOrder, write_animation
-from designer.app.modes.simulate.run_view import RunView
+from designer.app.modes.simulate.animation_job import AnimationOrder, FilmMaker, write_animation
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.file_dialogs import ask_save_path
@@ -18,7 +17,6 @@ from designer.app.services.notices import Notice, NoticeSeverity, export_notice,
 from designer.base.texts import Message, msg, msg_in
 from designer.report.animation.export import KINDS
 
-CHANNEL = "animation-file"
 _POLL_MS = 100
 _PERCENT = 100
 
@@ -26,12 +24,17 @@ _PERCENT = 100
 class AnimationExport(WindowPart):
     """Asks for a file and writes it in the format of its extension, in the window's language and theme."""
 
-    def __init__(self, controller: DocumentController, context: AppContext, view: RunView, parent: QWidget) -> None:
+    def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
         super().__init__(controller, context, parent)
-        self._view = view
+        self._offered: tuple[FilmMaker, str] | None = None
+        self.channel = f"animation-file:{type(parent).__name__}"
         self.progress: QProgressDialog | None = None
         self._poll = QTimer(self, interval=_POLL_MS)
         self._poll.timeout.connect(self._show_progress)
+
+    def offer(self, film: FilmMaker, title: str) -> None:
+        """Set the film that the next export writes."""
+        self._offered = film, title
 
     def ask(self) -> None:
         """Ask for a file; while an export is running, show its progress instead."""
@@ -39,14 +42,16 @@ class AnimationExport(WindowPart):
             self.progress.raise_()
             self.progress.activateWindow()
             return
-        stem = stem_of_variant(self._controller, self._view.title)
+        if self._offered is None:
+            return
+        stem = stem_of_variant(self._controller, self._offered[1], of_all=self._controller.mode is Mode.COMPARE)
         suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
         filters = [f"{kind.upper()} (*.{kind})" for kind in KINDS]
         ask_save_path(self._window, self._context.text(msg("Export animation…")), suggested, filters, chosen=self.write)
 
     def write(self, path: str) -> None:
-        facts, target, context = self._view.facts, Path(path), self._context
-        if facts is None:
+        target, context = Path(path), self._context
+        if self._offered is None:
             return
         kind = next((known for known in KINDS if target.suffix.lower() == f".{known}"), None)
         if kind is None:
@@ -54,11 +59,13 @@ class AnimationExport(WindowPart):
             text = msg("{name} must have one of the extensions {known}.", name=target.name, known=known)
             self._controller.notify(Notice(text, NoticeSeverity.ERROR))
             return
-        title = self._view.title
-        order = AnimationOrder(facts.design, facts.timeline, kind, title, context.translator.language, context.is_dark)
+        film, title = self._offered
+        order = AnimationOrder(film, kind, title, context.translator.language, context.is_dark)
         name = msg("Exporting {name}", name=target.name)
         self._open_progress(context.text(name))
-        context.tasks.submit(CHANNEL, partial(write_animation, order, target), self._on_done, name=name, heavy=True)
+        context.tasks.submit(
+            self.channel, partial(write_animation, order, target), self._on_done, name=name, heavy=True
+        )
 
     def _open_progress(self, text: str) -> None:
         self._close_progress()
@@ -73,7 +80,7 @@ class AnimationExport(WindowPart):
         self._poll.start()
 
     def _show_progress(self) -> None:
-        share = self._context.tasks.job_progress(CHANNEL)
+        share = self._context.tasks.job_progress(self.channel)
         if share is not None and self.progress is not None:
             self.progress.setMaximum(_PERCENT)
             self.progress.setValue(round(_PERCENT * share))
@@ -86,7 +93,7 @@ class AnimationExport(WindowPart):
             dialog.deleteLater()
 
     def _cancel(self) -> None:
-        self._context.tasks.forget(CHANNEL)
+        self._context.tasks.forget(self.channel)
         self._close_progress()
 
     def _on_done(self, outcome: JobOutcome[tuple[Path, tuple[Message, ...]]]) -> None:

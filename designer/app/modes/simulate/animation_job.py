@@ -1,27 +1,30 @@
 """The background job that writes a run's animation. It imports no widgets, so that it can run in a worker process."""
 
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeAlias
 
 from designer.app.runtime.worker import report_progress
 from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
 from designer.base.record import record
-from designer.base.texts import Language, Message, msg
+from designer.base.texts import Language, Message, Translator, msg
 from designer.drawing.graphics.ink import DARK, LIGHT
-from designer.engine.kernel.timeline import Timeline
-from designer.film.film import Film
-from designer.model.design import Design
+from designer.drawing.graphics.ruler import TextRuler
+from designer.film.playable import Playable
 from designer.persistence.files import write_atomically
 from designer.report.animation.export import AnimationKind, animation
 from designer.report.fonts.ruler import FallbackRuler
 
+FilmMaker: TypeAlias = Callable[[TextRuler, Translator], Playable]
+"""Must be picklable."""
+
 
 @record
 class AnimationOrder:
-    """A run, and how its animation is to look."""
+    """A film, and how its animation is to look."""
 
-    design: Design
-    timeline: Timeline
+    film: FilmMaker
     kind: AnimationKind
     title: str
     language: Language
@@ -34,7 +37,7 @@ def write_animation(order: AnimationOrder, path: Path) -> tuple[Path, tuple[Mess
     Returns the path and the warnings about characters that could not be drawn.
     """
     ruler = FallbackRuler()
-    film = Film(order.design, order.timeline, ruler, translator(order.language))
+    film = order.film(ruler, translator(order.language))
     content = animation(film, order.kind, DARK if order.is_dark else LIGHT, title=order.title, progress=report_progress)
     try:
         write_atomically(content, path)

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
@@ -27,6 +27,7 @@ from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.scripted_failover import with_failover
+from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.scenario import Action, MovementKind, Scenario
 
@@ -47,6 +48,9 @@ class RunRequest:
 
 
 class SimulatePage(QWidget):
+    requested = Signal()
+    """Another run is being computed."""
+
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setObjectName("modePage")
@@ -63,7 +67,7 @@ class SimulatePage(QWidget):
         self.playback = FilmPlayback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self._build()
-        self.animation = AnimationExport(controller, context, self.view, self)
+        self.animation = AnimationExport(controller, context, self)
         self._connect()
         context.tasks.forget(CHANNEL)
         self._follow_project()
@@ -87,6 +91,7 @@ class SimulatePage(QWidget):
         design, scenario = request.design, request.scenario
         self.playback.pause()
         self._request = request
+        self.requested.emit()
         self.scenarios.select(request.scenario)
         slides = self._slides()
         self._slide = slides.index(self.scenarios.scenario) if self.scenarios.scenario in slides else self._slide
@@ -174,6 +179,11 @@ class SimulatePage(QWidget):
     def request(self) -> RunRequest | None:
         """The last requested run, or None."""
         return self._request
+
+    @property
+    def title(self) -> Message | str:
+        request = self._request
+        return msg("Simulation") if request is None else scenario_title(request.design, request.scenario)
 
     @property
     def facts(self) -> RunFacts | None:
@@ -325,6 +335,7 @@ class SimulatePage(QWidget):
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
         self.view.show_run(facts, request.scenario)
+        self.animation.offer(partial(Film, facts.design, facts.timeline), self.view.title)
         self.view.branch_list.show_branches(self._branches)
         if not self._side.isAncestorOf(self.window().focusWidget()):
             self.view.focus_default()

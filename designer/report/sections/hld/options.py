@@ -1,4 +1,4 @@
-"""The options: Compare's overview, and the variants' diagrams side by side."""
+"""The options: Compare's overview, the course of the deciding failure, and the variants' diagrams side by side."""
 
 from collections.abc import Iterator
 from math import ceil
@@ -10,10 +10,26 @@ from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
+from designer.film.joint.chart import joint_chart
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.model.design import Design
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Paragraph, Section, Storyboard, StoryFrame, Table, Text, Tone
+from designer.report.content import (
+    Block,
+    Cell,
+    Column,
+    Figure,
+    Paragraph,
+    Section,
+    Storyboard,
+    StoryFrame,
+    Table,
+    Text,
+    Tone,
+)
 from designer.report.evidence import Evidence
+from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
@@ -21,6 +37,7 @@ from designer.requirements.stored_texts import current_description
 _ABREAST, _MOST_COLUMNS = 3, 4
 _LONGEST_DESCRIPTION = 300
 _TITLE_WIDTH = 84.0
+_CHART_HEIGHT = 110.0
 
 
 def options_chapter(evidence: Evidence) -> Block | None:
@@ -28,8 +45,25 @@ def options_chapter(evidence: Evidence) -> Block | None:
     if not evidence.is_comparison:
         return None
     targets = Paragraph(msg("Targets: {targets}.", targets=targets_text(evidence.chosen.design)))
-    blocks: tuple[Block, ...] = (targets, *_overview(evidence), *_remarks(evidence), _diagrams(evidence))
+    blocks: tuple[Block, ...] = (
+        targets,
+        *_overview(evidence),
+        *_remarks(evidence),
+        *_chart(evidence),
+        _diagrams(evidence),
+    )
     return Section(Chapter.VARIANTS.heading, blocks)
+
+
+def _chart(evidence: Evidence) -> Iterator[Figure]:
+    """Yield the last chart of the film of all variants."""
+    variants = evidence.compared.assessments
+    designs = [variant.design for variant in variants]
+    if has_joint_film(designs) and (courses := joint_courses(designs, deciding_event(variants))).is_playable:
+        width = (evidence.sheet or PORTRAIT).room_width
+        scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width, _CHART_HEIGHT)
+        caption = msg("{event}: VMs running in each variant, with estimated times", event=courses.title)
+        yield Figure(scene, caption, caption)
 
 
 def _diagrams(evidence: Evidence) -> Storyboard:

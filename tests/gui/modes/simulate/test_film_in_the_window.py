@@ -11,7 +11,6 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QFileDialog, QPushButton
 
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.simulate import animation_export
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
@@ -368,9 +367,9 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, co
     page.animation.write(str(tmp_path / "run.gif"))
     dialog = page.animation.progress
     qtbot.waitUntil(lambda: dialog.value() == 40)
-    assert tasks.is_busy(animation_export.CHANNEL)
+    assert tasks.is_busy(page.animation.channel)
 
     qtbot.mouseClick(dialog.findChild(QPushButton), LEFT)
 
-    assert not tasks.is_busy(animation_export.CHANNEL)
+    assert not tasks.is_busy(page.animation.channel)
     assert page.animation.progress is None

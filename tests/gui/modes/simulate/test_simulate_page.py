@@ -4,7 +4,6 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.compare.joint_player import JointScenarioDialog
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
@@ -272,19 +271,6 @@ def test_the_moves_of_a_drain_are_one_band(page):
     click_row(page.scenarios, "Drain a node")
 
     assert [str(band.name) for band in page.view.ruler.bands] == ["Migrations"]
-
-
-def test_compare_plays_a_row_with_parameters_only_on_request(qtbot, controller, context, page):
-    dialog = JointScenarioDialog(context, controller.project, controller.project.designs, page)
-    dialog.open()
-    click_row(dialog.scenarios, "A node")
-    set_parameter(dialog.scenarios, ScenarioParameter.NODE, "s1")
-    assert dialog.isVisible()
-
-    qtbot.mouseClick(dialog.play, Qt.MouseButton.LeftButton)
-
-    assert dialog.scenario == failure("node:s1")
-    assert not dialog.isVisible()
 
 
 def test_a_failure_has_no_figures_of_a_migration(page):

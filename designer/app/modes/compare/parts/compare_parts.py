@@ -18,7 +18,7 @@ from designer.base.texts import Message
 from designer.comparison.criterion import Criterion, figure_text
 from designer.drawing.graphics.ink import Face, Role
 
-_HIGH, _BRIEF = 116, 84
+_HIGH = 116
 MET, DOUBTFUL, MISSED = "✓", "!", "×"
 """Markers for a criterion that is met, marginal or missed."""
 
@@ -29,7 +29,6 @@ class ExplanationPane(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._is_brief = False
         self.setFixedHeight(_HIGH)
         self.setObjectName("plainArea")
         self.setStyleSheet(f"#plainArea {{ border-top: 1px solid #{context.ink[Role.LINE]}; }}")
@@ -43,12 +42,6 @@ class ExplanationPane(QWidget):
         inside = Scrolled(column(self._facts, self._text, STRETCH, margins=(0, 0, 8, 0), spacing=4))
         self.setLayout(column(head, grows(scroll_area(inside)), margins=(PADDING, 8, 4, 6), spacing=4))
 
-    def set_brief(self, brief: bool) -> None:
-        """Switch between a two-line explanation and the full one with its figures."""
-        self._is_brief = brief
-        self._facts.setVisible(bool(self._facts.text()) and not brief)
-        self.setFixedHeight(_BRIEF if brief else _HIGH)
-
     @property
     def shown(self) -> str:
         """All displayed text."""
@@ -59,7 +52,7 @@ class ExplanationPane(QWidget):
         self._title.setText(whole[:1].upper() + whole[1:])
         self._text.setText(self._context.text(text))
         self._facts.setText(" · ".join(self._context.text(fact) for fact in facts))
-        self._facts.setVisible(bool(facts) and not self._is_brief)
+        self._facts.setVisible(bool(facts))
 
     def clear(self) -> None:
         for label in (self._title, self._text, self._facts):

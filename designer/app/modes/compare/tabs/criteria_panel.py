@@ -37,10 +37,6 @@ class CriteriaPanel(QWidget):
         self.table.show_columns(self._context.text(msg("Criterion")), designs, rows)
         self._room.fit()
 
-    def set_brief(self, brief: bool) -> None:
-        """Make room for the rows by shortening the explanation."""
-        self.why.set_brief(brief)
-
     def _row(self, criterion: Criterion, designs: list[Design]) -> FactRow:
         title = self._context.text(criterion.title)
         cells = [FactCell(title, hint=title, key=criterion.id, wraps=True)]

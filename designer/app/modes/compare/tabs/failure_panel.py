@@ -1,6 +1,6 @@
 """The Failures tab: the outcome of every failure in every variant, with explanations and playback."""
 
-from PySide6.QtCore import QModelIndex, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.layouts import column, extend, grows
@@ -16,7 +16,6 @@ from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.model.design import Design
-from designer.model.scenario import Scenario
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import Row
 
@@ -45,7 +44,7 @@ class FailurePanel(QWidget):
         self.why = ExplanationPane(context)
         tip = msg("Shows this variant's run step by step; you can also double-click a cell")
         self.play = push_button(context, msg("Open in Simulate"), self._play_here, tip=tip)
-        tip = msg("Plays the failure in every variant's diagram, side by side and in sync")
+        tip = msg("Plays one failure in all variants side by side")
         self.play_all = push_button(context, msg("Play in all"), self._play_everywhere, icon="player-play", tip=tip)
         extend(self.why.buttons, self.play_all, self.play)
         self.setLayout(column(grows(self._room), self.why, spacing=0))
@@ -60,20 +59,6 @@ class FailurePanel(QWidget):
     def choose(self, event: str, design_id: str) -> None:
         """Select the cell that holds this event for a variant."""
         self.table.choose(next((key for key, group in self._groups.items() if event in group.events), ""), design_id)
-
-    def follow(self, scenario: Scenario) -> None:
-        """Select the row of the failure that is played; none if the table has no such row."""
-        event = scenario.actions[0].target if len(scenario.actions) == 1 and scenario.movement is None else ""
-        key = next((key for key, group in self._groups.items() if event == key or event in group.events), "")
-        if key:
-            self.table.choose(key, self.table.chosen[1] or self._designs[0].id)
-        else:
-            self.table.setCurrentIndex(QModelIndex())
-            self._explain("", None)
-
-    def set_brief(self, brief: bool) -> None:
-        """Make room for the rows by shortening the explanation."""
-        self.why.set_brief(brief)
 
     def _row(self, group: FailureGroup) -> FactRow:
         title = self._context.text(group.title)

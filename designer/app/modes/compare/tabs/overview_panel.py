@@ -95,6 +95,8 @@ class OverviewPanel(QWidget):
     def set_presenting(self, *, presenting: bool) -> None:
         for label in (self.targets, self.footnote):
             label.setFont(interface_font(_PRESENTED_POINTS if presenting else _POINTS))
+        self.change.setVisible(not presenting)
+        self.table.heads.set_editable(editable=not presenting)
         self.table.is_presenting = presenting
         self.table.fit()
         self.table.viewport().update()
@@ -131,6 +133,6 @@ class OverviewPanel(QWidget):
         if topic and index.column() == table.heads.suggested_column:
             below = table.viewport().mapToGlobal(table.visualRect(index).center())
             QToolTip.showText(below, index.data(Qt.ItemDataRole.ToolTipRole), table)
-        elif topic:
+        elif topic and not table.is_presenting:
             design_id = design_id or table.heads.designs[0].id
             self.details_requested.emit(topic, design_id, self._events.get((topic, design_id), ""))
