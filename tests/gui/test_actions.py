@@ -16,6 +16,7 @@ from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
 from designer.assets.loader import resource_bytes
 from designer.base.texts import Message
+from designer.editing.commands.placement import SetWaypoints
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
@@ -63,10 +64,18 @@ def test_every_action_has_a_text_in_both_languages() -> None:
     assert untold == []
 
 
-def test_every_action_has_a_place_in_a_menu_and_in_the_palette(open_window: Callable[[Project], MainWindow]) -> None:
+def test_every_action_has_a_menu_entry_or_a_key_and_is_in_the_palette(
+    open_window: Callable[[Project], MainWindow],
+) -> None:
     window = open_window(Project(title="T", designs=(build(Blueprint(1, 1)),)))
 
-    placed = {action.objectName() for menu in window.menuBar().actions() for action in _below(menu)}
+    design = window._controller.design
+    window._controller.run(SetWaypoints(design.id, "link-replication", ((400, 600),)))
+    window._controller.select(("link-replication",))
+    menus = window.menuBar(), window.menus.element_menu(), window.menus.background_menu()
+    placed = {action.objectName() for menu in menus for entry in menu.actions() for action in _below(entry)}
+    placed |= {spec.id for spec in SPECS.values() if key_text(spec)}
+    placed |= {name for name in SPECS if name.startswith(("view.theme_", "view.language_"))}  # in Preferences
     found = {entry.text for entry in window.search.finder.entries()}
 
     assert [element_id for element_id in window.actions_set.ids() if element_id not in placed] == []
@@ -96,6 +105,14 @@ def test_a_panel_comes_up_by_its_name_and_takes_the_keyboard(
     focus = window.focusWidget()
     assert focus is not None
     assert tabs.current_panel.isAncestorOf(focus)
+
+
+def test_the_menu_bar_has_at_most_120_entries_and_none_twice(workspace) -> None:
+    """Counts what can be chosen, in submenus too, with the samples."""
+    actions = [action for menu in workspace.window.menuBar().actions() for action in _below(menu)]
+    entries = [action for action in actions if not action.isSeparator() and action.menu() is None]
+
+    assert len(set(entries)) == len(entries) <= 120
 
 
 def test_every_tooltip_says_what_the_action_does_and_its_key(context: AppContext, qtbot: QtBot) -> None:

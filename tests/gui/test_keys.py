@@ -62,8 +62,6 @@ KEYS = {
     "Shift+F11": "view.present",
     "Ctrl+P": "file.print",
     "Ctrl+Shift+C": "edit.copy_picture",
-    "Ctrl+3": "view.fit_site",
-    "Ctrl+4": "view.fit_problem",
     "Ctrl+5": "view.overview",
     "Ctrl+6": "view.network",
     "Ctrl+7": "view.storage",

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtCore import QSettings, QSize
 from pytestqt.qtbot import QtBot
 
-from designer.app.services.preferences import MAX_RECENT, SIZES, Preferences, Theme, default_window_size
+from designer.app.services.preferences import MAX_RECENT, Preferences, Theme, default_window_size
 
 
 @pytest.fixture
@@ -86,22 +86,6 @@ def test_a_pinned_project_stays_at_the_head_until_it_is_taken_off(settings: QSet
     assert preferences.listed[1:] == preferences.recent
     preferences.forget(first)
     assert first not in preferences.listed
-
-
-def test_texts_grow_and_shrink_by_steps_and_stop_at_the_ends(settings: QSettings) -> None:
-    preferences = Preferences(settings)
-
-    preferences.step_size(-1)
-    assert preferences.size_percent == 100
-    seen = []
-    for _ in range(len(SIZES)):
-        preferences.step_size(1)
-        seen.append(preferences.size_percent)
-    assert seen == [110, 125, 150, 175, 200, 200]
-    preferences.step_size(-1)
-    assert preferences.size_percent == 175
-    preferences.step_size(0)
-    assert preferences.size_percent == 100
 
 
 @pytest.mark.parametrize(

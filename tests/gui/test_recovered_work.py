@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QMessageBox, QPushButton
 from pytestqt.qtbot import QtBot
 
 from designer.app.dialogs.recovering.change_list import ChangeListDialog
-from designer.app.dialogs.recovering.discarded import DiscardedDialog
 from designer.app.dialogs.recovering.recovery import RecoveryDialog
 from designer.app.dialogs.recovering.unsaved import UnsavedDialog
 from designer.app.document import autosave
@@ -95,10 +94,6 @@ def _click(button: QPushButton) -> None:
 
 def _offered(shell: Shell) -> RecoveryDialog:
     return next(widget for widget in shell.shown.window.findChildren(RecoveryDialog) if widget.isVisible())
-
-
-def _listed(shell: Shell) -> DiscardedDialog:
-    return next(widget for widget in shell.shown.window.findChildren(DiscardedDialog) if widget.isVisible())
 
 
 @pytest.mark.quick
@@ -194,7 +189,7 @@ def test_discarded_work_is_listed_on_the_welcome_page_and_restored_from_there(
 
     qtbot.waitUntil(welcome.discarded.isVisible)
     _click(welcome.discarded)
-    dialog = _listed(shell)
+    dialog = _offered(shell)
     assert dialog.list.count() == 1
     _click(dialog.restore)
 
@@ -206,8 +201,8 @@ def test_deleting_for_good_asks_first(shell: Shell, folder: Path) -> None:
     _left_behind(folder, "Plan")
     shell.open_all(())
     _click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:discard"))
-    shell.shown.window.actions_set.trigger("file.discarded")
-    dialog = _listed(shell)
+    shell.shown.window.actions_set.trigger("file.recovered")
+    dialog = _offered(shell)
 
     for button, left in ((QMessageBox.StandardButton.Cancel, 1), (QMessageBox.StandardButton.Yes, 0)):
         _click(dialog.delete)
@@ -216,8 +211,28 @@ def test_deleting_for_good_asks_first(shell: Shell, folder: Path) -> None:
 
         assert len(find_discarded(folder)) == left
 
-    assert not dialog.restore.isEnabled()
-    dialog.reject()
+    assert not dialog.isVisible()
+
+
+def test_one_list_has_unsaved_work_earlier_versions_and_discarded_work(shell, folder, tmp_path) -> None:
+    path = _saved(tmp_path, "plan")
+    save(_project("newer"), path)
+    shell.open_all((path,))
+    for title in ("one", "two"):
+        _left_behind(folder, title)
+    shell.shown.window.actions_set.trigger("file.recovered")
+    dialog = _offered(shell)
+    dialog.list.item(1).setSelected(False)
+
+    _click(dialog.discard)
+
+    kinds = [dialog.list.item(row).text().split(", ")[1].split()[0] for row in range(dialog.list.count())]
+    assert kinds == ["unsaved", "saved", "discarded"]
+    dialog.list.selectAll()
+    assert not dialog.discard.isEnabled()
+    assert not dialog.delete.isEnabled()
+    _click(dialog.restore)
+    assert sorted(_titles(shell)) == ["newer", "one", "plan", "two"]
 
 
 def test_what_is_not_saved_on_closing_is_kept_as_discarded_work(shell: Shell, folder: Path, tmp_path: Path) -> None:
@@ -309,7 +324,7 @@ def test_work_that_is_put_off_stays_within_reach_and_is_told_with_its_file(shell
     shell.open_all(())
 
     shell.shown.window.findChild(RecoveryDialog).reject()
-    assert "Recovered work" in str(shell.shown.window.strip.persistent[-1].message)
+    assert "Recover work" in str(shell.shown.window.strip.persistent[-1].message)
 
     shell.shown.window.files.open_file(str(path))
     window = shell.shown.window

@@ -14,9 +14,9 @@ from pytestqt.qtbot import QtBot
 from designer.app.commands.mnemonics import read
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.dialogs.recovering.change_list import ChangeListDialog
+from designer.app.dialogs.recovering.recovery import RecoveryDialog
 from designer.app.dialogs.recovering.salvage import SalvageDialog
 from designer.app.dialogs.recovering.unsaved import UnsavedDialog
-from designer.app.dialogs.recovering.versions import VersionsDialog
 from designer.app.files import project_saver
 from designer.app.main import ArgumentError, parse, restart_command
 from designer.app.runtime.background import TaskRunner
@@ -299,14 +299,14 @@ def test_an_earlier_version_is_compared_and_opened_beside_the_present_one(shell:
         _rename(shell, name)
         window.actions_set.trigger("file.save")
 
-    window.actions_set.trigger("file.versions")
-    dialog = window.findChild(VersionsDialog)
+    window.actions_set.trigger("file.recovered")
+    dialog = window.findChild(RecoveryDialog)
     assert dialog.list.count() == 2
     QTest.mouseClick(dialog.compare, Qt.MouseButton.LeftButton)
     changes = dialog.findChild(ChangeListDialog)
     assert "HV-1 → HV-2" in changes.list.item(0).text()
     changes.reject()
-    QTest.mouseClick(dialog.open_it, Qt.MouseButton.LeftButton)
+    QTest.mouseClick(dialog.restore, Qt.MouseButton.LeftButton)
 
     first, second = shell.workspaces
     assert [one.controller.design.node("p1").name for one in (first, second)] == ["HV-2", "HV-1"]
@@ -388,8 +388,7 @@ def test_larger_texts_come_with_a_new_start_that_keeps_the_projects(
     shell.open_all(paths)
     window = shell.shown.window
 
-    window.actions_set.trigger("view.text_larger")
-    assert preferences.size_percent == 110
+    preferences.size_percent = 110
     action = window.strip.findChild(QPushButton)
     assert action.text() == "Restart now"
     QTest.mouseClick(action, Qt.MouseButton.LeftButton)

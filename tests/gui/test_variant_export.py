@@ -18,11 +18,9 @@ pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not suppo
 Show = Callable[[Project], MainWindow]
 
 
-def _click_entry(window: MainWindow, action_id: str) -> QFileDialog:
-    """Click the entry in the toolbar's Export menu, or in its submenu; the dialog that comes of it."""
-    menu, action = window.findChild(QPushButton, "export").menu(), window.actions_set.action(action_id)
-    if action not in menu.actions():
-        menu = menu.actions()[-1].menu()
+def _click_entry(window: MainWindow) -> QFileDialog:
+    """Click the entry in the toolbar's Export menu; the dialog that comes of it."""
+    menu, action = window.findChild(QPushButton, "export").menu(), window.actions_set.action("file.export_picture")
     menu.popup(window.geometry().center())
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(action).center())
     dialog = window.findChild(QFileDialog)
@@ -39,15 +37,15 @@ def _save(dialog: QFileDialog) -> None:
 @pytest.mark.sweep
 @pytest.mark.quick
 @pytest.mark.parametrize(
-    ("action_id", "written", "start"),
-    [("file.export_drawing", "mine.drawio", b"<?xml"), ("file.export_picture", "mine.svg", b"<svg")],
+    ("typed", "written", "start"),
+    [("mine.drawio", "mine.drawio", b"<?xml"), ("mine", "mine.svg", b"<svg")],
 )
 def test_the_menu_writes_the_variant_under_the_name_that_is_typed(
     open_window: Show,
     workspace: Workspace,
     project: Project,
     tmp_path: Path,
-    action_id: str,
+    typed: str,
     written: str,
     start: bytes,
 ) -> None:
@@ -55,10 +53,10 @@ def test_the_menu_writes_the_variant_under_the_name_that_is_typed(
     said: list[Notice] = []
     workspace.controller.noticed.connect(said.append)
 
-    dialog = _click_entry(window, action_id)
+    dialog = _click_entry(window)
     field = dialog.findChild(QLineEdit)
     field.selectAll()
-    QTest.keyClicks(field, str(tmp_path / "mine"))
+    QTest.keyClicks(field, str(tmp_path / typed))
     _save(dialog)
 
     assert (tmp_path / written).read_bytes().startswith(start)
@@ -69,9 +67,9 @@ def test_the_kind_that_is_chosen_in_the_dialog_is_written(
     open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
 ) -> None:
     workspace.context.preferences.last_folder = str(tmp_path)
-    dialog = _click_entry(open_window(project), "file.export_drawing")
+    dialog = _click_entry(open_window(project))
 
-    QTest.keyClick(dialog.findChild(QComboBox, "fileTypeCombo"), Qt.Key.Key_Down)
+    QTest.keyClick(dialog.findChild(QComboBox, "fileTypeCombo"), Qt.Key.Key_End)
     _save(dialog)
 
     assert b"<graphml" in (tmp_path / "Two and one 2+1.graphml").read_bytes()
@@ -82,7 +80,7 @@ def test_a_name_of_no_known_kind_is_refused(
 ) -> None:
     said: list[Notice] = []
     workspace.controller.noticed.connect(said.append)
-    dialog = _click_entry(open_window(project), "file.export_drawing")
+    dialog = _click_entry(open_window(project))
     field = dialog.findChild(QLineEdit)
     field.selectAll()
     QTest.keyClicks(field, str(tmp_path / "mine.doc"))

@@ -1,4 +1,4 @@
-"""Action handlers for the canvas: views, zoom to fit, image export, connecting by keyboard."""
+"""Action handlers for the canvas: views, copying as an image, connecting by keyboard."""
 
 from functools import partial
 
@@ -15,13 +15,9 @@ from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
-from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.placement import (
-    DistributeElements,
-    DistributionMode,
-    LayoutAxis,
     MoveIntoSite,
     SetWaypoints,
 )
@@ -51,19 +47,11 @@ class CanvasHandlers(WindowPart):
 
     def bind(self, actions: ActionSet) -> None:
         self._actions = actions
-        actions.bind("file.export_view", self.pictures.ask_view)
-        actions.bind("file.export_selection", self.pictures.ask_selection)
         actions.bind("edit.copy_picture", self.pictures.copy)
-        actions.bind("edit.copy_view", self.pictures.copy_view)
-        actions.bind("edit.select_site", self.select_site)
         for view in View:
             actions.bind(f"view.{view.value}", partial(self._show_view, view))
         self._canvas.view_shown.connect(self.mark)
-        actions.bind("view.fit_site", self.fit_site)
-        actions.bind("view.fit_problem", self.fit_problem)
         actions.bind("tool.join", self.join)
-        actions.bind("arrange.centres_across", partial(self._distribute, LayoutAxis.HORIZONTAL))
-        actions.bind("arrange.centres_down", partial(self._distribute, LayoutAxis.VERTICAL))
         actions.bind("arrange.into_site", self.ask_site)
         actions.bind("arrange.straighten", self.straighten)
         actions.bind("arrange.unpoint", self.detach_notes)
@@ -76,45 +64,9 @@ class CanvasHandlers(WindowPart):
             for view in View:
                 self._actions.action(f"view.{view.value}").setChecked(view is self._canvas.shown_view)
 
-    # Selection and view
-
-    def select_site(self) -> None:
-        """Select the sites of the selected elements and everything in them."""
-        design = self._controller.design
-        if design is not None:
-            sites = [site_of(design, element_id) for element_id in self._controller.selection]
-            site_ids = [site_id for site_id in dict.fromkeys(sites) if site_id is not None]
-            self._controller.select(member for site in site_ids for member in (site, *bounds.members_of(design, site)))
-
-    def fit_site(self) -> None:
-        """Zoom to the site of the selection; without a selection, cycle through the sites."""
-        design = self._controller.design
-        if design is None or not design.sites:
-            return
-        sites = [site_of(design, element_id) for element_id in self._controller.selection]
-        wanted = next((site_id for site_id in sites if site_id is not None), None)
-        if wanted is None or self._canvas.fitted == (wanted,):
-            order = [site.id for site in design.sites]
-            last = self._canvas.fitted[0] if self._canvas.fitted else ""
-            wanted = order[(order.index(last) + 1) % len(order)] if last in order else order[0]
-        self._canvas.fit_elements((wanted,))
-
-    def fit_problem(self) -> None:
-        """Zoom to the subjects of the selection's findings, or of all findings if the selection has none."""
-        design = self._controller.design
-        if design is None:
-            return
-        findings = [finding for finding in self._controller.judgement.findings if not finding.waived]
-        chosen = set(self._controller.selection)
-        near = [finding for finding in findings if chosen & set(finding.subjects)] or findings
-        subjects = tuple(dict.fromkeys(subject for finding in near for subject in finding.subjects))
-        self._canvas.fit_elements(subjects)
-
     def _show_view(self, view: View) -> None:
         self._canvas.show_view(view)
         self.mark()
-
-    # Edits
 
     def join(self) -> None:
         """Connect the two selected elements, or let the user pick a target for a single one by keyboard."""
@@ -192,14 +144,6 @@ class CanvasHandlers(WindowPart):
         if design is not None:
             dx, dy = offset_into_site(design, chosen, site_id)
             self._canvas.commit(MoveIntoSite(design.id, chosen, site_id, dx, dy))
-
-    def _distribute(self, axis: LayoutAxis) -> None:
-        design = self._controller.design
-        if design is not None:
-            placed = tuple(
-                element_id for element_id in self._controller.selection if bounds.has_place(design.by_id[element_id])
-            )
-            self._canvas.commit(DistributeElements(design.id, placed, axis, DistributionMode.CENTRES))
 
     def _menu_position(self) -> QPoint:
         viewport = self._canvas.view.viewport()

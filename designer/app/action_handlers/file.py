@@ -1,4 +1,4 @@
-"""Action handlers for the File menu: new cluster wizard, version history, export, print, quit."""
+"""Action handlers for the File menu: new cluster wizard, export, print, quit."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -50,13 +50,11 @@ class FileHandlers(WindowPart):
         actions.bind("file.save", files.save)
         actions.bind("file.save_as", files.ask_save)
         actions.bind("file.save_copy", files.ask_copy)
-        actions.bind("file.versions", self.show_versions)
         actions.bind("file.export_pdf", lambda: self._document().export("pdf"))
         actions.bind("file.export_word", lambda: self._document().export("docx"))
         actions.bind("file.export_excel", lambda: self._document().export("xlsx"))
         actions.bind("file.export_picture", self._exports.ask_picture)
         actions.bind("file.export_animation", self.export_animation)
-        actions.bind("file.export_drawing", self._exports.ask_drawing)
         actions.bind("file.runbook", self.show_runbook)
         actions.bind("file.print", self.ask_print)
         actions.bind("variant.document", self.document_variant)
@@ -70,14 +68,6 @@ class FileHandlers(WindowPart):
         dialog = NewClusterDialog(self._context, self._window)
         dialog.accepted.connect(lambda: self._files.open_made(dialog.project()))
         dialog.open()
-
-    def show_versions(self) -> None:
-        """Show the previously saved versions of the project."""
-        from designer.app.dialogs.recovering.versions import VersionsDialog  # noqa: PLC0415 - loads the comparison package
-
-        dialog = VersionsDialog(self._context, self._controller.project, self._controller.path, self._window)
-        dialog.opened.connect(self._files.open_made)
-        dialog.open_once()
 
     def export_animation(self) -> None:
         """Export the run shown in Simulate."""

@@ -47,7 +47,6 @@ class ProblemHandlers(WindowPart):
         actions.bind("tools.previous_problem", partial(self._step, back=True))
         each = self._panels.each
         actions.bind("tools.fix", lambda: each.problems.ask_fix())  # noqa: PLW0108 - the panel is built lazily
-        actions.bind("tools.accept", lambda: each.problems.ask_accept())  # noqa: PLW0108 - as above
 
     def show_subjects(self, subjects: tuple[str, ...]) -> None:
         """Select the subjects of a finding and scroll them into view."""

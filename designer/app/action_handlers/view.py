@@ -21,8 +21,6 @@ from designer.base.texts import Language, msg
 _THEMES = {"view.theme_system": Theme.SYSTEM, "view.theme_light": Theme.LIGHT, "view.theme_dark": Theme.DARK}
 _LANGUAGES: dict[str, Language] = {"view.language_en": "en", "view.language_cs": "cs"}
 
-_SIZES = {"view.text_larger": 1, "view.text_smaller": -1, "view.text_usual": 0}
-
 
 class ViewHandlers(WindowPart):
     """Zoom, grid, theme, language, modes and tools. Nothing here changes the document."""
@@ -54,8 +52,6 @@ class ViewHandlers(WindowPart):
         for name in ("grid", "snap", "minimap"):
             actions.bind(f"view.{name}", partial(self._toggle, name))
         actions.bind("view.full_screen", self._toggle_full_screen)
-        for action_id, step in _SIZES.items():
-            actions.bind(action_id, partial(self._context.preferences.step_size, step))
         for action_id, theme in _THEMES.items():
             actions.bind(action_id, partial(self._set_theme, theme))
         for action_id, language in _LANGUAGES.items():

@@ -21,35 +21,15 @@ _PANELS = tuple(" ".join(f"panel.{name}" for name in titles) for titles in PANEL
 _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
     "export": (
         msg_in("action", "Export"),
-        ("file.export_pdf file.export_word file.export_excel", "file.export_picture file.export_animation", "exports"),
+        (
+            "file.export_pdf file.export_word file.export_excel file.runbook",
+            "file.export_picture file.export_animation",
+        ),
     ),
-    "exports": (
-        msg_in("palette", "More"),
-        ("file.export_view file.export_selection file.export_drawing file.runbook",),
-    ),
-    "special": (
-        msg("Copy and paste special"),
-        ("edit.copy_picture edit.copy_view edit.copy_table", "edit.paste_properties"),
-    ),
-    "select": (
-        msg_in("menu", "Select"),
-        ("edit.select_all edit.select_none", "edit.select_kind edit.select_connected edit.select_site"),
-    ),
-    "find": (msg_in("action", "Search"), ("tools.palette edit.find edit.find_next edit.find_previous",)),
     "diagram": (msg("Diagram view"), ("view.overview view.network view.storage",)),
-    "zoom": (
-        msg("Zoom"),
-        ("view.zoom_in view.zoom_out view.actual_size", "view.fit view.fit_selection view.fit_site view.fit_problem"),
-    ),
+    "zoom": (msg("Zoom"), ("view.zoom_in view.zoom_out view.actual_size view.fit",)),
     "canvas": (msg("Canvas tools"), ("tool.select tool.pan", "view.grid view.snap view.minimap")),
     "panels": (msg("Panels"), (*_PANELS, "window.left window.right window.bottom window.reset")),
-    "window": (
-        msg_in("menu", "Window"),
-        ("window.next_pane window.previous_pane", "window.next_project window.previous_project"),
-    ),
-    "theme": (msg("Theme"), ("view.theme_system view.theme_light view.theme_dark",)),
-    "text_size": (msg("Text size"), ("view.text_larger view.text_smaller view.text_usual",)),
-    "language": (msg("Language"), ("view.language_en view.language_cs",)),
     "insert": (
         msg_in("menu", "Insert"),
         (
@@ -57,7 +37,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
             "insert.node insert.vm insert.file_server insert.sql_server insert.generic_service",
             "insert.array insert.lun insert.mediator",
             "insert.witness insert.network insert.box tool.arrow insert.note",
-            "tool.link tool.join insert.quick",
+            "tool.link tool.join",
         ),
     ),
     "align": (
@@ -65,23 +45,24 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         (
             "arrange.left arrange.centre arrange.right",
             "arrange.top arrange.middle arrange.bottom",
-            "arrange.across arrange.down arrange.centres_across arrange.centres_down",
+            "arrange.across arrange.down",
         ),
-    ),
-    "arrange": (
-        msg_in("menu", "Arrange"),
-        ("align", "arrange.into_site arrange.lock arrange.lock_all arrange.straighten arrange.unpoint"),
     ),
     "variant": (
         msg_in("menu", "Variant"),
         (
             "variant.empty variant.duplicate variant.rename variant.delete",
             "variant.recommend variant.baseline",
-            "variant.next variant.previous",
         ),
     ),
-    "problems": (msg("Problems"), ("panel.problems tools.next_problem tools.previous_problem tools.fix tools.accept",)),
-    "more": (msg_in("palette", "More"), ("edit.paste tool.join view.fit_selection", "select arrange special")),
+    "more": (
+        msg_in("palette", "More"),
+        (
+            "edit.copy_picture edit.copy_table edit.paste edit.paste_properties",
+            "edit.select_kind edit.select_connected view.fit_selection",
+            "tool.join align arrange.into_site arrange.lock arrange.unpoint",
+        ),
+    ),
 }
 """The title and entries of each submenu, by its name."""
 _MENUS: tuple[tuple[Message, _Groups], ...] = (
@@ -91,9 +72,8 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "file.blank file.blueprint",
             "file.open recent samples",
             "file.import file.update file.collector",
-            "file.save file.save_as file.save_copy",
-            "file.versions file.recovered file.discarded",
-            "export file.print",
+            "file.save file.save_as file.save_copy file.recovered",
+            "file.export_picture file.print",
             "file.close file.quit",
         ),
     ),
@@ -101,9 +81,9 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         msg_in("menu", "Edit"),
         (
             "edit.undo edit.redo",
-            "edit.cut edit.copy edit.paste special",
+            "edit.cut edit.copy edit.copy_picture edit.paste",
             "edit.duplicate edit.delete edit.rename",
-            "select find",
+            "edit.select_all tools.palette",
             "edit.preferences",
         ),
     ),
@@ -111,16 +91,15 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         msg_in("menu", "View"),
         (
             "mode.requirements mode.design mode.compare mode.simulate mode.document",
-            "panels diagram zoom canvas window",
-            "theme text_size language",
+            "panels diagram zoom view.minimap",
             "view.full_screen view.present",
         ),
     ),
     (
         msg_in("menu", "Design"),
         (
-            "insert arrange arrange.auto",
-            "tools.properties edit.dependencies problems",
+            "insert arrange.auto arrange.lock_all",
+            "tools.properties edit.dependencies tools.next_problem",
             "variant.propose variant.new variant",
             "variant.resize variant.storage variant.enabler variant.swap_sites",
             "variant.era variant.enter_prices variant.reliability",
@@ -132,14 +111,14 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "simulate.fail simulate.move",
             "simulate.play simulate.step simulate.back simulate.reset",
             "simulate.fork",
-            "view.present file.export_animation",
+            "file.export_animation",
         ),
     ),
     (
         msg_in("menu", "Document"),
         (
             "variant.document document.registers file.runbook",
-            "file.export_pdf file.export_word file.export_excel file.print",
+            "file.export_pdf file.export_word file.export_excel",
         ),
     ),
     (
@@ -153,7 +132,7 @@ _ELEMENT_MENU = (
     "edit.cut edit.copy edit.duplicate edit.delete",
     "more",
 )
-_CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit", "arrange.auto")
+_CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit canvas", "arrange.auto")
 _VARIANT_MENU = ("variant.rename variant.duplicate variant.recommend variant.document", "variant.delete")
 _ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.propose",)
 

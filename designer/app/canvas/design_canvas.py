@@ -183,11 +183,6 @@ class DesignCanvas(QWidget):
 
     # View
 
-    @property
-    def fitted(self) -> tuple[str, ...]:
-        """The elements that the view was last fitted to."""
-        return self._navigator.fitted
-
     def fit_selection(self) -> None:
         self._navigator.fit(self._controller.selection)
 

@@ -26,14 +26,11 @@ class Navigator(QObject):
         self._controller = controller
         self._shown = controller.design_id, View.OVERVIEW
         self._saved_views: dict[tuple[str, View], tuple[float, Point] | None] = {}
-        self.fitted: tuple[str, ...] = ()
-        """The elements that the view was last fitted to."""
 
     def fit(self, element_ids: tuple[str, ...]) -> None:
         """Zoom to the elements."""
         if boxes := self._boxes(element_ids):
             self._view.fit_rect(around(boxes), most=_MAX_FIT_SCALE)
-            self.fitted = element_ids
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:
         """Scroll the elements into view."""

@@ -185,7 +185,8 @@ _BOXES = msg("firewall, backup server, router, users, clients, cloud, internet, 
 _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
 _TEXT_SIZE = msg("text size, font size, scale")
-_PICTURE_KINDS = msg("picture, PNG, SVG")
+_PICTURE_KINDS = msg("export image, picture, PNG, SVG, draw.io, yEd, GraphML")
+_RECOVERY = msg("crash, restore, autosave, discarded work, backup, version history")
 _MINIMAP = msg("minimap, bird's eye view")
 
 _TABLE: tuple[ActionSpec, ...] = (
@@ -200,23 +201,11 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("file.save", msg_in("action", "Save"), ("Ctrl+S",), "device-floppy", needs_project),
     ActionSpec("file.save_as", msg("Save as…"), ("Ctrl+Shift+S",), None, needs_project),
     ActionSpec("file.save_copy", msg("Save a copy…"), (), None, needs_project),
-    ActionSpec(
-        "file.versions",
-        msg("Version history…"),
-        (),
-        "history",
-        needs_project,
-        also=msg("backup, revision, restore, previous version"),
-    ),
     ActionSpec("file.export_pdf", msg("Export PDF document…"), ("Ctrl+E",), "file-type-pdf", needs_design),
     ActionSpec("file.export_word", msg("Export Word document…"), (), "file-text", needs_design, also=msg("DOCX")),
     ActionSpec("file.export_excel", msg("Export Excel workbook…"), (), "table", needs_design, also=msg("XLSX, tables")),
     ActionSpec(
-        "file.export_picture", msg("Export image…"), ("Ctrl+Shift+E",), "photo", needs_design, also=_PICTURE_KINDS
-    ),
-    ActionSpec("file.export_view", msg("Export view as image…"), (), None, needs_canvas, also=_PICTURE_KINDS),
-    ActionSpec(
-        "file.export_selection", msg("Export selection as image…"), (), None, needs_selection, also=_PICTURE_KINDS
+        "file.export_picture", msg("Export diagram…"), ("Ctrl+Shift+E",), "photo", needs_design, also=_PICTURE_KINDS
     ),
     ActionSpec(
         "file.export_animation",
@@ -227,14 +216,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("HTML, GIF, MP4, video, film"),
     ),
     ActionSpec(
-        "file.export_drawing",
-        msg("Export for draw.io or yEd…"),
-        (),
-        None,
-        needs_design,
-        also=msg("GraphML, diagram, drawing"),
-    ),
-    ActionSpec(
         "file.runbook",
         msg("Runbook…"),
         (),
@@ -243,8 +224,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("checklist, PowerShell, disaster recovery, failover plan"),
     ),
     ActionSpec("file.print", msg("Print…"), ("Ctrl+P",), "printer", needs_design, also=msg("print preview, paper")),
-    ActionSpec("file.recovered", msg("Recovered work…"), (), None, also=msg("crash, restore, autosave")),
-    ActionSpec("file.discarded", msg("Discarded work…"), (), None, also=msg("recover, restore, not saved, trash")),
+    ActionSpec("file.recovered", msg("Recover work…"), (), "history", also=_RECOVERY),
     ActionSpec("file.close", msg("Close project"), ("Ctrl+W", "Ctrl+F4"), None, needs_project),
     ActionSpec("file.quit", msg("Quit"), ("Ctrl+Q",), None, menu_role=QAction.MenuRole.QuitRole),
     ActionSpec("edit.undo", msg("Undo"), ("Ctrl+Z",), "arrow-back-up", needs_undo),
@@ -256,7 +236,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         "edit.copy_table", msg("Copy as table"), (), "table", needs_table_row, also=msg("spreadsheet, Excel, cells")
     ),
     ActionSpec("edit.copy_picture", msg("Copy as image"), ("Ctrl+Shift+C",), "photo", needs_canvas),
-    ActionSpec("edit.copy_view", msg("Copy view as image"), (), None, needs_canvas, also=msg("screenshot")),
     ActionSpec("edit.paste_properties", msg("Paste properties"), ("Ctrl+Shift+V",), None, needs_selection),
     ActionSpec("edit.duplicate", msg("Duplicate"), ("Ctrl+D",), "copy-plus", needs_selection),
     ActionSpec("edit.delete", msg("Delete"), ("Del", "Backspace"), "trash", needs_selection),
@@ -273,12 +252,16 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("edit.select_none", msg("Select none"), ("Ctrl+Shift+A",), None, needs_selection),
     ActionSpec("edit.select_kind", msg("Select same type"), (), None, needs_selection),
     ActionSpec("edit.select_connected", msg("Select connected"), (), None, needs_selection),
-    ActionSpec("edit.select_site", msg("Select whole site"), (), None, needs_selection),
     ActionSpec("edit.find", msg("Find…"), ("Ctrl+F",), "search", needs_project),
     ActionSpec("edit.find_next", msg("Find next"), ("F3",), None, needs_canvas),
     ActionSpec("edit.find_previous", msg("Find previous"), ("Shift+F3",), None, needs_canvas),
     ActionSpec(
-        "edit.preferences", msg("Preferences…"), ("Ctrl+,",), "settings", menu_role=QAction.MenuRole.PreferencesRole
+        "edit.preferences",
+        msg("Preferences…"),
+        ("Ctrl+,",),
+        "settings",
+        menu_role=QAction.MenuRole.PreferencesRole,
+        also=_TEXT_SIZE,
     ),
     ActionSpec("view.overview", msg("Overview"), ("Ctrl+5",), "sitemap", needs_canvas, is_checkable=True),
     ActionSpec("view.network", msg("Network"), ("Ctrl+6",), "network", needs_canvas, is_checkable=True),
@@ -288,11 +271,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("view.actual_size", msg("Actual size"), ("Ctrl+0", "Ctrl+Home"), "zoom-reset", needs_diagram),
     ActionSpec("view.fit", msg("Zoom to fit"), ("Ctrl+1",), "zoom-scan", needs_diagram, "Home"),
     ActionSpec("view.fit_selection", msg("Zoom to selection"), ("Ctrl+2",), "focus-centered", needs_selection, "F"),
-    ActionSpec("view.fit_site", msg("Zoom to site"), ("Ctrl+3",), "building", needs_canvas),
-    ActionSpec("view.fit_problem", msg("Zoom to problem"), ("Ctrl+4",), "alert-triangle", needs_problems),
-    ActionSpec("view.text_larger", msg("Larger text"), (), "zoom-in", also=_TEXT_SIZE),
-    ActionSpec("view.text_smaller", msg("Smaller text"), (), "zoom-out", also=_TEXT_SIZE),
-    ActionSpec("view.text_usual", msg("Default text size"), (), None, also=_TEXT_SIZE),
     ActionSpec("view.grid", msg("Grid"), (), "grid-dots", needs_canvas, "G", is_checkable=True),
     ActionSpec("view.snap", msg("Snap"), (), "magnet", needs_canvas, "Shift+G", is_checkable=True),
     ActionSpec("view.minimap", msg("Minimap"), (), "map", needs_diagram, "O", is_checkable=True, also=_MINIMAP),
@@ -358,12 +336,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         "layout-distribute-horizontal",
         needs_three_placed,
         also=_DISTRIBUTE,
-    ),
-    ActionSpec(
-        "arrange.centres_across", msg("Distribute centres horizontally"), (), None, needs_three_placed, also=_DISTRIBUTE
-    ),
-    ActionSpec(
-        "arrange.centres_down", msg("Distribute centres vertically"), (), None, needs_three_placed, also=_DISTRIBUTE
     ),
     ActionSpec("arrange.auto", msg("Tidy"), (), "layout-grid", needs_canvas, also=msg("auto-layout, arrange, tidy up")),
     ActionSpec("arrange.lock", msg("Lock or unlock position"), ("Ctrl+Shift+L",), "lock", needs_placed),
@@ -457,7 +429,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("tools.next_problem", msg("Next problem"), ("F7",), "alert-triangle", needs_problems),
     ActionSpec("tools.previous_problem", msg("Previous problem"), ("Shift+F7",), None, needs_problems),
     ActionSpec("tools.fix", msg("Fix selected problem…"), ("Ctrl+.",), "wand", needs_problems),
-    ActionSpec("tools.accept", msg("Accept selected problem…"), (), "circle-check", needs_problems),
     ActionSpec("tools.properties", msg("Properties"), ("F4", "Alt+Return", "Alt+Enter"), "adjustments", needs_canvas),
     ActionSpec("window.left", msg("Left panel"), (), "layout-sidebar", needs_canvas, is_checkable=True),
     ActionSpec("window.right", msg("Right panel"), (), "layout-sidebar-right", needs_canvas, is_checkable=True),

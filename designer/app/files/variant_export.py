@@ -1,6 +1,6 @@
 """Export the current variant or the frame shown in Simulate as an image, or the variant for draw.io or yEd."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
@@ -21,6 +21,7 @@ from designer.drawing.views.view import View, exported_view
 from designer.model.design import Design
 from designer.persistence.files import write_atomically
 
+_FILTERS = ("SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)", "draw.io (*.drawio)", "yEd, GraphML (*.graphml)")
 _Export = tuple[bytes, tuple[Message, ...]]
 """A file's content, and the warnings about characters that could not be drawn."""
 
@@ -43,10 +44,8 @@ class VariantExport(WindowPart):
         self._view = view
 
     def ask_picture(self) -> None:
-        self._ask(msg("Export image…"), ("SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)"), "svg")
-
-    def ask_drawing(self) -> None:
-        self._ask(msg("Export for draw.io or yEd…"), ("draw.io (*.drawio)", "yEd, GraphML (*.graphml)"), "drawio")
+        suggested = Path(self._context.preferences.last_folder) / f"{stem_of_variant(self._controller)}.svg"
+        ask_save_path(self._window, self._context.text(msg("Export diagram…")), suggested, _FILTERS, chosen=self.write)
 
     def write(self, path: str) -> None:
         design, target = self._controller.design, Path(path)
@@ -96,11 +95,3 @@ class VariantExport(WindowPart):
         ruler, translator = FallbackRuler(), self._context.lettering.translator
         draw = partial(exported_view, design, self._view(), ruler, translator)
         return lambda: (picture(draw(), PRINT, kind, title=design.label, caption=caption), ruler.warnings())
-
-    def _ask(self, title: Message, filters: Sequence[str], extension: str) -> None:
-        design = self._controller.design
-        if design is None:
-            return
-        folder = Path(self._context.preferences.last_folder)
-        name = f"{stem_of_variant(self._controller)}.{extension}"
-        ask_save_path(self._window, self._context.text(title), folder / name, filters, chosen=self.write)

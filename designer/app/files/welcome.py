@@ -245,7 +245,7 @@ class WelcomePage(QWidget):
         self.recent.customContextMenuRequested.connect(self._show_recent_menu)
         self._no_recent = plain_label(self._context, "", role=Role.DIM, wrap=True)
         self._no_recent.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
-        self.discarded = push_button(self._context, msg("Discarded work…"), self.discarded_requested, icon="history")
+        self.discarded = push_button(self._context, msg("Recover work…"), self.discarded_requested, icon="history")
         self.discarded.hide()
         extend(
             panel.column, self.recent_filter, grows(self.recent), grows(self._no_recent), aligned(self.discarded, LEFT)

@@ -133,11 +133,6 @@ class Preferences(QObject):
             return QGuiApplication.styleHints().colorScheme() is Qt.ColorScheme.Dark
         return self.theme is Theme.DARK
 
-    def step_size(self, step: int) -> None:
-        """Choose the next larger scale factor (1), the next smaller (-1), or the default (0)."""
-        index = SIZES.index(self.size_percent) + step
-        self.size_percent = SIZES[min(max(index, 0), len(SIZES) - 1)] if step else SIZES[0]
-
     # Tables and shortcuts
 
     @property

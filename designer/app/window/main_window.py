@@ -68,8 +68,6 @@ class MainWindow(QMainWindow):
     """The user's choice for recovered work."""
     recovered_asked = Signal()
     """Requests the list of recovered work."""
-    discarded_asked = Signal()
-    """Requests the list of discarded work."""
     welcomed = Signal()
     """The welcome page was shown."""
     tour_asked = Signal()
@@ -148,7 +146,7 @@ class MainWindow(QMainWindow):
         page.import_requested.connect(self.imports.ask_file)
         page.sample_requested.connect(self.files.open_sample)
         page.recovery_requested.connect(self.recovery_decided)
-        page.discarded_requested.connect(self.discarded_asked)
+        page.discarded_requested.connect(self.recovered_asked)
         page.shown.connect(self.welcomed)
         page.tour_requested.connect(self.ask_tour)
 
@@ -271,7 +269,6 @@ class MainWindow(QMainWindow):
             handlers.bind(self.actions_set)
         self._view.restart_asked.connect(self.restart_asked)
         bind("file.recovered", self.recovered_asked.emit)
-        bind("file.discarded", self.discarded_asked.emit)
         self._edit.table_wanted.connect(self._panel.paste_table)
         bind("edit.preferences", partial(self.open_preferences, None))
         bind("insert.quick", self._popups.insert_at_pointer)

@@ -1,10 +1,12 @@
 """One open document with its window, which is rebuilt for a new language or theme once it is in sight."""
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from os.path import realpath
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QLocale, QObject, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
@@ -22,8 +24,12 @@ from designer.app.services.qt_texts import QtTexts
 from designer.app.widgets.theme import apply_theme, style_window
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import Message, msg, msg_n
-from designer.persistence.discarded import DAYS_KEPT, has_discarded, restore_discarded
+from designer.persistence.discarded import DAYS_KEPT, find_discarded, has_discarded, restore_discarded
+from designer.persistence.files import backup_paths
 from designer.persistence.journal import Recoverable, discard, read_journal
+
+if TYPE_CHECKING:
+    from designer.app.dialogs.recovering.recovery import KeptWork
 
 _REBUILDS = frozenset({"theme", "language", "reduced_motion"})
 _ASK_AGAIN_MS = 300
@@ -95,14 +101,20 @@ class Workspace(QObject):
             self._pending_recovery = unsaved[0]
             self._show_recovery_banner()
         elif unsaved:
-            self._list_recovered(unsaved)
+            self._list_recovered(lambda: [work for work in unsaved if work.journal.exists()])
 
     def show_recovered(self) -> None:
-        """List the recovered work that awaits a decision."""
-        if unsaved := find_unsaved_work(self._recovery_folder, frozenset()):
-            self._list_recovered(unsaved)
+        """List unsaved work, the earlier versions of the open file, and discarded work."""
+        if self._kept_work():
+            self._list_recovered(self._kept_work)
         else:
-            self.controller.notify(Notice(msg("There is no unsaved work to recover."), NoticeSeverity.DONE))
+            text = msg("There is no unsaved work, discarded work or earlier version to recover.")
+            self.controller.notify(Notice(text, NoticeSeverity.DONE))
+
+    def _kept_work(self) -> "list[KeptWork]":
+        folder, path = self._recovery_folder, self.controller.path
+        backups = () if path is None else filter(Path.is_file, backup_paths(path))
+        return [*find_unsaved_work(folder, frozenset()), *backups, *find_discarded(folder)]
 
     def notify_recovered_work(self) -> None:
         """Notify the user if there is recovered work for the file just opened."""
@@ -114,33 +126,26 @@ class Workspace(QObject):
         if own:
             self._offer_later(msg("Unsaved work on {name} can be restored.", name=path.name), own)
 
-    def _list_recovered(self, unsaved: tuple[Recoverable, ...]) -> None:
-        from designer.app.dialogs.recovering.recovery import RecoveryDialog  # noqa: PLC0415 - only after a crash
+    def _list_recovered(self, find: "Callable[[], list[KeptWork]]") -> None:
+        from designer.app.dialogs.recovering.recovery import RecoveryDialog  # noqa: PLC0415 - loads the comparison
 
         self._pending_recovery = None  # the list takes the place of the banner
         if not self.controller.is_open:
             self.window.pages.welcome.set_recovered("")
-        dialog = RecoveryDialog(self._context, unsaved, self.window)
+        dialog = RecoveryDialog(self._context, find, self.controller.project, self.window)
+        dialog.opened.connect(self.window.files.open_made)
+        dialog.finished.connect(self._offer_discarded)
         dialog.restored.connect(self._restore)
         dialog.discarded.connect(self._discard)
         dialog.postponed.connect(self._postpone)
         dialog.open_once()
 
     def _postpone(self, waiting: tuple[Recoverable, ...]) -> None:
-        self._offer_later(msg("You can restore the unsaved work later from File, Recovered work."), waiting)
+        self._offer_later(msg("You can restore the unsaved work later from File, Recover work."), waiting)
 
     def _offer_later(self, message: Message, waiting: tuple[Recoverable, ...]) -> None:
-        notice = Notice(message, NoticeSeverity.WARNING, None, msg("Recovered work…"), self.show_recovered, stands=True)
+        notice = Notice(message, NoticeSeverity.WARNING, None, msg("Recover work…"), self.show_recovered, stands=True)
         self.controller.notify(replace(notice, holds=lambda: any(work.journal.exists() for work in waiting)))
-
-    def show_discarded(self) -> None:
-        """List the work that was discarded and is still kept."""
-        from designer.app.dialogs.recovering.discarded import DiscardedDialog  # noqa: PLC0415 - loads the comparison package
-
-        dialog = DiscardedDialog(self._context, self._recovery_folder, self.window)
-        dialog.restored.connect(self._restore)
-        dialog.finished.connect(self._offer_discarded)
-        dialog.open_once()
 
     def _show_recovery_banner(self) -> None:
         if self._pending_recovery is not None:
@@ -148,7 +153,7 @@ class Workspace(QObject):
 
     def _decide_recovery(self, answer: str) -> None:
         if answer == "compare" and self._pending_recovery is not None:
-            from designer.app.dialogs.recovering.work_list import compare_with_file  # noqa: PLC0415 - only after a crash
+            from designer.app.dialogs.recovering.change_list import compare_with_file  # noqa: PLC0415 - only after a crash
 
             work = self._pending_recovery
             compare_with_file(self._context, work, name_of(self._context, work), self.window)
@@ -232,7 +237,6 @@ class Workspace(QObject):
         window.closed.connect(self._end)
         window.recovery_decided.connect(self._decide_recovery)
         window.recovered_asked.connect(self.show_recovered)
-        window.discarded_asked.connect(self.show_discarded)
         window.welcomed.connect(self._welcome)
         window.files.loader.recovered.connect(self._replace_journal)
         window.files.saver.saving.connect(self.recovery.write_now)
@@ -291,7 +295,7 @@ class Workspace(QObject):
             message = msg_n(
                 "{n} recovered project was discarded.", "{n} recovered projects were discarded.", len(unwanted)
             )
-        hint = msg("It is kept for {days} days: File, Discarded work.", days=DAYS_KEPT)
+        hint = msg("It is kept for {days} days: File, Recover work.", days=DAYS_KEPT)
         self.controller.notify(
             Notice(message, NoticeSeverity.DONE, hint, msg("Undo"), partial(self._undo_discard, kept), stands=True)
         )

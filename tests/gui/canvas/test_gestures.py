@@ -2,7 +2,6 @@
 
 import weakref
 from collections.abc import Callable
-from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, QRect, Qt
@@ -17,7 +16,6 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.note_editor import NoteEditor
 from designer.app.canvas.overlays.adornments import dimmed, end_points
 from designer.app.canvas.placer import PLACEABLES
-from designer.app.canvas.screenshots import ImageSubject
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import LIGHT
@@ -274,7 +272,7 @@ def test_the_align_bar_comes_with_the_second_element(window: MainWindow) -> None
     assert bar.isVisible()
     window._controller.run(AddElement(design_of(window).id, ElementKind.NODE, x=100, y=700, inside="site-p"))
     window._controller.select(("p1", "p2", "p3"))
-    assert window.actions_set.trigger("arrange.centres_across")
+    assert window.actions_set.trigger("arrange.across")
     assert last_step(window) == "Distribute 3 elements"
 
 
@@ -316,14 +314,6 @@ def test_locking_shows_a_padlock_and_holds_the_place(window: MainWindow) -> None
     assert design_of(window).layout == before
 
 
-def test_the_whole_site_is_selected(window: MainWindow) -> None:
-    window._controller.select(("p1",))
-
-    assert window.actions_set.trigger("edit.select_site")
-
-    assert set(window._controller.selection) == {"site-p", "p1", "p2", "array-p"}
-
-
 def test_control_g_moves_into_the_site_chosen(window: MainWindow, qtbot: QtBot) -> None:
     window._controller.select(("p2",))
     menu = window.picture.site_menu()
@@ -338,20 +328,6 @@ def test_control_g_moves_into_the_site_chosen(window: MainWindow, qtbot: QtBot) 
 
 
 # Zoom
-
-
-def test_fit_goes_to_the_site_and_to_the_problem(window: MainWindow) -> None:
-    view = window.canvas.view
-    window._controller.select(("s1",))
-    assert window.actions_set.trigger("view.fit_site")
-    assert window.canvas.fitted == ("site-s",)
-    box = window.canvas.picture.symbol_of("site-s").bounds
-    assert view.seen().holds(box.centre)
-
-    window._controller.select(())
-    assert window.actions_set.trigger("view.fit_problem")
-    subjects = {subject for finding in window._controller.judgement.findings for subject in finding.subjects}
-    assert set(window.canvas.fitted) <= subjects
 
 
 def test_the_overview_is_dragged(window: MainWindow) -> None:
@@ -449,28 +425,6 @@ def test_the_selection_goes_to_the_clipboard_as_a_picture(window: MainWindow) ->
     assert bytes(data.data("image/png").data()).startswith(b"\x89PNG")
     assert ">P1<" in svg
     assert ">S1<" not in svg
-
-
-def test_the_view_goes_to_the_clipboard_whatever_is_selected(window: MainWindow) -> None:
-    window._controller.select(("p1",))
-    window.canvas.fit_elements(("site-s",))
-
-    assert window.actions_set.trigger("edit.copy_view")
-
-    svg = bytes(QGuiApplication.clipboard().mimeData().data("image/svg+xml").data()).decode()
-    assert ">S1<" in svg
-    assert ">P1<" not in svg
-
-
-@pytest.mark.parametrize("suffix", ["svg", "png", "pdf"])
-def test_the_view_goes_to_a_file(window: MainWindow, tmp_path: Path, suffix: str) -> None:
-    target = tmp_path / f"view.{suffix}"
-
-    window.picture.pictures.export(ImageSubject.VIEW, str(target))
-
-    assert target.stat().st_size > 1000
-    window.picture.pictures.export(ImageSubject.VIEW, str(tmp_path / "view.bmp"))
-    assert not (tmp_path / "view.bmp").exists()
 
 
 # Elsewhere

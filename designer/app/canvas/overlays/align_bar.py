@@ -19,7 +19,7 @@ _BUTTONS = (
     ("arrange.across", "arrange.down"),
     ("arrange.lock",),
 )
-_MORE = ("arrange.centres_across", "arrange.centres_down", "arrange.into_site", "edit.copy_picture")
+_MORE = ("arrange.into_site", "edit.copy_picture")
 _GAP = 10
 _SIZE = 30
 

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QWidget
 from designer.app.formatting.descriptions import title_of
 from designer.app.services.context import AppContext
 from designer.app.widgets.reading_list import ReadingListDialog
+from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, difference
@@ -14,6 +15,8 @@ from designer.editing.changes import diff
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.persistence.files import load
+from designer.persistence.journal import Recoverable
 
 
 class ChangeListDialog(ReadingListDialog):
@@ -25,6 +28,19 @@ class ChangeListDialog(ReadingListDialog):
         shown = lines or (msg("No differences."),)
         super().__init__(context, parent, title=msg("Differences"), head=head, lines=shown)
         self.setObjectName("change-list")
+
+
+def compare_with_file(context: AppContext, work: Recoverable, name: str, parent: QWidget) -> None:
+    """Show how the work differs from its file; all of its contents if it was never saved."""
+    before = Project()
+    head = msg("{name}: never saved to a file. Contents:", name=name)
+    if work.origin is not None:
+        try:
+            before = load(work.origin)
+            head = msg("{name}: changes in the recovered work compared with the file:", name=name)
+        except DesignerError as error:
+            head = msg("{name}: the file cannot be read. {reason}", name=name, reason=error.message)
+    ChangeListDialog(context, head, differences(before, work.project), parent).open()
 
 
 def differences(before: Project, after: Project) -> tuple[Message, ...]:
