@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from designer.analysis.bom.costs import cost_terms, costs, unit_price
+from designer.analysis.bom.costs import billed_costs, cost_terms, unit_price
 from designer.analysis.bom.parts import OPTIONAL_GROUPS, OTHER, PartGroup, parts_of
 from designer.base.record import record
 from designer.model.design import Design
@@ -27,6 +27,11 @@ class Purchase:
     years: int
     total: int
     unpriced: Counter[UnpricedPart]
+    is_cluster_priced: bool = True
+
+    def saving(self, other: "Purchase") -> int:
+        """Return by how much its total is lower. The prices of boxes alone decide nothing."""
+        return other.total - self.total if self.is_cluster_priced or other.is_cluster_priced else 0
 
     def is_comparable(self, other: "Purchase") -> bool:
         """Whether the totals give the exact difference: parts that both have in equal number need no price."""
@@ -34,8 +39,8 @@ class Purchase:
 
     def is_cheaper(self, other: "Purchase") -> bool:
         """Whether it costs less, whatever the missing prices are. No part is taken to be free."""
-        is_no_dearer = self._has_terms_of(other) and self.total <= other.total and self.unpriced <= other.unpriced
-        return is_no_dearer and self != other
+        is_no_dearer = self._has_terms_of(other) and self.saving(other) >= 0 and self.unpriced <= other.unpriced
+        return is_no_dearer and (self.saving(other) > 0 or self.unpriced != other.unpriced)
 
     def surplus(self, other: "Purchase") -> set[UnpricedPart]:
         """Return the unpriced parts of which it has more."""
@@ -55,5 +60,6 @@ def purchase_of(design: Design, prices: PriceList) -> Purchase:
         if part.kind != OTHER and not unit_price(part, prices).is_entered:
             product = part.subjects[0] if part.group is PartGroup.LICENCES else ""
             unpriced[UnpricedPart(part.group, part.kind, product)] += part.count
-    cost = costs(design, prices)
-    return Purchase(*cost_terms(design, prices), 0 if cost is None else round(cost.total), unpriced)
+    cost = billed_costs(design, prices)
+    total, is_cluster_priced = (round(cost.total), cost.is_of_cluster) if cost else (0, False)
+    return Purchase(*cost_terms(design, prices), total, unpriced, is_cluster_priced)

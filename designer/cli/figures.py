@@ -2,7 +2,7 @@
 
 from dataclasses import asdict
 
-from designer.analysis.bom.costs import cost_reason, costs
+from designer.analysis.bom.costs import billed_costs, cost_reason, costs
 from designer.analysis.bom.licences import Metric, licence_counts, processor_count, recovery_rights_text
 from designer.analysis.bom.sizing import replica_sizes
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory, PressureLevel, memory_figures
@@ -39,6 +39,8 @@ METRICS: dict[Metric, Message] = {
 def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES) -> dict[str, object]:
     """Return the figures for JSON: memory in MiB, bandwidth in Mbit/s, times in the unit of the key's suffix."""
     processors, cost = processor_count(design), costs(design, prices)
+    bought = bill.boxes if (bill := cost or billed_costs(design, prices)) else ()
+    boxes = [{"id": it.part.subjects[0], "title": console.text(it.part.title), "amount": it.amount} for it in bought]
     return {
         "memory": [_memory_facts(state, console) for state in memory_figures(design)],
         "writes": [
@@ -77,6 +79,7 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
             "total": None if cost is None else cost.total,
             "currency": None if cost is None else cost.currency,
             "reason": console.text(cost_reason(design, cost)),
+            **({"boxes": boxes} if boxes else {}),
         },
     }
 

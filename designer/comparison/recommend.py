@@ -195,5 +195,5 @@ def _fails_over(variant: Assessment) -> bool:
 
 def _is_close(first: Assessment, rival: Assessment) -> bool:
     mine, theirs = first.purchase, rival.purchase
-    costs_the_same = mine.is_comparable(theirs) and theirs.total <= _CLOSE_PRICE_RATIO * mine.total
+    costs_the_same = mine.is_comparable(theirs) and mine.total + mine.saving(theirs) <= _CLOSE_PRICE_RATIO * mine.total
     return (standing(first) == standing(rival) and costs_the_same) or bool(missing_prices(first, rival))

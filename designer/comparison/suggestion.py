@@ -20,10 +20,10 @@ from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.project_data.prices import PriceList
 from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
+from designer.requirements.surroundings import with_edited_surroundings
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 
@@ -62,22 +62,23 @@ def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
         return None
     taken = {variant.design.id for variant in variants}
     running = (variant for variant in variants if variant.design.vms and not variant.idle_count)
-    cures = [cure for variant in running if (cure := variant.derived(_Cure).offer(taken, variant.prices))]
+    cures = [cure for variant in running if (cure := variant.derived(_Cure).offer(taken, variant))]
     order = ranked([cure.assessment for cure in cures])
     return next((cure for cure in cures if cure.assessment is order[0]), None)
 
 
 class _Cure:
-    """The smallest cure of one variant, sought once for any rivals and prices."""
+    """The smallest cure of one variant, sought once for any rivals, prices and boxes."""
 
     def __init__(self, variant: Assessment) -> None:
         self._latest = _smallest_cure(variant)
 
-    def offer(self, taken: set[str], prices: PriceList) -> Suggestion | None:
+    def offer(self, taken: set[str], variant: Assessment) -> Suggestion | None:
         if (cure := self._latest) is not None:
             design_id = free_id(cure.based_on, taken)
             design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
-            self._latest = cure = replace(cure, assessment=cure.assessment.carried_over(design, prices))
+            design = with_edited_surroundings(design, design, variant.design)
+            self._latest = cure = replace(cure, assessment=cure.assessment.carried_over(design, variant.prices))
         return cure
 
 

@@ -54,6 +54,8 @@ def _texts(project: Project) -> Iterator[str]:
         yield from (chapter.title, chapter.markdown)
     for design in project.designs:
         yield from (design.label, design.description)
+        yield from (text for box in design.shown_boxes for text in (box.name, box.detail))
+        yield from (arrow.name for arrow in design.shown_arrows)
         for waiver in design.waivers:
             yield from (waiver.reason, waiver.owner)
     for entry in project.registers:

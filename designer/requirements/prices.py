@@ -8,11 +8,11 @@ from designer.analysis.bom.materials import holds_only_survivors
 from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, array_kind, parts_of
 from designer.base.memoize import memoize
 from designer.editing.commands.prices import with_stored_price
-from designer.model.design import Design
+from designer.model.design import ANNOTATIONS, Design
 from designer.model.project import Project
 from designer.model.project_data.prices import MOST_PRICE, NO_PRICE, ListedPrice, Price, PriceList, StoredPrice
 
-_NOT_BOUGHT = {"label", "description", "vms", "groups", "notes", "waivers", "layout", "networks", "cluster"}
+_NOT_BOUGHT = {"label", "description", "vms", "groups", *ANNOTATIONS, "waivers", "layout", "networks", "cluster"}
 _SETTINGS = ("cluster.enabler", "cluster.costs", "replica")
 _equipment = attrgetter(*_SETTINGS, *(name for name in Design.model_fields if name not in _NOT_BOUGHT))
 _parts = memoize(same=is_)(parts_of)

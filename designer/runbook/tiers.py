@@ -38,7 +38,7 @@ def restore_step(design: Design, stopped: Iterable[VirtualMachine]) -> Iterator[
                 msg("Off as planned: {vms}.", vms=", ".join(names)),
                 msg("Restore those that cannot wait for the repair, on hosts that have room."),
             ),
-            notes=(msg("The backup, and the time and capacity for a restore, are outside this design."),),
+            notes=(msg("The backup, and the time and capacity for a restore, are not assessed."),),
             owner=StaffRole.LEAD,
         )
 

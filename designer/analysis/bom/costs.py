@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.bom.parts import BomItem, PartGroup, parts_of
+from designer.analysis.bom.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
@@ -14,6 +14,7 @@ GROUP_NAMES = {
     PartGroup.SWITCHES: msg("switches"),
     PartGroup.LINKS: msg("links"),
     PartGroup.LICENCES: msg("licences"),
+    PartGroup.BOXES: msg("other equipment"),
     PartGroup.OTHER: msg("other costs"),
 }
 
@@ -60,6 +61,15 @@ class CostFigure:
         return not self.unpriced
 
     @property
+    def boxes(self) -> tuple[PricedPart, ...]:
+        return tuple(item for item in self.parts if item.part.group is PartGroup.BOXES)
+
+    @property
+    def is_of_cluster(self) -> bool:
+        """Whether anything but boxes has a price."""
+        return len(self.parts) > len(self.boxes)
+
+    @property
     def text(self) -> Message:
         """The total with its currency, marked if prices are missing or are examples."""
         total = money_text(self.total, self.currency)
@@ -73,10 +83,16 @@ def marked_as_example(total: Message) -> Message:
 
 
 def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
+    """Return the costs by which designs are compared: those of the bill, once a part of the cluster has a price."""
+    figure = billed_costs(design, prices)
+    return figure if figure and figure.is_of_cluster else None
+
+
+def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     """Return the design's costs, or None if no price is entered. A price stored in the design overrides the list."""
     currency, years = cost_terms(design, prices)
     priced, unpriced = [], list[str]()
-    for part in parts_of(design):
+    for part in (*parts_of(design), *box_parts(design)):
         price = unit_price(part, prices)
         if price.is_entered:
             priced.append(PricedPart(part, price, part.count * price.over(years), is_to_check(part, prices)))
@@ -120,7 +136,8 @@ def money_text(amount: float, currency: str, digits: int = 0) -> Message:
 def cost_reason(design: Design, figure: CostFigure | None) -> Message:
     """Describe the cost breakdown and the parts that it omits."""
     if figure is None:
-        return msg("The design is not priced.")
+        names = tuple(box.name for box in design.shown_boxes if box.price.is_entered)
+        return msg("Nothing is priced except {names}.", names=names) if names else msg("The design is not priced.")
     lines = tuple(msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
     return sentences(breakdown, missing_prices(design, figure), unchecked_prices(figure))

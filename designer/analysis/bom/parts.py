@@ -23,7 +23,7 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
-from designer.model.project_data.part_kinds import server_kind, spelled_kind, switch_kind
+from designer.model.project_data.part_kinds import box_kind, server_kind, spelled_kind, switch_kind
 from designer.model.project_data.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
@@ -44,10 +44,11 @@ class PartGroup(StrEnum):
     SWITCHES = "switches"
     LINKS = "links"
     LICENCES = "licences"
+    BOXES = "boxes"
     OTHER = "other"
 
 
-OPTIONAL_GROUPS = frozenset({PartGroup.SWITCHES, PartGroup.OTHER})
+OPTIONAL_GROUPS = frozenset({PartGroup.SWITCHES, PartGroup.BOXES, PartGroup.OTHER})
 
 
 @record
@@ -73,9 +74,16 @@ class BomItem:
 
 
 def parts_of(design: Design) -> tuple[BomItem, ...]:
-    """Return the design's parts in the order of their groups."""
+    """Return the cluster's parts in the order of their groups."""
     groups = _servers, _arrays, _switches, _links, _licences, product_parts, _others
     return tuple(part for group in groups for part in group(design))
+
+
+def box_parts(design: Design) -> Iterator[BomItem]:
+    """Yield the boxes around the cluster. Only those with a price are bought."""
+    for box in design.shown_boxes:
+        title = _listed(msg("{name}", name=box.name), box.detail or None)
+        yield BomItem(box_kind(box), PartGroup.BOXES, title, 1, (box.id,), box.price)
 
 
 def server_text(node: Node) -> Message:

@@ -6,6 +6,7 @@ from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.editing.changes import diff_designs
 from designer.model.design import Design
+from designer.model.layout import Layout
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""
@@ -48,12 +49,19 @@ class Difference:
 
 
 def difference(before: Design, after: Design) -> Difference:
+    before, after = _as_shown(before), _as_shown(after)
     diff = diff_designs(before, after)
     altered = [
         change for element in diff.altered for change in _altered(element, before.by_id[element], after.by_id[element])
     ]
     altered += _altered(CLUSTER, before.cluster, after.cluster)
     return Difference(diff.added, diff.removed, tuple(altered))
+
+
+def _as_shown(design: Design) -> Design:
+    shown = design.shown_boxes, design.shown_arrows
+    is_whole = shown == (design.boxes, design.arrows)
+    return design if is_whole else design.evolve(boxes=shown[0], arrows=shown[1], layout=Layout())
 
 
 def _altered(element: str, old: Frozen, new: Frozen, path: tuple[str, ...] = ()) -> Iterator[Altered]:

@@ -100,7 +100,7 @@ def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
     surplus = [part for part in mine.surplus(theirs) if not (is_smaller and _goes_with_servers(part))]
     if len(own_disks_gib(rival.design)) < len(own_disks_gib(first.design)):
         surplus = [part for part in surplus if not part.kind.startswith(OWN_DISKS)]
-    return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.total > theirs.total else set()
+    return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.saving(theirs) < 0 else set()
 
 
 def deciding_unchecked(first: Assessment, rival: Assessment) -> set[PartGroup]:
@@ -150,7 +150,7 @@ def _undercuts(variant: Assessment, rival: Assessment, among: Sequence[Assessmen
     mine, theirs = variant.purchase, rival.purchase
     if variant is rival or standing(variant) != standing(rival):
         return False
-    if mine.is_comparable(theirs) and mine.total == theirs.total:
+    if mine.is_comparable(theirs) and not mine.saving(theirs):
         return _compare((*OUTCOMES, SERVERS), among, variant, rival) < 0
     return mine.is_cheaper(theirs)
 

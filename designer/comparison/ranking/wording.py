@@ -303,9 +303,9 @@ def _savings(variant: Assessment, rival: Assessment) -> Iterator[Message]:
 
 def _costs_less(variant: Assessment, rival: Assessment) -> Message:
     mine, theirs = variant.purchase, rival.purchase
-    if mine.total == theirs.total:
+    if not mine.saving(theirs):
         return _needs_less(variant, rival)
-    amount = money_text(theirs.total - mine.total, mine.currency)
+    amount = money_text(mine.saving(theirs), mine.currency)
     claim = (
         msg("costs {amount} less", amount=amount)
         if mine.is_comparable(theirs)

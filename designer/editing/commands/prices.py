@@ -5,6 +5,7 @@ from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import box_kind
 from designer.model.project_data.prices import Price, PriceList, StoredPrice
 
 
@@ -12,7 +13,7 @@ from designer.model.project_data.prices import Price, PriceList, StoredPrice
 class PriceChange:
     """A new price for a kind of part, which ``replaces`` the prices stored in designs.
 
-    A sum for all licences belongs to one design, and stays there.
+    A sum for all licences belongs to one design, and stays there; so does a box's price.
     """
 
     kind: str
@@ -33,6 +34,10 @@ class SetPrices(BaseCommand):
     def apply(self, project: Project) -> Project:
         changed, prices = project, project.prices
         for change in self.changes:
+            if owners := [design for design in changed.designs if change.kind in map(box_kind, design.boxes)]:
+                for design in owners:
+                    changed = changed.with_design(_with_box_price(design, change))
+                continue
             amount = change.price.once if change.is_licence_sum else None
             for place in change.replaces:
                 changed = changed.with_design(with_stored_price(changed.design(place.design), place, amount))
@@ -120,6 +125,11 @@ def with_stored_price(design: Design, place: StoredPrice, amount: float | None) 
             for name, fields in cleared.items()
         }
     )
+
+
+def _with_box_price(design: Design, change: PriceChange) -> Design:
+    boxes = (box.evolve(price=change.price) if box_kind(box) == change.kind else box for box in design.boxes)
+    return design.evolve(boxes=tuple(boxes))
 
 
 def _with_prices(project: Project, prices: PriceList) -> Project:

@@ -2,6 +2,7 @@
 
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.surroundings import ExternalBox
 from designer.model.switch import Switch
 
 
@@ -19,6 +20,11 @@ def server_kind(design: Design, node: Node) -> str:
 
 def switch_kind(switch: Switch) -> str:
     return spelled_kind("switch", switch.ports, "pfc" if switch.pfc else None, *filter(None, (switch.model,)))
+
+
+def box_kind(box: ExternalBox) -> str:
+    """Identify a box across the variants. Its price is on the box, so the list never holds this kind."""
+    return spelled_kind("box", box.id, box.name)
 
 
 def ethernet_rates(node: Node) -> tuple[int, ...]:

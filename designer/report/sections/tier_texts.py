@@ -54,11 +54,14 @@ def outage_note(variant: Assessment) -> Message | None:
 
 def backup_text(design: Design) -> Message | None:
     groups = [group for group in tier_groups(design) if group.is_from_backup]
+    count, tiers = sum(len(group.vms) for group in groups), abbreviated_list([group.name for group in groups])
+    if groups and design.shown_boxes:  # one of them may be the backup
+        return msg_n("{n} VM ({tiers}) relies on backup.", "{n} VMs ({tiers}) rely on backup.", count, tiers=tiers)
     text = msg_n(
         "{n} VM ({tiers}) relies on backup, which is outside this design.",
         "{n} VMs ({tiers}) rely on backup, which is outside this design.",
-        sum(len(group.vms) for group in groups),
-        tiers=abbreviated_list([group.name for group in groups]),
+        count,
+        tiers=tiers,
     )
     return text if groups else None
 

@@ -27,6 +27,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
 from designer.report.terms import QUORUM_MODE, outage_text
 from designer.requirements.stored_texts import current_description
+from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.runbook.steps import is_plain_host
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
@@ -93,7 +94,9 @@ def caption_of(design: Design) -> Message:
         else msg("Variant {label}: sites, nodes and links", label=design.label)
     )
     if explained_products(design) or design.replica:
-        return msg("{value} ({origin})", value=caption, origin=writer_of(design).product_names(design))
+        caption = msg("{value} ({origin})", value=caption, origin=writer_of(design).product_names(design))
+    if names := list(dict.fromkeys(box.name for box in design.shown_boxes)):
+        return msg("{caption}. Shown but not assessed: {names}.", caption=caption, names=abbreviated_list(names))
     return caption
 
 

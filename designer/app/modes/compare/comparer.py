@@ -101,4 +101,5 @@ def _by_id(variants: Sequence[Assessment]) -> dict[str, Assessment]:
 def _still_holds(kept: Assessment, design: Design, project: Project) -> bool:
     if kept.reliability != project.reliability:
         return False
-    return kept.design is design or kept.design.model_copy(update={"layout": design.layout}) == design
+    drawn = {"layout": design.layout, "boxes": design.boxes, "arrows": design.arrows}
+    return kept.design is design or kept.design.model_copy(update=drawn) == design

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from designer.analysis.bom.costs import (
     CostFigure,
+    billed_costs,
     is_to_check,
     marked_as_example,
     marked_to_check,
@@ -13,7 +14,7 @@ from designer.analysis.bom.costs import (
 )
 from designer.analysis.bom.licences import licence_counts, unit_name
 from designer.analysis.bom.materials import local_cables, needed_gib
-from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, parts_of
+from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, parts_of
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
@@ -34,18 +35,18 @@ def purchase_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.nodes and not design.arrays:
         return None
-    items = _Items()
+    items, cost = _Items(), billed_costs(design, assessment.prices)
     for title, price, count in _items(assessment):
         items[title, price] += count
     licensing = (
         msg("{title}: {value}", title=licence.product, value=licence.reason) for licence in assessment.hardware.windows
     )
-    note = sentences(*licensing, bill_note(design, assessment.cost))
+    note = sentences(*licensing, bill_note(design, cost))
     columns = (Column(msg("Item"), share=6), Column(msg("Count"), Align.RIGHT))
-    if assessment.cost is None:
+    if cost is None:
         bill = Table("", columns, tuple((title, str(count)) for (title, _), count in items.items()), note)
     else:
-        bill = Table("", *_priced(columns, items, assessment.cost), note)
+        bill = Table("", *_priced(columns, items, cost), note)
     provided = topics_table(msg("You provide"), msg("Requirement"), client_topics(design))
     return Section(HLD_TITLES[Chapter.MATERIALS], (bill, provided))
 
@@ -64,6 +65,7 @@ def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
                 yield title, NO_PRICE, licence.count
     if cables := sum(lot.by_site.total() for lot in local_cables(design)):
         yield msg("Cable"), NO_PRICE, cables
+    yield from ((part.title, part.own_price, 1) for part in box_parts(design) if part.own_price.is_entered)
     for part in parts:
         if part.kind == OTHER and (price := unit_price(part, assessment.prices)).is_entered:
             yield part.title, price, part.count

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from designer.analysis.bom.costs import (
     CostFigure,
-    costs,
+    billed_costs,
     marked_as_example,
     marked_to_check,
     missing_prices,
@@ -30,6 +30,7 @@ from designer.analysis.bom.parts import (
     FABRIC,
     MEDIATOR,
     OTHER,
+    box_parts,
     host_circuit_kind,
     licence_sum_kind,
     model_text,
@@ -83,7 +84,7 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
     design = studied.design
     if not design.nodes and not design.arrays:
         return None
-    cost = costs(design, prices)
+    cost = billed_costs(design, prices)
     rows: list[Row] = []
     for title, items in _groups(design, cost):
         if items:
@@ -99,7 +100,7 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
 
 def bill_list(design: Design, prices: PriceList) -> Table:
     """The bill with unit costs, whose amounts and total a workbook calculates. A missing price is left to fill in."""
-    cost = costs(design, prices)
+    cost = billed_costs(design, prices)
     entered = "" if cost is None else cost.currency
     currency = entered if entered.isalpha() or entered in "$€£" else ""  # other text does not fit a number format
     heading = msg("Cost") if currency == entered else msg("{value} ({origin})", value=msg("Cost"), origin=entered)
@@ -135,6 +136,7 @@ def _groups(design: Design, cost: CostFigure | None) -> tuple[tuple[Message, tup
         (msg("Links"), (*_links(design), *_host_circuits(design), *_witness_links(design))),
         (msg("Cables"), tuple(_cables(design))),
         (msg("Licences"), tuple(_licences(design))),
+        (msg("Other equipment"), tuple(_boxes(design))),
         (msg("Other costs"), () if _amount(cost, OTHER) is None else (_Item(0, msg("Lump sum"), "", OTHER),)),
     )
 
@@ -156,6 +158,7 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message:
         else msg("Transceivers, boot drives, out-of-band management, racks, core switches and CALs are not included.")
         if design.switches
         else msg("Racks, cabling, network switches and CALs are not included."),
+        msg("This does not apply to items that are listed.") if cost and cost.boxes else None,
         msg("Hyper-V Server does not license Windows in the VMs.")
         if any(node.edition is Edition.HYPERV for node in design.nodes)
         else None,
@@ -343,6 +346,12 @@ def _licences(design: Design) -> Iterator[_Item]:
         yield _Item(0, msg("All licences"), "", licence_sum_kind(design))
     for part in product_parts(design):
         yield _Item(part.count, part.title, "", part.kind)
+
+
+def _boxes(design: Design) -> Iterator[_Item]:
+    for box, part in zip(design.shown_boxes, box_parts(design), strict=True):
+        if box.price.is_entered:
+            yield _Item(1, part.title, _place_of(design, box.site) if box.site else "", part.kind)
 
 
 def _places(design: Design, parts: Iterable[Node | Array | Switch | FabricSwitch | WitnessPath]) -> Message:

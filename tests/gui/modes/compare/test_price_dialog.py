@@ -13,6 +13,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.keys import type_ahead
+from tests.support.surroundings import USERS
 
 
 @pytest.fixture
@@ -192,3 +193,17 @@ def test_kept_prices_are_marked_and_confirmed_one_or_all(dialog, controller):
     assert len(dialog.table.kinds_to_check()) == 2
     dialog.confirm_all.click()
     assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["200", "400", "300"])
+
+
+def test_a_box_is_priced_in_all_variants_by_one_undoable_entry(dialog, controller):
+    before = Project(designs=tuple(design.evolve(boxes=(USERS,)) for design in controller.project.designs))
+    controller.adopt(before, None)
+    dialog.show()
+    dialog.refresh()
+    (title,) = dialog.table.findItems("Users, 12 branches", Qt.MatchFlag.MatchExactly)
+
+    dialog.table.enter(title.row(), FIRST_PRICE, [["700"]])
+
+    assert totals(dialog) == ["700"] * 3
+    dialog.undo_button.click()
+    assert controller.project == before

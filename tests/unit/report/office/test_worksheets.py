@@ -13,6 +13,7 @@ from designer.report.chapter import Chapter
 from designer.report.document import report
 from designer.report.profile import Profile
 from tests.support.shipped import sample_project
+from tests.support.surroundings import BACKUP, USERS
 
 SMALL = Project(designs=(build(Blueprint(1, 1)),))
 
@@ -81,3 +82,12 @@ def test_every_manual_recovery_names_its_procedure(book):
     assert procedures["Witness, then Primary site"] == "Force quorum"
     assert procedures["Mediator, then Array P"] == "Recover storage and VMs manually"
     assert "–" not in {procedures[failure] for failure in manual}
+
+
+def test_only_a_box_with_a_price_is_in_the_bill_and_its_name_stays_text():
+    design = SMALL.designs[0].evolve(boxes=(USERS, BACKUP.evolve(name="=1+1")))
+
+    *rows, total = records(book_of(SMALL.with_design(design))["Bill"])
+
+    assert [(it["Item"], it["Cost"]) for it in rows if it["Category"] == "Other equipment"] == [("=1+1, 60 TB", 9000)]
+    assert total["Cost"] == 9000

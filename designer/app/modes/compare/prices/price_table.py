@@ -16,7 +16,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.analysis.bom.costs import cost_reason, cost_terms, costs, marked_as_example, money_text
+from designer.analysis.bom.costs import billed_costs, cost_reason, cost_terms, marked_as_example, money_text
 from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
@@ -160,7 +160,7 @@ class PriceTable(QTableWidget):
         items = [self._put(at, 0, marked_as_example(title) if project.prices.is_example else title, Role.TEXT)]
         items += [self._put(at, column, "", Role.TEXT) for column in range(FIRST_PRICE, FIRST_VARIANT)]
         for column, design in enumerate(project.designs, start=FIRST_VARIANT):
-            figure = costs(design, project.prices)
+            figure = billed_costs(design, project.prices)
             lines: list[Message | str] = ["–" if figure is None else money_text(figure.total, figure.currency)]
             is_partial = figure is not None and not figure.is_complete
             if is_partial:

@@ -1,0 +1,60 @@
+"""A box with a price is bought, but does not price the cluster."""
+
+from designer.analysis.bom.costs import billed_costs, costs
+from designer.assessment.assess import Assessment, assess
+from designer.comparison.ranking.order import ranked
+from designer.comparison.suggestion import suggestion_for
+from designer.comparison.summary import answers
+from designer.model.policy import RecoveryTargets
+from designer.model.project import Project
+from designer.model.project_data.prices import NO_PRICES, Price, PriceList
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.prices import enter, row, totals
+from tests.support.surroundings import BACKUP, surrounded
+
+PLAIN = build(Blueprint(1, 1, vms=2))
+WITH = surrounded(PLAIN)
+WITHOUT = PLAIN.evolve(id="other", label="Other", boxes=(BACKUP.evolve(site="absent"),))
+PROJECT = Project(designs=(WITH, WITHOUT), prices=PriceList(years=3))
+
+
+def test_a_box_alone_is_billed_but_neither_prices_nor_ranks_the_variants():
+    variants = [assess(design, PROJECT) for design in PROJECT.designs]
+
+    assert billed_costs(WITH, NO_PRICES).total == 9000
+    assert [variant.cost for variant in variants] == [None, None]
+    assert [variant.design for variant in ranked(variants)] == [WITH, WITHOUT]
+
+
+def test_a_box_counts_where_it_is_shown_and_is_never_a_missing_price():
+    project = enter(enter(PROJECT, "server", 10_000), "box/box-3", 8000, 500)
+    variants = [assess(design, project) for design in project.designs]
+
+    assert totals(project) == [2 * 10_000 + 8000 + 3 * 500, 2 * 10_000]
+    assert {variant.cost.unpriced for variant in variants} == {costs(PLAIN, project.prices).unpriced}
+    assert "20,000" in str(answers.cost(variants[1], variants).text)
+    assert variants[1].purchase.is_cheaper(variants[0].purchase)
+
+
+def test_a_shared_box_is_no_part_of_the_difference_to_an_unpriced_variant():
+    dearer = WITH.evolve(cluster=WITH.cluster.evolve(costs=WITH.cluster.costs.evolve(other=500)))
+
+    assert Assessment(WITH).purchase.saving(Assessment(dearer).purchase) == 500
+
+
+def test_the_price_table_edits_the_box_in_every_variant_and_keeps_its_row():
+    project = enter(PROJECT, "box/box-3", None)
+
+    assert {design.find(BACKUP.id).price for design in project.designs} == {Price()}
+    assert row(project, "box/box-3").counts == (1, 0)
+    assert enter(project, "box/box-3", 9000) == PROJECT
+
+
+def test_a_kept_suggestion_follows_the_boxes():
+    design = build(Blueprint(1, 1, vms=2, witness=WitnessPlace.NONE))
+    automatic = RecoveryTargets(None, None, is_automatic=True)
+    design = design.evolve(cluster=design.cluster.with_recovery_targets(automatic, automatic))
+    variant = Assessment(design)
+    assert not suggestion_for([variant]).design.boxes
+
+    assert suggestion_for([variant.carried_over(surrounded(design), NO_PRICES)]).design.boxes == WITH.boxes
