@@ -11,7 +11,7 @@ from designer.model.witness import Witness
 Raw = dict[str, Any]
 TYPES: dict[str, type[Frozen]] = {**COLLECTION_TYPES, "witness": Witness}
 """Element types by design collection; the witness is treated as a collection."""
-_TEXTS = frozenset({"id", "name", "text"})
+_TEXTS = frozenset({"id", "name", "text", "detail"})
 _GONE = object()
 _Kind = TypeVar("_Kind", bound=Frozen)
 

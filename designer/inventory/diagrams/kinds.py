@@ -20,6 +20,9 @@ class ShapeKind(StrEnum):
     """A LUN's replica, or a second cluster's witness. It is drawn, but its data is stored with the original."""
     WITNESS = "witness"
     NOTE = "note"
+    BOX = "box"
+    ICON = "icon"
+    """The symbol inside a box, which is not a design element."""
     DEVICE = "device"
     """A switch, router or similar device, which is not a design element."""
     FRAME = "frame"
@@ -48,6 +51,8 @@ LINES = {
     "san-link": LineKind("san_links", SanLink, (("node", ShapeKind.NODE), ("array", ShapeKind.ARRAY))),
     "witness-path": LineKind("witness_paths", WitnessPath, (("site", ShapeKind.SITE),)),
 }
+ARROW = "arrow"
+"""The kind of the user's arrow between any two shapes."""
 MEDIATOR_PATH = "mediator-path"
 """The kind of the connector from the mediator to an array; not a design element."""
 REPLICA_ARROW = "replica-arrow"

@@ -16,7 +16,7 @@ from designer.help.field_labels import field_label
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
 from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, ShapeKind
+from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, ShapeKind
 from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
 from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
 from designer.inventory.inventory import Origin, Subject
@@ -47,6 +47,7 @@ _COLLECTIONS = {
     ShapeKind.VM: "vms",
     ShapeKind.WITNESS: "witness",
     ShapeKind.NOTE: "notes",
+    ShapeKind.BOX: "boxes",
 }
 _HOLDERS = {
     ShapeKind.NODE: ("site", ShapeKind.SITE),
@@ -120,7 +121,11 @@ class _Restoration:
                 if self._kinds[shape.id] is kind:
                     self._add(shape, kind)
         for line in self._diagram.connections:
-            self._add_link(line)
+            is_at_box = ShapeKind.BOX in (self._kinds.get(end or "") for end in (line.source, line.target))
+            if line.fact(KIND) == ARROW or (is_at_box and line.fact(KIND) is None):
+                self._add_arrow(line)
+            else:
+                self._add_link(line)
         self._update_groups()
         design = self._design(name)
         design = design.evolve(nodes=tuple(cabled_locally(design, node) for node in design.nodes))
@@ -166,6 +171,8 @@ class _Restoration:
         raw["id"] = self._id_of(shape, f"{kind}-")
         if kind is ShapeKind.NOTE:
             raw["text"] = shape.label[:_MAX_NOTE]
+        elif kind is ShapeKind.BOX:
+            raw |= self._box_fields(shape)
         else:
             raw["name"] = shape.label if shape.fact(KIND) else sanitize_name(shape.label, _MAX_NAME)
         if kind in _HOLDERS:
@@ -180,6 +187,15 @@ class _Restoration:
         if kind is ShapeKind.VM and is_new:
             raw.pop("luns", None)
         members.append(raw)
+
+    def _box_fields(self, shape: DiagramShape) -> Raw:
+        name, *rest = shape.label.strip("\n").split("\n")
+        site = self._holder(shape, ShapeKind.SITE)
+        return {
+            "name": name[:_MAX_NAME] or title_of(shape),
+            "detail": " ".join(rest)[:_MAX_NAME],
+            "site": site and self._element_of.get(site.id),
+        }
 
     def _holder(self, shape: DiagramShape, *kinds: ShapeKind) -> DiagramShape | None:
         """Return the innermost container of one of these kinds, declared or geometric."""
@@ -197,6 +213,14 @@ class _Restoration:
             self._reasons[item_id] = msg("invalid value for {fields}; the default is used", fields=labels)
 
     # Connectors
+
+    def _add_arrow(self, line: Connection) -> None:
+        a, b = map(self._element_of.get, (line.source, line.target))
+        if a is None or b is None:
+            self._reasons[line.id] = msg("no longer attached to its original endpoints")
+        else:
+            name = line.label.replace("\n", " ")[:_MAX_NAME]
+            self._parts["arrows"].append({"id": self._id_of(line, "arrow-"), "name": name, "a": a, "b": b})
 
     def _add_link(self, line: Connection) -> None:
         kind = line.fact(KIND) or self._infer_link_kind(line)
@@ -326,7 +350,7 @@ class _Restoration:
     def _lines(self, design: Design) -> Iterator[Line]:
         for shape in self._diagram.shapes:
             kind, element_id = self._kinds[shape.id], self._element_of.get(shape.id)
-            if kind is None or kind in {ShapeKind.COPY, ShapeKind.FRAME}:
+            if kind is None or kind in {ShapeKind.COPY, ShapeKind.FRAME, ShapeKind.ICON}:
                 continue
             taken = element_id if element_id in design.by_id and shape.id not in self.doubtful else None
             reason = self._reasons.get(shape.id) or (None if taken else msg("its parent element is missing"))

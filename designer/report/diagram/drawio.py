@@ -9,10 +9,23 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from designer.drawing.graphics.ink import Role
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, ShapeBounds
+from designer.inventory.diagrams.facts import KIND
+from designer.inventory.diagrams.kinds import ShapeKind
+from designer.model.surroundings import BoxIcon
 from designer.report.diagram.look import colour, look_of, stroke_of
 
 _LAYER = "1"
 _SETTINGS = {"grid": "1", "gridSize": "8", "guides": "1", "tooltips": "1", "connect": "1", "arrows": "1", "page": "0"}
+_STENCILS: dict[str | None, tuple[str, int, int]] = {
+    BoxIcon.SERVER: ("server", 25, 28),
+    BoxIcon.BACKUP: ("server_storage", 28, 28),
+    BoxIcon.FIREWALL: ("firewall", 28, 28),
+    BoxIcon.ROUTER: ("router", 30, 9),
+    BoxIcon.USERS: ("users", 25, 28),
+    BoxIcon.CLOUD: ("cloud", 30, 17),
+}
+"""The name in draw.io's Network library, with a width and height in its proportions."""
+_ICON_ROOM = 44
 
 
 def drawio(diagram: Diagram) -> bytes:
@@ -52,6 +65,22 @@ def _write_shape(root: Element, shape: DiagramShape, holder: ShapeBounds | None)
         "fillColor": colour(look.fill),
         "strokeColor": colour(look.line),
     }
+    stencil = _STENCILS.get(shape.fact("icon"))
+    _write_vertex(root, shape, holder, style | ({"align": "left", "spacingLeft": _ICON_ROOM} if stencil else {}))
+    if stencil:
+        _write_icon(root, shape, stencil)
+
+
+def _write_icon(root: Element, box: DiagramShape, stencil: tuple[str, int, int]) -> None:
+    """As a ``part``, the icon passes selection and dragging to its box."""
+    name, width, height = stencil
+    bounds = ShapeBounds((_ICON_ROOM - width) / 2, (box.box.height - height) / 2, width, height)
+    icon = DiagramShape(f"icon-{box.id}", "", (), bounds, box.id, ((KIND, ShapeKind.ICON.value),))
+    colours = {"fillColor": colour(Role.TRACK), "strokeColor": colour(Role.DIM)}
+    _write_vertex(root, icon, None, {"shape": f"mxgraph.networks.{name}", "part": 1, "connectable": 0, **colours})
+
+
+def _write_vertex(root: Element, shape: DiagramShape, holder: ShapeBounds | None, style: Mapping[str, object]) -> None:
     cell = _cell(root, shape, style)
     cell.attrib |= {"vertex": "1", "parent": shape.container or _LAYER}
     left, top = (0.0, 0.0) if holder is None else (holder.x, holder.y)
@@ -91,6 +120,8 @@ def _write_line(root: Element, line: Connection, *, is_rising: bool) -> None:
 def _cell(root: Element, thing: DiagramShape | Connection, style: Mapping[str, object]) -> Element:
     """Add a cell inside an object wrapper, which holds the label and the properties shown under Edit Data."""
     text = html.escape(thing.label, quote=False).replace("\n", "<br>")
+    if thing.fact(KIND) == ShapeKind.BOX:
+        text = "<b>{}</b>{}{}".format(*text.partition("<br>"))
     wrapper = SubElement(root, "object", {"label": text, **dict(thing.facts), "id": thing.id})
     return SubElement(wrapper, "mxCell", {"style": "".join(f"{name}={value};" for name, value in style.items())})
 

@@ -7,7 +7,7 @@ from designer.drawing.graphics.ink import PRINT, TINT_OF, Role
 from designer.drawing.symbols.site import ROLE_OF
 from designer.inventory.diagrams.diagram import Connection, DiagramShape
 from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
+from designer.inventory.diagrams.kinds import ARROW, CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.site import SiteRole
 from designer.model.workload import WorkloadKind
 
@@ -55,6 +55,7 @@ _SHAPES = {
     ShapeKind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8, is_part=True),
     ShapeKind.WITNESS: ShapeLook(Role.PANEL, Role.THIRD, 13),
     ShapeKind.FRAME: ShapeLook(Role.CANVAS, Role.DIM, 11, Role.DIM, is_head=True),
+    ShapeKind.BOX: ShapeLook(Role.PANEL, Role.DIM, 12),
     ShapeKind.NOTE: ShapeLook(Role.TRACK, Role.FAINT, 11),
 }
 _OTHER_ROLE = replace(_SHAPES[ShapeKind.VM], fill=TINT_OF[Role.PRIMARY], line=Role.PRIMARY)
@@ -66,6 +67,7 @@ _LINES = {
     "witness-path": LineLook(Role.THIRD, 1.5, "8 4", "dashed"),
     MEDIATOR_PATH: LineLook(Role.REPLICATION, 1.3, "8 3 2 3", "dashed_dotted"),
     REPLICA_ARROW: LineLook(Role.REPLICATION, 3, points=True),
+    ARROW: LineLook(Role.DIM, 1.5, points=True),
     CALLOUT: LineLook(Role.FAINT, 1, "3 3", "dashed"),
 }
 

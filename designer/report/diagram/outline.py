@@ -5,6 +5,7 @@ Elements without a symbol are stored as page properties, so that importing the d
 
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import product
 from math import ceil, sqrt
 
@@ -16,7 +17,7 @@ from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, ShapeBounds
 from designer.inventory.diagrams.facts import ELEMENT, KIND, facts_of, packed
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
+from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -25,6 +26,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.surroundings import ExternalBox
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import witness_site
@@ -33,24 +35,26 @@ from designer.report.diagram.look import COPY_OF
 
 _HEAD, _MARGIN, _GAP = 30.0, 12.0, 4.0
 _TALLEST = 22.0
-_Drawn = Site | Node | Array | StoragePool | Mediator | LunPair | VirtualMachine | Witness | Note
+_Drawn = Site | Node | Array | StoragePool | Mediator | LunPair | VirtualMachine | Witness | Note | ExternalBox
 
 
 def outline(design: Design) -> Diagram:
     """Place every symbol as on the canvas, with VMs and LUNs as boxes inside their hosts."""
     sketch = _Sketch(design)
-    return Diagram(xml_safe(design.label), tuple(sketch.shapes()), tuple(sketch.lines()), _page(design))
+    shapes, lines = tuple(sketch.shapes()), tuple(sketch.lines())
+    return Diagram(xml_safe(design.label), shapes, lines, _page(design, {it.fact(ELEMENT) for it in shapes + lines}))
 
 
-def _page(design: Design) -> Facts:
+def _page(design: Design, drawn: set[str | None]) -> Facts:
     """Return the design's own fields, the elements without symbols, and the order of all elements."""
-    unseen = ["networks", "consistency_groups", "groups"]
+    hidden = {name: tuple(it for it in getattr(design, name) if it.id not in drawn) for name in ("boxes", "arrows")}
+    unseen = ["networks", "consistency_groups", "groups", *hidden]
     if design.network_layout is not None or design.switches:
         unseen += ["switches", "network_layout"]
     if design.witness is None:
         unseen.append("witness_paths")
     properties = facts_of(
-        design,
+        design.model_copy(update=hidden),
         without=set(type(design).model_fields) - {"description", "waivers", "platform", "san", "cluster", *unseen},
     )
     order = packed([element.id for element in design.elements()])
@@ -82,6 +86,7 @@ class _Sketch:
             ShapeKind.LUN: design.luns,
             ShapeKind.WITNESS: () if design.witness is None else (design.witness,),
             ShapeKind.NOTE: design.notes,
+            ShapeKind.BOX: design.shown_boxes,
         }
         self._names: dict[str | None, str] = {
             element.id: _name(kind, element.id) for kind, elements in drawn.items() for element in elements
@@ -114,6 +119,11 @@ class _Sketch:
             )
         for note in design.notes:
             yield self._shape(ShapeKind.NOTE, note, without="about" if note.about in self._names else "")
+        yield from map(self._box, design.shown_boxes)
+
+    def _box(self, box: ExternalBox) -> DiagramShape:
+        shape = self._shape(ShapeKind.BOX, box.evolve(detail="", site=None), self._names.get(box.site))
+        return replace(shape, label=xml_safe(f"{box.name}\n{box.detail}")) if box.detail else shape
 
     def _clusters(self) -> Iterator[DiagramShape]:
         """Yield the frames of two clusters, and the witness that the design stores only once."""
@@ -152,7 +162,9 @@ class _Sketch:
     def lines(self) -> Iterator[Connection]:
         """Yield a connection for every link, and those of the mediator, and a callout from each note to its subject."""
         design, names = self._design, self._names
-        routes = {route.link: route.waypoints for route in design.layout.routes}
+        routes = {
+            route.link: tuple((float(it.x), float(it.y)) for it in route.waypoints) for route in design.layout.routes
+        }
         for kind, line in LINES.items():
             for link in getattr(design, line.collection):
                 ends = [names[getattr(link, field)] for field, _ in line.ends]
@@ -164,10 +176,14 @@ class _Sketch:
                 if isinstance(link, ReplicationLink):
                     look = ReplicationLook(design, AS_DESIGNED, link)
                     properties += ((TWO_WAY, "true"),) if look.is_two_way else ()
-                points = tuple((float(point.x), float(point.y)) for point in routes.get(link.id, ()))
+                points = routes.get(link.id, ())
                 facts = ((KIND, kind), (ELEMENT, link.id), *_xml_safe(properties))
                 label = xml_safe(getattr(link, "name", ""))
                 yield Connection(f"line-{link.id}", label, ends[0], ends[1], waypoints=points, facts=facts)
+        for arrow in design.shown_arrows:
+            if (a := names.get(arrow.a)) and (b := names.get(arrow.b)):
+                points, facts = routes.get(arrow.id, ()), ((KIND, ARROW), (ELEMENT, arrow.id))
+                yield Connection(f"line-{arrow.id}", xml_safe(arrow.name), a, b, waypoints=points, facts=facts)
         yield from self._annotations()
 
     def _annotations(self) -> Iterator[Connection]:

@@ -14,6 +14,7 @@ from designer.model.site import SiteRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 from tests.support.drawings import vertex
+from tests.support.surroundings import ACCESS, BACKUP, COPY, FIREWALL, NIGHTLY, USERS, surrounded
 
 DESIGN = build(Blueprint(2, 1, vms=2, witness=WitnessPlace.THIRD))
 
@@ -21,8 +22,8 @@ DESIGN = build(Blueprint(2, 1, vms=2, witness=WitnessPlace.THIRD))
 class Drawing:
     """The design in draw.io's hands."""
 
-    def __init__(self) -> None:
-        self.file = fromstring(diagram(DESIGN, "drawio"))
+    def __init__(self, design=DESIGN) -> None:
+        self.file = fromstring(diagram(design, "drawio"))
         self.root = self.file.find("diagram/mxGraphModel/root")
 
     def __getitem__(self, cell_id: str) -> Element:
@@ -193,3 +194,38 @@ def test_the_vms_of_a_host_that_is_left_out_are_named(drawing):
 
     assert found.design.label == "1+1"
     assert ("VM-02", "its host was skipped") in [(line.name, str(line.reason)) for line in found.skipped]
+
+
+@pytest.mark.parametrize("kind", ["drawio", "graphml"])
+def test_boxes_and_arrows_return_with_their_texts_even_where_they_are_hidden(kind):
+    boxes = USERS.evolve(name="<i>R&D</i>", detail="a<br>b &amp;"), FIREWALL, BACKUP, COPY.evolve(site="absent")
+    arrows = ACCESS.evolve(name="<443>"), NIGHTLY, ACCESS.evolve(id="arrow-3", a="site-s", b=DESIGN.vms[0].id)
+    data = diagram(DESIGN.evolve(boxes=boxes, arrows=arrows), kind)
+
+    draft = read(Contents(f"plan.{kind}", data))[1].drafted(ImportOptions())
+
+    assert (draft.design.boxes, draft.design.arrows) == (boxes, arrows)
+    assert not [line for line in draft.lines if line.reason]
+
+
+def test_a_box_has_a_built_in_icon_and_stands_in_its_site_with_its_arrows_attached():
+    drawing = Drawing(surrounded(DESIGN))
+
+    assert "shape=mxgraph.networks.firewall;" in drawing.cell("icon-box-box-2").get("style")
+    assert [drawing.cell(key).get("parent") for key in ("box-box-1", "box-box-2")] == ["1", "site-site-p"]
+    assert [drawing.cell("line-arrow-1").get(end) for end in ("source", "target")] == ["box-box-1", "box-box-2"]
+
+
+def test_boxes_can_be_renamed_moved_connected_and_deleted():
+    drawing = Drawing(surrounded(DESIGN))
+    drawing["box-box-3"].set("label", "<b>Tape</b><div>LTO-9</div>")
+    drawing.cell("box-box-3").set("parent", "site-site-s")
+    drawing.delete("box-box-4")
+    drawing.root.append(
+        Element("mxCell", id="new", value="RDP", edge="1", parent="1", source="box-box-1", target="node-p1")
+    )
+
+    design = drawing.draft().design
+
+    assert design.boxes == (USERS, FIREWALL, BACKUP.evolve(name="Tape", detail="LTO-9", site="site-s"))
+    assert [(it.name, it.a, it.b) for it in design.arrows] == [("", "box-1", "box-2"), ("RDP", "box-1", "p1")]
