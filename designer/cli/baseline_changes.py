@@ -7,7 +7,7 @@ from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.comparison.compare import FailureLine
-from designer.comparison.diff.change_texts import altered_texts
+from designer.comparison.diff.change_texts import altered_texts, element_text
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import CLUSTER, Difference, difference
 from designer.model.design import Design
@@ -112,8 +112,8 @@ def _outcome_code(verdict: Verdict | None) -> str | None:
 def _texts(old: Design, new: Design, changes: Difference, follows: Consequences) -> list[Message]:
     """List the changes, then their consequences, one per line."""
     return [
-        *(msg("added: {name}", name=new.name_of(element_id)) for element_id in changes.added),
-        *(msg("removed: {name}", name=old.name_of(element_id)) for element_id in changes.removed),
+        *(msg("added: {name}", name=element_text(new, element_id)) for element_id in changes.added),
+        *(msg("removed: {name}", name=element_text(old, element_id)) for element_id in changes.removed),
         *(msg("changed: {what}", what=text) for text in altered_texts(changes, old, new)),
         *(_outcome_text(line) for line in follows.failures),
         *(msg("new finding {rule}: {text}", rule=finding.rule, text=finding.message) for finding in follows.new),

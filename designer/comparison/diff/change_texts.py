@@ -9,6 +9,7 @@ from designer.editing.support.lookups import caption
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.surroundings import Arrow
 
 
 def altered_texts(found: Difference, before: Design, after: Design) -> tuple[Message, ...]:
@@ -20,6 +21,15 @@ def altered_texts(found: Difference, before: Design, after: Design) -> tuple[Mes
         msg("{name}: {changes}", name=_name(element, after), changes=tuple(steps))
         for element, steps in sorted(by_element.items(), key=lambda entry: entry[0] == CLUSTER)
     )
+
+
+def element_text(design: Design, element_id: str) -> Message | str:
+    """Name an element in a list of changes; an arrow by its ends, since its label says little alone."""
+    arrow = design.find(element_id)
+    if not isinstance(arrow, Arrow):
+        return caption(design, element_id)
+    ends = msg("arrow {a} → {b}", a=caption(design, arrow.a), b=caption(design, arrow.b))
+    return msg("{value} ({origin})", value=ends, origin=arrow.name) if arrow.name else ends
 
 
 def value_text(design: Design, field: str, value: object) -> Message | str:
@@ -43,7 +53,7 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
 
 
 def _name(element: str, design: Design) -> Message | str:
-    return msg("Cluster") if element == CLUSTER else caption(design, element)
+    return msg("Cluster") if element == CLUSTER else element_text(design, element)
 
 
 def _change_text(change: Altered, before: Design, after: Design) -> Message:

@@ -28,6 +28,8 @@ from designer.model.policy import ClusterSettings
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
+    BOX_HEIGHT,
+    BOX_WIDTH,
     MEDIATOR_HEIGHT,
     MEDIATOR_WIDTH,
     NODE_HEIGHT,
@@ -60,6 +62,7 @@ _SIZES = {
     ShapeKind.ARRAY: (ARRAY_WIDTH, ARRAY_HEIGHT),
     ShapeKind.WITNESS: (WITNESS_WIDTH, WITNESS_HEIGHT),
     ShapeKind.MEDIATOR: (MEDIATOR_WIDTH, MEDIATOR_HEIGHT),
+    ShapeKind.BOX: (BOX_WIDTH, BOX_HEIGHT),
 }
 _STANDS_FOR = {ShapeKind.ARRAY: {ShapeKind.ARRAY, ShapeKind.POOL}}
 """A replication link can end at a pool."""

@@ -3,7 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.comparison.compare import FailureLine
 from designer.comparison.criterion import Criterion
-from designer.comparison.diff.change_texts import altered_texts
+from designer.comparison.diff.change_texts import altered_texts, element_text
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import Difference, difference
 from designer.model.design import Design
@@ -59,9 +59,9 @@ def _changes(diff: Difference, before: Design, after: Design) -> tuple[Text, ...
     return (*texts, *altered_texts(diff, before, after))
 
 
-def _names(design: Design, elements: tuple[str, ...]) -> tuple[str, ...]:
+def _names(design: Design, elements: tuple[str, ...]) -> tuple[Text, ...]:
     """Return distinct names; a VM, its group and its LUN often share one."""
-    return tuple(dict.fromkeys(design.name_of(element_id) for element_id in elements))
+    return tuple(dict.fromkeys(element_text(design, element_id) for element_id in elements))
 
 
 def _figure_row(criterion: Criterion) -> Row:

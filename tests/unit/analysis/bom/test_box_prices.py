@@ -5,7 +5,6 @@ from designer.assessment.assess import Assessment, assess
 from designer.comparison.ranking.order import ranked
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
-from designer.model.policy import RecoveryTargets
 from designer.model.project import Project
 from designer.model.project_data.prices import NO_PRICES, Price, PriceList
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -51,9 +50,7 @@ def test_the_price_table_edits_the_box_in_every_variant_and_keeps_its_row():
 
 
 def test_a_kept_suggestion_follows_the_boxes():
-    design = build(Blueprint(1, 1, vms=2, witness=WitnessPlace.NONE))
-    automatic = RecoveryTargets(None, None, is_automatic=True)
-    design = design.evolve(cluster=design.cluster.with_recovery_targets(automatic, automatic))
+    design = build(Blueprint(2, 2, vms=2, witness=WitnessPlace.NONE))
     variant = Assessment(design)
     assert not suggestion_for([variant]).design.boxes
 

@@ -2,10 +2,12 @@
 
 import pytest
 
-from designer.comparison.diff.change_texts import value_text
+from designer.comparison.diff.change_texts import altered_texts, element_text, value_text
 from designer.comparison.diff.difference import CLUSTER, difference
 from designer.model.design import Design
+from designer.model.project_data.prices import Price
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.surroundings import BACKUP, COPY, FIREWALL, USERS, surrounded
 
 
 @pytest.fixture
@@ -64,3 +66,16 @@ def test_the_other_way_round_swaps_everything(design):
 
 def test_an_empty_text_is_told_by_a_dash(design):
     assert value_text(design, "preset", "") == "–"
+
+
+def test_boxes_and_arrows_differ_as_they_are_shown_and_are_named_in_words():
+    before = surrounded(build(Blueprint(1, 1)))
+    after = before.evolve(boxes=(USERS, FIREWALL, BACKUP.evolve(price=Price(once=800)), COPY.evolve(site="absent")))
+
+    found = difference(before, after)
+
+    assert [str(element_text(before, key)) for key in found.removed] == [
+        "Backup copy",
+        "arrow Backup server → Backup copy (nightly)",
+    ]
+    assert list(map(str, altered_texts(found, before, after))) == ["Backup server: Purchase price 9,000 → 800"]
