@@ -22,6 +22,7 @@ from designer.planning.auto_layout import CLUSTER_HEAD, SITE_HEAD, SITE_PADDING
 from designer.replica.clusters import clusters_of
 
 _MEMBERS = Style(11.5, role=Role.DIM)
+_LAN_ROOM, _NAME_MARGIN = 11.0, 6.0
 
 
 def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
@@ -38,7 +39,10 @@ def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
     if not (nodes := architecture_look(design).framed_nodes(site)):
         return None
     box = _around_nodes(nodes, placing).grown(SITE_PADDING / 2)
-    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, placing.sites[site.id].y + SITE_HEAD))
+    below_head = placing.sites[site.id].y + SITE_HEAD
+    if box.y - below_head < CLUSTER_HEAD:  # no LAN is drawn here, so its room is free for the name
+        below_head -= _LAN_ROOM
+    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, below_head))
     return Rect(box.x, top, box.width, box.bottom - top)
 
 
@@ -54,7 +58,7 @@ def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, let
     frame, cards = (rect.moved(-corner.x, -corner.y) for rect in (frame, _around_nodes(nodes, placing)))
     weight, name = lettering.weight**0.75, Style(12.5, Face.SEMIBOLD, role)
     yield Path(rounded_rectangle(frame, RADIUS), None, Stroke(role, weight, (5 * weight, 4 * weight)))
-    if cards.y - frame.y < lettering.size(name):
+    if cards.y - frame.y < lettering.size(name) + _NAME_MARGIN:
         return
     cluster, y = clusters_of(design).cluster_of(nodes[0].id), baseline((frame.y + cards.y) / 2, lettering.size(name))
     title = lettering.line(cluster.cluster.name, Point(cards.x, y), name, room=cards.width)

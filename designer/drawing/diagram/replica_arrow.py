@@ -65,7 +65,8 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     room = max(distance(*piece) - _CLEARANCE, _NARROWEST)
     interval = lettering.fitting(interval_texts(design), label_style(colour), room - 2 * label_height(lettering))
     middle, height = point_along(piece, 0.5), label_height(lettering)
-    at = middle if condition is AS_DESIGNED else Point(middle.x, middle.y + 0.9 * height)
+    is_level = piece[0].y == piece[1].y
+    at = middle if condition is AS_DESIGNED or not is_level else Point(middle.x, middle.y + 0.9 * height)
     pill = label(lettering, state.note or (interval if state.is_flowing and is_up else halt), at, role=colour)
     vms = msg_n("{n} VM", "{n} VMs", state.vms or len(clusters_of(design).replicated))
     title = Style(12, Face.SEMIBOLD, colour)
@@ -75,10 +76,10 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
         *pill.marks,
         *_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering),
         *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
-        *(cross(middle) if is_cut else ()),
+        *(cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle) if is_cut else ()),
     )
     if (back := condition.replica_back) is not None:
-        box, is_level = bounds_of(marks), piece[0].y == piece[1].y
+        box = bounds_of(marks)
         dx, dy = (0, box.bottom - middle.y + 0.6 * height) if is_level else (box.width / 2 + _CLEARANCE, 0)
         item, colour = line(back_key(link.id), [Point(x + dx, y + dy) for x, y in points], back)
         yield item

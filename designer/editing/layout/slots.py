@@ -69,6 +69,9 @@ def slot_of(design: Design, element_id: str) -> Box | None:
             return Box(_centred(row, WITNESS_WIDTH), row.bottom + MARGIN, WITNESS_WIDTH, WITNESS_HEIGHT)
         case Witness(site=str(site_id)) | Mediator(site=str(site_id)) if design.site(site_id).role is SiteRole.THIRD:
             return _arbiter_slot(design, site_id, element_id)
+        case Witness(array=str(array_id)):
+            array = bounds.boxes(design)[array_id]
+            return Box(_centred(array, WITNESS_WIDTH), array.bottom + ROW_GAP, WITNESS_WIDTH, WITNESS_HEIGHT)
         case _:
             return None
 

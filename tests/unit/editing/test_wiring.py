@@ -8,6 +8,9 @@ from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
 from designer.base.errors import EditRefused
 from designer.comparison.summary.if_this_fails import if_this_fails
+from designer.drawing.diagram.cluster_frames import cluster_frame
+from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.diagram.placement import places_of
 from designer.editing.changes import diff
 from designer.editing.commands.connections import Connect, Disconnect
 from designer.editing.commands.drawing import SetPlatform
@@ -23,6 +26,7 @@ from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
+from tests.support import pictures
 
 DESIGN = "design-1"
 TWO_PLUS_ONE = "site site node@site-p node@site-p node@site-s"
@@ -186,3 +190,23 @@ def test_a_fix_names_what_it_adds_in_the_given_words() -> None:
     fix = fix_for(project, DESIGN, "SF01", words=replace(ENGLISH_NAMES, secondary_site="Záložní lokalita"))
     assert fix is not None
     assert fix.apply(project).design(DESIGN).site("site-s").name == "Záložní lokalita"
+
+
+def _two_clusters() -> Project:
+    empty = AddEmptyDesign(platform=Platform(storage="hyper-v-replica")).apply(Project())
+    return drawn(f"{TWO_PLUS_ONE} node@site-s array@site-p array@site-s vm", empty)
+
+
+def test_a_witness_disk_is_offered_below_its_array_clear_of_the_san_lines() -> None:
+    design = _two_clusters().design(DESIGN)
+    (outline,) = (step.outline for step in next_steps(design) if step.id == "witness")
+    assert outline.y > boxes(design)["array-p"].bottom
+
+
+@pytest.mark.parametrize("least", [0, 15, 20])
+def test_the_frame_of_a_drawn_cluster_passes_between_the_names(least: int) -> None:
+    design = _two_clusters().design(DESIGN)
+    site = pictures.drawn(design, options=PictureOptions(least_text=least)).by_key["site-p"]
+    names = {text.text: box for text, box in pictures.texts_in(site)}
+    frame = cluster_frame(design, design.site("site-p"), places_of(design))
+    assert names["Primary site"].bottom < frame.y < names["HVCLUSTER"].y
