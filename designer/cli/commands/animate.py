@@ -73,7 +73,9 @@ def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -
     if arguments.design is not None:
         raise UsageError("designs-mixed", msg("--all-designs cannot be combined with --design."))
     project, _ = open_design(arguments.file, None)
-    courses = joint_courses(project.designs, _event(arguments, project))
+    courses = joint_courses(
+        project.designs, _event(arguments, project), lambda share: console.progress(msg("Simulating"), share)
+    )
     if not courses.is_playable:
         message = msg("No variant can play this scenario. {reason}", reason=courses.courses[0].ending)
         raise UsageError("scenario-no-design", message)

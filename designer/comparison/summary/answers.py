@@ -53,7 +53,9 @@ class OverviewAnswer:
     is_best: bool = False
 
 
-def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -> OverviewAnswer:
+def failure_answer(
+    design: Design, kind: FailureKind, worst: WorstCase | None, *, with_time: bool = True
+) -> OverviewAnswer:
     """Word and rate the worst failure of one kind."""
     if worst is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
@@ -76,7 +78,7 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         count = contender_of(design).count_of_all(_off_text(len(design.vms)))
     elif effect.down_count == len(design.vms) and not worst.off_count:
         count = contender_of(design).count_of_all(count)
-    time = time_text(worst.rto_s) if 0 < worst.rto_s < inf else None
+    time = time_text(worst.rto_s) if with_time and 0 < worst.rto_s < inf else None
     if time is not None and effect.is_race:
         time = msg("{time} at worst", time=time)
     if effect.recovery is Recovery.UNAFFECTED and worst.io_pause_s:

@@ -36,19 +36,20 @@ def card_content(
     role = TONE_ROLES[course.tone]
     if doing:
         role = Role.ONLINE if now.running >= course.counts[0].running else Role.PENDING if now.running else Role.FAILED
-    yield (count := lettering.line(str(now.running), Point(_INSET, _COUNT_Y), Style(46, Face.SEMIBOLD, role)))
+    running = msg("{value}", value=now.running)
+    yield (count := lettering.line(running, Point(_INSET, _COUNT_Y), Style(46, Face.SEMIBOLD, role)))
     x, has_time = _INSET + count.width + 10, bool(course.recovery_us and not doing)
     of_all = msg_n("of {n} VM running", "of {n} VMs running", total)
     yield lettering.line(of_all, Point(x, _COUNT_Y - 22 * has_time), _NOTE, room=right - x)
     if has_time:
         after = msg("after {time}", time=duration_text(course.recovery_us))
         yield lettering.line(after, Point(x, _COUNT_Y), Style(20, Face.SEMIBOLD, role), room=right - x)
-    at, note = Point(_INSET, _COUNT_Y + 30), None if doing else course.note
+    at, note = Point(_INSET, _COUNT_Y + 30), course.data_note if doing else course.note
     said = lettering.block(
         doing or course.ending, at, Style(15, Face.MEDIUM), room=room, leading=19, lines=2 if note or doing else 4
     )
     yield from said
-    if note:
+    if note and now.time_us >= 0:
         at = Point(_INSET, said[-1].origin.y + 22)
         yield from lettering.block(capitalised(note), at, _NOTE, room=room, leading=18, lines=5 - len(said))
 
@@ -72,13 +73,14 @@ def _site(design: Design, site: Site, now: Census, lettering: Lettering, *, fram
     is_lost, room, y = site.id in now.down.sites, frame.width - 20, frame.y + 21
     role = Role.FAILED if is_lost else ROLE_OF[site.role]
     yield card(frame, 8, TINT_OF[role], Stroke(role))
-    yield (name := lettering.line(site.name, Point(frame.x + 10, y), Style(13, Face.SEMIBOLD, role), room=room))
+    size = 13 if lettering.width(site.name, Style(13, Face.SEMIBOLD)) <= room else 11
+    yield (name := lettering.line(site.name, Point(frame.x + 10, y), Style(size, Face.SEMIBOLD, role), room=room))
     lost = lettering.line(msg_in("site", "lost"), Point(frame.right - 10, y), _SMALL, anchor="end")
     if is_lost and name.width + lost.width + 6 < room:
         yield lost
     nodes = [(node, running) for node, running in zip(design.nodes, now.by_node, strict=True) if node.site == site.id]
     pitch, rows = max(
-        (min(46, (frame.width - 8) / ceil(len(nodes) / rows or 1), 66 / rows), rows) for rows in range(1, 6)
+        (min(46, (frame.width - 8) / ceil(len(nodes) / rows or 1), 60 / rows), rows) for rows in range(1, 6)
     )
     columns, side = ceil(len(nodes) / rows), pitch * 0.88
     for place, (node, running) in enumerate(nodes):
@@ -90,7 +92,7 @@ def _site(design: Design, site: Site, now: Census, lettering: Lettering, *, fram
         if is_down:
             yield from _cross(box.centre, min(10, side / 3))
         else:
-            size = min(16, side * 0.6, 1.45 * side / len(str(running)))
+            size = min(16, side * 0.6, 1.25 * side / len(str(running)))
             style = Style(size, Face.SEMIBOLD, Role.ON_SOLID) if running else Style(size, role=Role.DIM)
             yield lettering.line(str(running), Point(x, baseline(y, style.size)), style, anchor="middle")
 

@@ -8,7 +8,7 @@ from math import inf
 
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, evaluated, single_effects
-from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.outcome_words import Judgement, joined, lost_data_note
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -27,6 +27,7 @@ from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.storage.failover_table import DataLoss
 from designer.topology.down import Down
 
 _BY_HAND: dict[str, Message] = {
@@ -57,7 +58,7 @@ class VariantCourse:
     """One variant's part. The first of ``counts`` precedes the event; without any, ``ending`` says why.
 
     ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
-    and ``cause`` names the failure where each variant has its own.
+    and ``cause`` names the failure where each variant has its own. ``data_note`` stands until ``note`` replaces it.
     """
 
     design: Design
@@ -68,6 +69,7 @@ class VariantCourse:
     acts: tuple[tuple[int, Message], ...] = ()
     recovery_us: int = 0
     cause: Message | None = None
+    data_note: Message | None = None
     is_planned: bool = False
 
     @property
@@ -144,12 +146,15 @@ def _course(design: Design, what: FailureKind | str | Scenario, designs: Sequenc
 
 def _assessed(design: Design, kind: FailureKind, worst: WorstCase) -> VariantCourse:
     """Play the failure that Compare describes, with the worse ending of a race, and end on its cell."""
-    answer, effect = failure_answer(design, kind, worst), worst.gravest
+    effect = worst.gravest
+    answer = failure_answer(design, kind, worst, with_time=effect.is_race)
+    kept = None if worst.rpo_s else msg("no data lost")
     endings = (_played(design, with_failover(design, failure_scenario(it))) for it in _endings(design, effect))
     return replace(
         max(endings, key=lambda course: (-course.counts[-1].running, course.settled_us)),
         ending=answer.text,
-        note=joined(answer.note, None if worst.rpo_s else msg("no data lost")),
+        note=joined(answer.note, kept),
+        data_note=lost_data_note(worst.rpo_s) if effect.data_loss is DataLoss.INTERVAL else kept,
         tone=answer.tone,
         recovery_us=microseconds(worst.rto_s) if worst.rto_s < inf else 0,
     )

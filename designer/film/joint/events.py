@@ -12,6 +12,8 @@ from designer.model.scenario import Action, ActionKind, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, format_target, parse_target
 
+_LONGEST_TARGET = 300
+"""Leaves room in an action's target for the winner of a race."""
 _MOVEMENTS = {
     MovementKind.LIVE: msg("Live migration"),
     MovementKind.QUICK: msg("Quick migration"),
@@ -68,7 +70,7 @@ def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
         return JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
     together = ("+".join(fault.target for fault in faults if fault.at_ms == at_ms) for at_ms in times)
     event = joint_failure(designs, ">".join(filter(None, together)))
-    is_plain = len(times) == 1 and len(faults) == len(scenario.actions)
+    is_plain = len(times) == 1 and len(faults) == len(scenario.actions) and len(event.key) <= _LONGEST_TARGET
     return event if is_plain else JointEvent(scenario.id, event.title, scenario)
 
 

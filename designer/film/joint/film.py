@@ -4,7 +4,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable
 from functools import cache
 from itertools import accumulate, pairwise
-from math import ceil, sqrt
+from math import ceil, isclose, sqrt
 
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, Translator, msg, sentences
@@ -71,7 +71,7 @@ class JointFilm:
         now_us, is_closing = cue.time_us, self.beats[cue.beat].kind is BeatKind.CLOSING
         cards = (self._card(number, *_state(course, now_us)) for number, course in enumerate(self.courses.courses))
         clock = self._lettering.line(
-            _clock(now_us), Point(self.bounds.right, 32), Style(30, Face.SEMIBOLD), anchor="end"
+            _clock(self.courses, now_us), Point(self.bounds.right, 32), Style(30, Face.SEMIBOLD), anchor="end"
         )
         curves = self._chart.curves(self._times_us[cue.beat] if reduced_motion else now_us, is_finished=is_closing)
         return Scene((*self._fixed, _item("clock", (clock,)), *cards, _item("curves", curves)))
@@ -83,11 +83,12 @@ class JointFilm:
         return sentences(msg("{what}.", what=self.title), self._told(cue.time_us))
 
     def _told(self, time_us: int) -> Message:
-        told = [msg("{what}.", what=_clock(time_us))]
+        told = [msg("{what}.", what=_clock(self.courses, time_us))]
         for course in self.courses.courses:
             now, doing = _state(course, time_us)
             count = now and msg("VMs running: {running} of {total}", running=now.running, total=len(course.design.vms))
-            words = joined(count, doing or course.ending, None if doing else course.note) or course.ending
+            time = duration_text(course.recovery_us) if course.recovery_us else None
+            words = (joined(count, doing) if doing else joined(count, course.ending, time, course.note)) or ""
             told.append(msg("{label} ({note})", label=course.design.label, note=words))
         return sentences(*told)
 
@@ -110,7 +111,11 @@ def _state(course: VariantCourse, time_us: int) -> tuple[Census | None, Message 
     return course.at(time_us), course.doing(time_us) if time_us < course.settled_us else None
 
 
-def _clock(time_us: int) -> Message:
+def _clock(courses: JointCourses, time_us: int) -> Message:
+    """Stop at the assessed time where the run is only seconds longer, so that both are rounded alike."""
+    assessed = max(course.recovery_us for course in courses.courses)
+    if isclose(assessed, courses.end_us, rel_tol=0.005):
+        time_us = min(time_us, assessed)
     return duration_text(time_us if time_us >= US_PER_S else 0)
 
 
@@ -121,10 +126,11 @@ def _item(key: str, marks: Iterable[Mark]) -> SceneItem:
 
 
 def _turns_us(courses: JointCourses) -> list[int]:
-    """Return the times at which the pace changes: an administrator acts, the first VM returns, a variant settles."""
+    """The pace changes when the fewest VMs run, an administrator acts, the first VM returns or a variant settles."""
     times = {0, courses.end_us}
     for course in courses.courses:
         rises = (after.time_us for before, after in pairwise(course.counts) if after.running > before.running)
+        times.add(min(((it.running, max(0, it.time_us)) for it in course.counts), default=(0, 0))[1])
         times |= {next(rises, 0), course.settled_us, *(at_us for at_us, _ in course.acts if at_us < course.settled_us)}
     return sorted(times)
 

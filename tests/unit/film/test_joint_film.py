@@ -1,0 +1,187 @@
+"""One event in all variants: it agrees with Compare, and stays readable."""
+
+from functools import cache
+from itertools import combinations
+from math import inf
+
+import pytest
+
+from designer.assessment.effects import FailureKind, evaluated, single_effects
+from designer.assets.translations import translator
+from designer.base.texts import ENGLISH
+from designer.cli.projects import open_design
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.graphics.marks import text_bounds, texts_of
+from designer.film.joint.chart import joint_chart
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import counterpart, joint_events, joint_failure, joint_scenario
+from designer.film.joint.film import JointFilm
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
+from designer.report.fonts.ruler import FallbackRuler
+from designer.resilience.cluster.fault_syntax import parse_target
+from tests.support.commands import in_process
+from tests.support.shipped import compared, sample_designs, sample_project
+
+RULER = FallbackRuler()
+ONE_ONE, TWO_ONE = build(Blueprint(1, 1)), build(Blueprint(2, 1))
+
+
+def courses_of(designs, key):
+    listed = (event for event in joint_events(designs) if event.key == key)
+    return joint_courses(designs, next(listed, None) or joint_failure(designs, key))
+
+
+@cache
+def sample_film(name, key):
+    return JointFilm(courses_of(sample_project(name).designs, key), RULER, ENGLISH)
+
+
+def words(film, screen_s, key):
+    return " ".join(text.text for text, _ in texts_of(film.frame(film.cue_at(screen_s)).by_key[key].marks))
+
+
+def plain(text):
+    return " ".join(ENGLISH.render(text).lower().split())
+
+
+def assert_curves_agree(design):
+    for event in joint_events([design]):
+        (course,) = joint_courses([design], event).courses
+        if isinstance(event.what, FailureKind):
+            effect = single_effects(design).worst(event.what)
+        else:
+            effect = evaluated(design, parse_target(event.what, design))
+        assert course.counts[-1].running == len(design.vms) - len(effect.left_off) - len(effect.left_out), event.key
+        if effect.outage_s < inf:
+            regroup_s = 2 if course.acts else 0
+            assert course.settled_us / 1e6 == pytest.approx(effect.outage_s, abs=regroup_s + 0.01), event.key
+
+
+def assert_readable(scene, bounds):
+    boxes = [(text.text, at.apply_to_rect(text_bounds(text))) for text, at in texts_of(scene.marks)]
+    assert [(a, b) for (a, first), (b, second) in combinations(boxes, 2) if first.overlaps(second)] == []
+    assert all(box.x >= -1 and box.right <= bounds.right + 1 and box.bottom <= bounds.bottom + 1 for _, box in boxes)
+
+
+def test_a_failed_node_stops_1_plus_1_for_the_decision_time_while_2_plus_1_restarts_on_site():
+    small, _, larger = sample_film("article", "node").courses.courses
+    minutes = (-1, 0, 5, 29, 35)
+
+    assert [small.at(at * 60_000_000).by_node for at in minutes] == [(6, 0), (0, 0), (0, 0), (0, 0), (0, 6)]
+    assert [larger.at(at * 60_000_000).by_node for at in minutes] == [(3, 3, 0), (0, 3, 0), *[(0, 6, 0)] * 3]
+    assert plain(small.doing(600_000_000)) == "waiting for an administrator"
+    assert plain(small.doing(1_801_000_000)) == "an administrator forces quorum"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["article", "stretch-or-replicate"])
+@pytest.mark.parametrize(
+    ("key", "topic"), [("node", OverviewTopic.NODE), ("site:site-p", OverviewTopic.SITE), ("link", OverviewTopic.LINK)]
+)
+def test_the_last_frame_has_the_words_and_figures_of_compare(name, key, topic):
+    film = sample_film(name, key)
+    row = next(row for row in key_rows(compared(name)) if row.topic is topic)
+
+    for number, answer in enumerate(row.answers):
+        cell = plain(answer.text) + " " + plain(answer.note or "")
+        card = plain(words(film, film.length_s, f"card:{number}"))
+        assert set(cell.replace(";", "").split()) <= set(card.replace(";", "").split())
+
+
+@pytest.mark.slow
+def test_the_curves_of_the_samples_end_as_assessed():
+    for design in sample_designs().values():
+        assert_curves_agree(design)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("storage", ["activecluster", "storage-replica", "s2d-stretch", "srdf-ce", "hyper-v-replica"])
+@pytest.mark.parametrize("options", ["--witness none", "--witness third --secondary-memory-mib 16384"])
+def test_the_curves_of_generated_designs_end_as_assessed(tmp_path, storage, options):
+    file = tmp_path / "made.geocluster"
+    in_process("new", file, "--nodes", "2+2", "--vms", "7", "--storage", storage, *options.split())
+
+    assert_curves_agree(open_design(str(file), None)[1])
+
+
+def test_a_short_and_a_long_recovery_both_get_their_seconds():
+    film = sample_film("article", "node")
+    times = [film.cue_at(second).time_us for second in range(round(film.length_s))]
+
+    assert 25 <= film.length_s <= 35
+    assert times == sorted(times)
+    assert sum(0 < time < 120e6 for time in times) >= 5
+    assert sum(1800e6 < time < times[-1] for time in times) >= 4
+    assert "0 of 6; waiting for an administrator" in plain(film.spoken(film.cue_at(15)))
+
+
+def test_a_variant_says_why_it_does_not_play():
+    courses = courses_of((ONE_ONE, TWO_ONE, TWO_ONE.evolve(vms=(), groups=())), "node:p2")
+    film = JointFilm(courses, RULER, ENGLISH)
+
+    assert "This variant has no P2." in words(film, 9, "card:0")
+    assert "No VMs yet" in words(film, 9, "card:2")
+    assert words(film, 9, "curves") == "2+1"
+
+
+def test_a_node_with_another_id_is_found_by_its_position():
+    other = Design.model_validate_json(TWO_ONE.model_dump_json().replace('"p2"', '"host-b"'))
+
+    assert counterpart("node:p2+node:s1", other, (TWO_ONE, other)) == "node:host-b+node:s1"
+
+
+def test_a_migration_and_a_script_run_as_they_stand():
+    move = Scenario(id="a", name="a", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
+    fault = Action(kind=ActionKind.FAIL, target="node:p1")
+    script = Scenario(id="b", name="b", actions=(fault, fault.evolve(kind=ActionKind.REPAIR, at_ms=300_000)))
+    moved, repaired = (joint_courses([ONE_ONE], joint_scenario([ONE_ONE], it)).courses[0] for it in (move, script))
+
+    assert moved.counts[-1].by_node == (5, 1)
+    assert (repaired.counts[-1].running, repaired.acts) == (6, ())
+
+
+@pytest.mark.parametrize(("count", "language"), [(1, "en"), (2, "cs"), (4, "cs"), (7, "en"), (9, "cs")])
+def test_no_texts_collide_or_leave_the_frame(count, language):
+    designs = [(ONE_ONE, TWO_ONE)[at % 2].evolve(label=f"{at} " + "long name " * (at % 4)) for at in range(count)]
+    exported = JointFilm(courses_of(designs, "node"), RULER, translator(language))
+
+    for film in (exported, exported.fitted(1320, 560)):
+        for screen_s in (0, 15, 99):
+            assert_readable(film.frame(film.cue_at(screen_s)), film.bounds)
+    chart = joint_chart(exported.courses, Lettering(RULER, translator(language)), 480, 130)
+    assert_readable(chart, chart.bounds)
+
+
+@pytest.fixture
+def project_file(tmp_path):
+    in_process("new", tmp_path / "made.geocluster", "--nodes", "1+1,2+1")
+    return tmp_path / "made.geocluster"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("target", "kind", "start"), [("node", "html", b"<!DOCTYPE"), ("node:P2", "gif", b"GIF89a")])
+def test_the_command_writes_the_film(project_file, target, kind, start):
+    output = project_file.with_suffix(f".{kind}")
+
+    assert in_process("animate", project_file, "--all-designs", "--fail", target, "-o", output).returncode == 0
+    assert output.read_bytes().startswith(start)
+
+
+@pytest.mark.parametrize(
+    ("options", "error"),
+    [
+        ("--fail node --design two-plus-one", b"cannot be combined with --design"),
+        ("--fail node:p9", b"no such element"),
+        ("--planned-failover", b"No variant can play"),
+        ("", b"Nothing to simulate"),
+    ],
+)
+def test_the_command_says_what_does_not_apply(project_file, options, error):
+    output = project_file.with_suffix(".html")
+    done = in_process("animate", project_file, "--all-designs", *options.split(), "-o", output)
+
+    assert (done.returncode, output.exists()) == (2, False)
+    assert error in done.stderr
