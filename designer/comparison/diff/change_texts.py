@@ -2,6 +2,7 @@
 
 from enum import Enum
 
+from designer.analysis.bom.costs import money_text
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
@@ -9,6 +10,7 @@ from designer.editing.support.lookups import caption
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.project_data.prices import Price
 from designer.model.surroundings import Arrow
 
 
@@ -41,6 +43,8 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
             return msg_in("answer", "yes") if value else msg_in("answer", "no")
         case Enum():
             return name_of_choice(value)
+        case float() if field in Price.model_fields:
+            return money_text(value, "", 2 if value % 1 else 0)
         case int() | float():
             return msg("{value}", value=with_unit(field, value))
         case str():
