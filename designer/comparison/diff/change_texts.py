@@ -2,8 +2,7 @@
 
 from enum import Enum
 
-from designer.analysis.bom.costs import money_text
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.editing.support.lookups import caption
@@ -43,10 +42,9 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
             return msg_in("answer", "yes") if value else msg_in("answer", "no")
         case Enum():
             return name_of_choice(value)
-        case float() if field in Price.model_fields:
-            return money_text(value, "", 2 if value % 1 else 0)
         case int() | float():
-            return msg("{value}", value=with_unit(field, value))
+            number = Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value)
+            return msg("{value}", value=number)
         case str():
             return design.name_of(value)
         case tuple() if all(isinstance(item, str | Enum | int) for item in value):

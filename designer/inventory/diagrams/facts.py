@@ -16,6 +16,8 @@ KIND = "geocluster"
 """The shape data key for the element's kind."""
 ELEMENT = "element"
 """The shape data key for the element's id."""
+AUTOMATIC_ROUTE = "automatic-route"
+"""The shape data key for the waypoints that the export computed. Unless they were moved, the import drops them."""
 
 
 def facts_of(element: Frozen, *, without: Iterable[str] = ()) -> Facts:

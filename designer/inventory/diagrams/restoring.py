@@ -15,7 +15,7 @@ from designer.base.texts import Message, msg
 from designer.help.field_labels import field_label
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
-from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
+from designer.inventory.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, fields_from, packed
 from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, ShapeKind
 from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
 from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
@@ -347,6 +347,7 @@ class _Restoration:
             Route(link=link, waypoints=tuple(Waypoint(x=round(x), y=round(y)) for x, y in line.waypoints))
             for line in self._diagram.connections
             if line.waypoints and (link := self._element_of.get(line.id, "")) in design.by_id
+            if line.fact(AUTOMATIC_ROUTE) != packed([(round(x), round(y)) for x, y in line.waypoints])
         )
         return Layout(places=tuple(places), routes=tuple(routes))
 

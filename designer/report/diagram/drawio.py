@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from designer.drawing.graphics.ink import Role
 from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, ShapeBounds
 from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import ShapeKind
+from designer.inventory.diagrams.kinds import ARROW, ShapeKind
 from designer.model.surroundings import BoxIcon
 from designer.report.diagram.look import colour, look_of, stroke_of
 
@@ -105,7 +105,7 @@ def _write_line(root: Element, line: Connection, *, is_rising: bool) -> None:
         style["startArrow"] = "block"
     if look.dash:
         style |= {"dashed": 1, "dashPattern": look.dash}
-    if is_rising:
+    if is_rising and not (line.waypoints and line.fact(KIND) == ARROW):
         # By default draw.io routes an upward connection out of any side and across other shapes.
         style |= {"exitX": 0.5, "exitY": 0, "entryX": 0.5, "entryY": 1}
     cell = _cell(root, line, style)

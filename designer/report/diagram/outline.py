@@ -4,7 +4,7 @@ Elements without a symbol are stored as page properties, so that importing the d
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from itertools import product
 from math import ceil, sqrt
@@ -14,9 +14,10 @@ from designer.drawing.diagram.cluster_frames import cluster_frame
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.xml_text import xml_safe
+from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes
 from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
-from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, ShapeBounds
-from designer.inventory.diagrams.facts import ELEMENT, KIND, facts_of, packed
+from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, Point, ShapeBounds
+from designer.inventory.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, facts_of, packed
 from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
@@ -64,7 +65,7 @@ def _page(design: Design, drawn: set[str | None]) -> Facts:
 class _Sketch:
     def __init__(self, design: Design) -> None:
         places = places_of(design)
-        self._design, self._cards = design, places.cards
+        self._design, self._places = design, places
         self._frames = {site.id: rect for site in design.sites if (rect := cluster_frame(design, site, places))}
         self._replica_volumes = [
             lun for part in each_cluster(design) for lun in part.luns if lun.id not in design.by_id
@@ -180,11 +181,26 @@ class _Sketch:
                 facts = ((KIND, kind), (ELEMENT, link.id), *_xml_safe(properties))
                 label = xml_safe(getattr(link, "name", ""))
                 yield Connection(f"line-{link.id}", label, ends[0], ends[1], waypoints=points, facts=facts)
-        for arrow in design.shown_arrows:
-            if (a := names.get(arrow.a)) and (b := names.get(arrow.b)):
-                points, facts = routes.get(arrow.id, ()), ((KIND, ARROW), (ELEMENT, arrow.id))
-                yield Connection(f"line-{arrow.id}", xml_safe(arrow.name), a, b, waypoints=points, facts=facts)
+        yield from self._arrows(routes)
         yield from self._annotations()
+
+    def _arrows(self, stored: Mapping[str, tuple[Point, ...]]) -> Iterator[Connection]:
+        """Lead the arrows around the cards, which draw.io does not do by itself."""
+        names, places = self._names, self._places
+        arrows = [it for it in self._design.shown_arrows if it.a in names and it.b in names]
+        ends = {
+            it.id: ArrowEnds(a, b, None, ()) for it in arrows if (a := places.rect(it.a)) and (b := places.rect(it.b))
+        }
+        routes = arrow_routes(tuple(ends.values()), tuple(places.cards.values()), tuple(places.sites.values()), ())
+        bends = {
+            key: tuple((round(it.x), round(it.y)) for it in way[1:-1])
+            for key, (way, _) in zip(ends, routes, strict=True)
+        }
+        for arrow in arrows:
+            automatic = () if arrow.id in stored else bends.get(arrow.id, ())
+            facts = ((KIND, ARROW), (ELEMENT, arrow.id), (AUTOMATIC_ROUTE, packed(automatic)))
+            label, points = xml_safe(arrow.name), stored.get(arrow.id, automatic)
+            yield Connection(f"line-{arrow.id}", label, names[arrow.a], names[arrow.b], waypoints=points, facts=facts)
 
     def _annotations(self) -> Iterator[Connection]:
         design, names = self._design, self._names

@@ -8,6 +8,8 @@ from designer.comparison.summary import answers
 from designer.model.project import Project
 from designer.model.project_data.prices import NO_PRICES, Price, PriceList
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.sections.hld.purchase import purchase_section
+from designer.report.sections.variants import caption_of
 from tests.support.prices import enter, row, totals
 from tests.support.surroundings import BACKUP, surrounded
 
@@ -55,3 +57,11 @@ def test_a_kept_suggestion_follows_the_boxes():
     assert not suggestion_for([variant]).design.boxes
 
     assert suggestion_for([variant.carried_over(surrounded(design), NO_PRICES)]).design.boxes == WITH.boxes
+
+
+def test_the_document_shows_every_box_and_buys_those_with_a_price():
+    bill = purchase_section(Assessment(WITH)).blocks[0]
+
+    assert [str(cells[-1]) for cells in bill.rows if str(cells[0]).startswith(("Backup", "Users"))] == ["9,000"]
+    assert "not assessed: Users (12 branches)" in str(caption_of(WITH))
+    assert "not assessed" not in str(caption_of(WITHOUT))

@@ -229,3 +229,13 @@ def test_boxes_can_be_renamed_moved_connected_and_deleted():
 
     assert design.boxes == (USERS, FIREWALL, BACKUP.evolve(name="Tape", detail="LTO-9", site="site-s"))
     assert [(it.name, it.a, it.b) for it in design.arrows] == [("", "box-1", "box-2"), ("RDP", "box-1", "p1")]
+
+
+def test_an_arrow_is_led_around_other_cards_and_its_route_is_stored_only_once_moved():
+    design = surrounded(DESIGN)
+    drawing = Drawing(design.evolve(arrows=(*design.arrows, ACCESS.evolve(id="arrow-3", b="s1"))))
+    assert not drawing.draft().design.layout.routes
+
+    drawing.cell("line-arrow-3").find("mxGeometry/Array/mxPoint").set("y", "2000")
+
+    assert [route.link for route in drawing.draft().design.layout.routes] == ["arrow-3"]
