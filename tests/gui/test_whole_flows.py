@@ -616,6 +616,7 @@ def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
 
     assert not was_playing
     assert playback.slider.value() == 1000
+    assert window.actions_set.action("file.export_animation").isEnabled()
     assert not window.actions_set.action("simulate.fork").isEnabled()
 
 

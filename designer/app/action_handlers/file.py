@@ -54,7 +54,6 @@ class FileHandlers(WindowPart):
         actions.bind("file.export_word", lambda: self._document().export("docx"))
         actions.bind("file.export_excel", lambda: self._document().export("xlsx"))
         actions.bind("file.export_picture", self._exports.ask_picture)
-        actions.bind("file.export_animation", self.export_animation)
         actions.bind("file.runbook", self.show_runbook)
         actions.bind("file.print", self.ask_print)
         actions.bind("variant.document", self.document_variant)
@@ -68,10 +67,6 @@ class FileHandlers(WindowPart):
         dialog = NewClusterDialog(self._context, self._window)
         dialog.accepted.connect(lambda: self._files.open_made(dialog.project()))
         dialog.open()
-
-    def export_animation(self) -> None:
-        """Export the run shown in Simulate."""
-        self._simulate().animation.ask()
 
     def show_runbook(self) -> None:
         """Show the runbook of the documented variant: deployment, failover and failback."""

@@ -212,7 +212,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         msg("Export animation…"),
         (),
         None,
-        needs_single_run,
+        needs_run,
         also=msg("HTML, GIF, MP4, video, film"),
     ),
     ActionSpec(

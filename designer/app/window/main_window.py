@@ -276,6 +276,7 @@ class MainWindow(QMainWindow):
         bind("window.reset", self.saved_layout.reset)
         bind("window.next_project", partial(self.project_stepped.emit, 1))
         bind("window.previous_project", partial(self.project_stepped.emit, -1))
+        bind("file.export_animation", self.pages.export_animation)
         bind("view.present", self.presenter.toggle)
         bind("help.tour", self.ask_tour)
         for action_id in self.actions_set.ids():

@@ -104,6 +104,9 @@ class Pages(QStackedWidget):
         """The active playback: that of Compare while its player is shown, otherwise that of Simulate."""
         return self.compare.player if self.plays_jointly else self.simulate.playback
 
+    def export_animation(self) -> None:
+        (self.compare.player if self.plays_jointly else self.simulate).animation.ask()
+
     def of(self, mode: Mode) -> QWidget:
         return self.canvas if mode is Mode.DESIGN else getattr(self, mode.value)
 

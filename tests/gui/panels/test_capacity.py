@@ -3,8 +3,10 @@
 import pytest
 from PySide6.QtCore import Qt
 
+from designer.app.document.document_controller import DocumentController
 from designer.app.panels.capacity import CapacityTable
 from designer.app.services.context import build_context
+from tests.support.shipped import sample_project
 
 
 @pytest.mark.parametrize("width", [700, 870, 960])
@@ -25,3 +27,18 @@ def test_no_heading_of_the_capacity_is_cut_in_czech(controller, preferences, tas
         needed = head.fontMetrics().size(0, text)
         assert needed.width() < table.columnWidth(column)
         assert needed.height() <= head.height()
+
+
+@pytest.mark.parametrize(
+    ("variant", "words"), [("two-plus-one", "no free memory"), ("two-plus-two", "no memory pressure")]
+)
+def test_a_survivor_that_cuts_the_buffers_has_no_free_memory(context, qtbot, variant: str, words: str) -> None:
+    """The VMs want 64.6 GiB; S1 has 64 GiB in 2+1, and 96 GiB in 2+2."""
+    controller = DocumentController(sample_project("article"))
+    controller.show_design(variant)
+    capacity = CapacityTable(controller, context)
+    qtbot.addWidget(capacity)
+    with qtbot.waitExposed(capacity):
+        capacity.show()
+
+    assert next(row for row in capacity.table.facts.rows if row.key == "s1").cells[-1].text.endswith(words)

@@ -136,6 +136,7 @@ class JointPlayer(QFrame):
     def _open(self, designs: Sequence[Design], event: JointEvent | None) -> None:
         self._context.tasks.forget(CHANNEL)
         self.designs, self.played, self.courses = designs, event, None
+        self.animation.offered = None
         self.to_start()
         self.waiting.set_text(self._context, _NAME, None if event is None else event.title)
         self._stack.setCurrentWidget(self.waiting)
@@ -152,7 +153,7 @@ class JointPlayer(QFrame):
         self._list_events(self.played)
         self._stack.setCurrentIndex(1)
         self.picture.show_film(JointFilm(courses, context.lettering.ruler, context.translator))
-        self.animation.offer(partial(JointFilm, courses), context.text(courses.title))
+        self.animation.offered = partial(JointFilm, courses), context.text(courses.title)
         self._set_playing(playing=self.isVisible())
 
     def _list_events(self, played: JointEvent) -> None:

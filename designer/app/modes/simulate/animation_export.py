@@ -26,15 +26,12 @@ class AnimationExport(WindowPart):
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
         super().__init__(controller, context, parent)
-        self._offered: tuple[FilmMaker, str] | None = None
+        self.offered: tuple[FilmMaker, str] | None = None
+        """The film that the next export writes, and its title."""
         self.channel = f"animation-file:{type(parent).__name__}"
         self.progress: QProgressDialog | None = None
         self._poll = QTimer(self, interval=_POLL_MS)
         self._poll.timeout.connect(self._show_progress)
-
-    def offer(self, film: FilmMaker, title: str) -> None:
-        """Set the film that the next export writes."""
-        self._offered = film, title
 
     def ask(self) -> None:
         """Ask for a file; while an export is running, show its progress instead."""
@@ -42,16 +39,16 @@ class AnimationExport(WindowPart):
             self.progress.raise_()
             self.progress.activateWindow()
             return
-        if self._offered is None:
+        if self.offered is None:
             return
-        stem = stem_of_variant(self._controller, self._offered[1], of_all=self._controller.mode is Mode.COMPARE)
+        stem = stem_of_variant(self._controller, self.offered[1], of_all=self._controller.mode is Mode.COMPARE)
         suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
         filters = [f"{kind.upper()} (*.{kind})" for kind in KINDS]
         ask_save_path(self._window, self._context.text(msg("Export animation…")), suggested, filters, chosen=self.write)
 
     def write(self, path: str) -> None:
         target, context = Path(path), self._context
-        if self._offered is None:
+        if self.offered is None:
             return
         kind = next((known for known in KINDS if target.suffix.lower() == f".{known}"), None)
         if kind is None:
@@ -59,7 +56,7 @@ class AnimationExport(WindowPart):
             text = msg("{name} must have one of the extensions {known}.", name=target.name, known=known)
             self._controller.notify(Notice(text, NoticeSeverity.ERROR))
             return
-        film, title = self._offered
+        film, title = self.offered
         order = AnimationOrder(film, kind, title, context.translator.language, context.is_dark)
         name = msg("Exporting {name}", name=target.name)
         self._open_progress(context.text(name))

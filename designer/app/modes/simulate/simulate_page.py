@@ -335,7 +335,7 @@ class SimulatePage(QWidget):
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
         self.view.show_run(facts, request.scenario)
-        self.animation.offer(partial(Film, facts.design, facts.timeline), self.view.title)
+        self.animation.offered = partial(Film, facts.design, facts.timeline), self.view.title
         self.view.branch_list.show_branches(self._branches)
         if not self._side.isAncestorOf(self.window().focusWidget()):
             self.view.focus_default()
