@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
+from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg
 from designer.comparison.ranking.common_targets import on_common_targets
@@ -30,10 +31,10 @@ def deciding_event(variants: Sequence[Assessment]) -> JointEvent:
     variants = [variant for variant in variants if variant.design.vms]
     designs = [variant.design for variant in variants]
     kind = _missed_kind(variants) or max(_ROWS, key=lambda kind: _variety(variants, kind))
-    events = {worst.event for variant in variants if (worst := variant.singles.worst(kind))}
-    is_one_site = kind is FailureKind.SITE and len(events) == 1
-    title = joint_failure(designs, events.pop()).title if is_one_site else worded_for(_ROWS[kind], *designs)
-    return JointEvent(kind.value, title, kind)
+    events = {effect.event for worst in _worst_cases(variants, kind) for effect in (worst.gravest, worst.slowest)}
+    if kind is FailureKind.SITE and len(events) == 1:
+        return joint_failure(designs, events.pop())
+    return JointEvent(kind.value, worded_for(_ROWS[kind], *designs), kind)
 
 
 def _missed_kind(variants: Sequence[Assessment]) -> FailureKind | None:
@@ -50,8 +51,12 @@ def _missed_kind(variants: Sequence[Assessment]) -> FailureKind | None:
 
 def _variety(variants: Sequence[Assessment], kind: FailureKind) -> tuple[int, int]:
     """Count the different endings, first in kind and then in degree."""
-    cases = [worst for variant in variants if (worst := variant.singles.worst_case(kind))]
+    cases = _worst_cases(variants, kind)
     return (
         len({(worst.recovery, worst.off_count) for worst in cases}),
         len({(worst.gravest.stopped_count, round(worst.rto_s, -1)) for worst in cases}),
     )
+
+
+def _worst_cases(variants: Sequence[Assessment], kind: FailureKind) -> list[WorstCase]:
+    return [worst for variant in variants if (worst := variant.singles.worst_case(kind))]
