@@ -6,6 +6,7 @@ from functools import lru_cache
 from designer.base.texts import Translator
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.placement import places_of
+from designer.drawing.diagram.replica_arrow import sending_arrows
 from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
@@ -19,7 +20,7 @@ from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
 from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer
-from designer.film.traffic import POSITIONS, change_items, sending_arrows
+from designer.film.traffic import POSITIONS, change_items
 from designer.model.design import Design
 
 _SHOWING_PROGRESS = frozenset({*MOVEMENTS, ProcedureKind.RESYNC, ProcedureKind.POOL_REPAIR})

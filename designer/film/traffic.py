@@ -5,13 +5,10 @@ from itertools import accumulate, pairwise
 from math import dist
 
 from designer.base.texts import Message, msg
-from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.replica_arrow import back_key
 from designer.drawing.graphics.geometry import Point, circle, joined
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Path, bounds_of
 from designer.drawing.graphics.scene import LINE_Z, SceneItem
-from designer.drawing.symbols.display_state import DisplayState
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
@@ -84,18 +81,9 @@ def traffic_items(design: Design, items: Sequence[SceneItem], position: int) -> 
                 yield SceneItem(f"traffic:{line.key}", "", LINE_Z, marks, line.outline, bounds_of(marks), is_line=True)
 
 
-def sending_arrows(design: Design, condition: DisplayState, items: Sequence[SceneItem]) -> tuple[SceneItem, ...]:
-    """Return the arrows between two clusters along which changes travel."""
-    if (link := architecture_look(design).arrow_link()) is None:
-        return ()
-    arrows = {link.id: condition.replica, back_key(link.id): condition.replica_back}
-    keys = {key for key, arrow in arrows.items() if arrow and arrow.is_sending}
-    return tuple(item for item in items if item.key in keys and _colour(item) is Role.REPLICATION)
-
-
 def change_items(arrows: Sequence[SceneItem], position: int, weight: float) -> Iterator[SceneItem]:
-    """Yield dots on their way to each arrow's head."""
-    for arrow in arrows:
+    """Yield dots on their way to the head of each arrow whose link works."""
+    for arrow in (arrow for arrow in arrows if _colour(arrow) is Role.REPLICATION):
         points = arrow.outline.flattened()[0]
         places = _along(points, _SPACING * weight, position / POSITIONS)
         if dots := [circle(at, _CHANGE_RADIUS * weight) for at in places if dist(at, points[-1]) > _HEAD * weight]:

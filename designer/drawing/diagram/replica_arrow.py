@@ -81,7 +81,7 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     if (back := condition.replica_back) is not None:
         box = bounds_of(marks)
         dx, dy = (0, box.bottom - middle.y + 0.6 * height) if is_level else (box.width / 2 + _CLEARANCE, 0)
-        item, colour = line(back_key(link.id), [Point(x + dx, y + dy) for x, y in points], back)
+        item, colour = line(f"{link.id}:back", [Point(x + dx, y + dy) for x, y in points], back)
         yield item
         at = Point(middle.x, middle.y + dy + height) if is_level else Point(middle.x + dx + _CLEARANCE, middle.y)
         vms, title = msg_n("{n} VM reversed", "{n} VMs reversed", back.vms or 0), Style(12, Face.SEMIBOLD, colour)
@@ -90,8 +90,11 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     yield SceneItem(f"{link.id}:label", link.id, LABEL_Z, marks, rectangle(box), box, hint=hint)
 
 
-def back_key(link_id: str) -> str:
-    return f"{link_id}:back"
+def sending_arrows(design: Design, condition: DisplayState, items: Sequence[SceneItem]) -> tuple[SceneItem, ...]:
+    """Return the arrows among the items that have changes to carry."""
+    link = architecture_look(design).arrow_link()
+    arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back} if link else {}
+    return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending)
 
 
 def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:

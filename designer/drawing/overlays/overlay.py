@@ -144,9 +144,6 @@ def _healths(design: Design, state: ClusterState) -> Iterator[tuple[str, Health]
     for part in (*state.sites, *state.arrays, *state.links, *((state.witness,) if state.witness else ())):
         if part.health is PartHealth.DOWN:
             yield part.id, Health.DOWN
-    witness = state.replica.standby_witness if state.replica else None
-    if witness is not None and witness.health is PartHealth.DOWN:
-        yield standby_key(witness.id), Health.DOWN
     for node in state.nodes:
         yield node.id, _NODES[node.condition]
     for switch_id in state.switches_down:

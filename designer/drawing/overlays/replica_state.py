@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
-from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus
-from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaState, ReplicaStatus, VmCondition
+from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus, standby_key
+from designer.engine.kernel.state import REPLICA, ClusterState, PartHealth, ReplicaState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Interval, RunOutcome
 from designer.engine.narration.replica import backlog_text
 from designer.model.design import Design
@@ -16,9 +16,11 @@ from designer.replica.clusters import Clusters, clusters_of
 def with_replica(
     shown: DisplayState, design: Design, state: ClusterState, intervals: Iterable[Interval]
 ) -> DisplayState:
-    """Add the arrows and the roles. A planned failover reverses a VM's replication, and an unplanned one ends it."""
+    """Add the standby's witness, the arrows and the roles. An unplanned failover ends a VM's replication."""
     if (replica := state.replica) is None:
         return shown
+    if (witness := replica.standby_witness) is not None and witness.health is PartHealth.DOWN:
+        shown = replace(shown, health={**shown.health, standby_key(witness.id): Health.DOWN})
     clusters = clusters_of(design)
     replicated = {vm.id for vm in clusters.replicated}
     arrived = {vm_id for vm_id in replicated if shown.vms[vm_id].node in clusters.standby.node_ids}
@@ -53,11 +55,10 @@ def _stalled(replica: ReplicaState) -> set[str]:
 def _both_ends_work(clusters: Clusters, shown: DisplayState) -> bool:
     """Whether each cluster has storage and, unless the arrays replicate, a node that runs."""
     ends = (clusters.primary, clusters.standby)
-    stores = [(*end.arrays, *end.pools) for end in ends]
-    hosts = [] if clusters.copies_volumes else [end.nodes for end in ends]
-    return all(
-        any(shown.health_of(part.id) is not Health.DOWN for part in parts) for parts in (*stores, *hosts) if parts
-    )
+    stores = [{array.id for array in end.arrays} | {pool.id for pool in end.pools} for end in ends]
+    hosts = [] if clusters.copies_volumes else [set(end.node_ids) for end in ends]
+    down = {key for key, health in shown.health.items() if health is Health.DOWN}
+    return all(parts - down for parts in stores + hosts if parts)
 
 
 def _roles(clusters: Clusters, staying: set[str], *, is_reversed: bool) -> dict[str, Message]:
