@@ -18,7 +18,7 @@ MEDIATOR_WIDTH, MEDIATOR_HEIGHT = WITNESS_WIDTH, WITNESS_HEIGHT
 POOL_HEIGHT, POOL_GAP = 120, 40
 """A storage pool has no position of its own: it spans both racks, ``POOL_GAP`` below the nodes."""
 NOTE_WIDTH, NOTE_HEIGHT = 184, 72
-BOX_WIDTH, BOX_HEIGHT = 208, 64
+BOX_WIDTH, BOX_HEIGHT = 208, 72
 SITE_PADDING, SITE_HEAD = 16, 48
 CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 48
 """Two clusters need more room, for their names and the arrow between them; so do a single host's own disks."""

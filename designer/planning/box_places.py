@@ -23,7 +23,7 @@ from designer.planning.auto_layout import (
     arrange,
     site_members,
 )
-from designer.planning.footprints import Box, footprint
+from designer.planning.footprints import Box, bounding_box, footprint, padded
 
 _GAP = 48
 """Room for an arrow between two cards."""
@@ -82,7 +82,7 @@ class _BoxPlan:
         """Place the boxes of sites that are level and equally tall, and keep them so. A third site on top grows up."""
         if not (rows := max(ceil(len(self.waiting(key)) / len(self._columns(key))) for key in level)):
             return
-        old = Box.of(self._of(level))
+        old = bounding_box(self._of(level))
         top = max(self._first_row(level), old.bottom - SITE_PADDING - rows * _ROW + _GAP)
         below = {key: self.rects.pop(key) for key, rect in list(self.rects.items()) if rect.y >= old.bottom}
         is_topmost = all(self.design.site(key).role is SiteRole.THIRD for key in level) and below.keys() & self.members
@@ -94,7 +94,7 @@ class _BoxPlan:
                 order = sorted((abs(x - self._pull(box)[1]), x) for x in columns)
                 self._put(box, ((x, y) for y in count(top, step) for _, x in order))
         self._enclose()
-        new = Box.of(self._of(level))
+        new = bounding_box(self._of(level))
         for key in set(level) - self.locked:
             self.rects[key] = Box(self.rects[key].x, new.y, self.rects[key].width, new.height)
         drop = (new.bottom - old.bottom) * any(map(new.meets, below.values()))
@@ -102,19 +102,21 @@ class _BoxPlan:
             self.rects[key] = Box(rect.x, rect.y + drop * (key not in self.locked), rect.width, rect.height)
 
     def put_outside(self, box: ExternalBox) -> None:
-        """Place a box on the side of its partners, or below the sites if it has some on both sides."""
-        whole = Box.of(self._of(self.members) or [Box(MARGIN, MARGIN, 0, 0)])
+        """Place a box beside its partners; below the sites if it has some on both sides, or a box is in the way."""
+        whole = bounding_box(self._of(self.members) or [Box(MARGIN, MARGIN, 0, 0)])
         near = self._of(self.partners(box)) or [Box(whole.x, whole.bottom - SITE_PADDING - BOX_HEIGHT, 0, BOX_HEIGHT)]
         sides = {rect.x + rect.right > whole.x + whole.right for rect in near}
-        if len(sides) > 1:
-            middle = whole.x + (whole.width - BOX_WIDTH) // 2
-            self._put(box, ((x, whole.bottom + _GAP) for x in _outwards(middle, BOX_WIDTH + _GAP)))
+        first, left = near[0], near[0].right if True in sides else whole.x
+        way = Box(left, first.y, (whole.right if True in sides else first.x) - left, first.height)
+        if len(sides) > 1 or (way.width > 0 and any(map(way.meets, self._of(it.id for it in self.design.boxes)))):
+            middle = (bounding_box(near).x + bounding_box(near).right - BOX_WIDTH) // 2
+            self._put(box, ((x, whole.bottom + _GAP + SITE_PADDING) for x in _outwards(middle, BOX_WIDTH + _GAP)))
             return
         letters = max((len(it.name) for it in self.arrows if box.id in {it.a, it.b}), default=0)
         gap = _GAP * (1 + bool(letters)) + SITE_PADDING + _LETTER * min(letters, _LONGEST_LABEL)
         x = whole.right + gap if sides.pop() else whole.x - gap - BOX_WIDTH
-        x = near[0].x if near[0].right < whole.x or near[0].x > whole.right else x
-        self._put(box, ((x, y) for y in _outwards(near[0].y + (near[0].height - BOX_HEIGHT) // 2, _ROW)))
+        x = first.x if first.right < whole.x or first.x > whole.right else x
+        self._put(box, ((x, y) for y in _outwards(first.y + (first.height - BOX_HEIGHT) // 2, _ROW)))
 
     def _put(self, box: ExternalBox, corners: Iterable[tuple[int, int]]) -> None:
         cards = [rect for key, rect in self.rects.items() if key not in self.members]
@@ -123,7 +125,7 @@ class _BoxPlan:
 
     def _pull(self, box: ExternalBox) -> tuple[int, float]:
         """Return how early a box chooses its column, and the x that it wants. Arrows between sites come first."""
-        frame, whole = self.rects[box.site or ""], Box.of(self._of(self.members))
+        frame, whole = self.rects[box.site or ""], bounding_box(self._of(self.members))
         partners = [key for key in self.partners(box) if key != box.site]
         near = self._of(partners)
         away = [rect for rect in near if not rect.meets(frame)]
@@ -141,7 +143,7 @@ class _BoxPlan:
 
     def _first_row(self, level: list[str]) -> int:
         """Return the highest place for a row: below the cluster, with room for a host's own disks."""
-        frame, boxes = Box.of(self._of(level)), {box.id for box in self.design.boxes}
+        frame, boxes = bounding_box(self._of(level)), {box.id for box in self.design.boxes}
         cards = (key for site_id in level for key in self.members[site_id] if key not in boxes)
         bottoms = [self.rects[key].bottom + _GAP * (key in self.design.node_ids) for key in cards]
         bottoms += (note.bottom for note in self._of(it.id for it in self.design.notes) if note.meets(frame))
@@ -151,13 +153,13 @@ class _BoxPlan:
     def _pools(self) -> Iterator[Box]:
         for pool in self.design.pools:
             if racks := self._of(node.site for node in self.design.nodes if pool.site in {None, node.site}):
-                span = Box.of(racks)
+                span = bounding_box(racks)
                 top = max(node.bottom for node in self._of(self.design.node_ids) if node.y < span.bottom)
                 yield Box(span.x, top + POOL_GAP, span.width, POOL_HEIGHT)
 
     def _enclose(self) -> None:
         for site_id in self.members.keys() & self.rects.keys():
-            self.rects[site_id] = Box.of([self.rects[site_id], *map(Box.framed, self._of(self.members[site_id]))])
+            self.rects[site_id] = bounding_box([self.rects[site_id], *map(padded, self._of(self.members[site_id]))])
 
     def _of(self, keys: Iterable[str]) -> list[Box]:
         return [self.rects[key] for key in keys if key in self.rects]

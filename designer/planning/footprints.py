@@ -68,14 +68,15 @@ class Box:
     def grown(self, margin: int) -> "Box":
         return Box(self.x - margin, self.y - margin, self.width + 2 * margin, self.height + 2 * margin)
 
-    def framed(self) -> "Box":
-        """Grow the rectangle by a site's header and padding."""
-        width, height = self.width + 2 * SITE_PADDING, self.height + SITE_HEAD + SITE_PADDING
-        return Box(self.x - SITE_PADDING, self.y - SITE_HEAD, width, height)
 
-    @staticmethod
-    def of(boxes: Iterable["Box"]) -> "Box":
-        return reduce(Box.around, boxes)
+def padded(inner: Box) -> Box:
+    """Grow a rectangle by a site's header and padding."""
+    width, height = inner.width + 2 * SITE_PADDING, inner.height + SITE_HEAD + SITE_PADDING
+    return Box(inner.x - SITE_PADDING, inner.y - SITE_HEAD, width, height)
+
+
+def bounding_box(boxes: Iterable[Box]) -> Box:
+    return reduce(Box.around, boxes)
 
 
 _SIZES: dict[type, tuple[int, int]] = {

@@ -23,7 +23,7 @@ _HEAD, _APART, _CLEAR = 16.0, 12.0, 12.0
 _COVERS_CARD, _COVERS_LINE, _BESIDE_LINE, _CRAMPED, _BEND = 900.0, 150.0, 60.0, 200.0, 70.0
 """Costs, as the length of a detour that is as bad."""
 
-_OVER_CARDS = 4.5
+_OVER_CARDS = 5
 """A label may stand this many times farther from its line, to clear two boxes that are close together."""
 _TRIES, _BLOCKED = 6, 50_000.0
 """Only this many pairs of ports are tried, unless the cost shows that all their paths cross a card."""

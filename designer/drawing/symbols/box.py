@@ -13,7 +13,7 @@ from designer.planning.auto_layout import BOX_HEIGHT, BOX_WIDTH
 
 RADIUS = 8.0
 _INSET, _ICON = 10.0, 28.0
-_THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 16.0, 30.0
+_THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 18.0, 34.0
 _DETAIL = Style(12, role=Role.DIM)
 _ICONS = {
     BoxIcon.SERVER: icons.server_icon,
@@ -31,7 +31,7 @@ def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -
     name, weight = Style(13.5, Face.SEMIBOLD, Role.DIM if is_dark else Role.TEXT), lettering.weight
     outline = Stroke(Role.DIM, weight**0.5, (4 * weight, 3 * weight) if is_dark else ())
     marks: list[Mark] = [
-        card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.TRACK if is_dark else Role.PANEL, outline)
+        card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.FAILED_TINT if is_dark else Role.PANEL, outline)
     ]
     left, right = 2 * _INSET + _ICON, BOX_WIDTH - _INSET / 2
     lines = 2 if lettering.least <= _TWO_LINES_UP_TO else 1
@@ -44,6 +44,8 @@ def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -
     forms = [(start, most) for most in (1 if box.detail else lines, lines) for start in (left, _INSET)]
     forms = forms[1::2] if box.icon not in _ICONS else forms if lettering.least > name.size else forms[::2]
     left, most = next((form for form in forms if ELLIPSIS not in "".join(broken(*form))), forms[-1])
+    if lines > most and lettering.least > name.size and lettering.width(box.detail, _DETAIL) > right - left:
+        left = _INSET
     if left > _INSET:
         scale, top = _ICON / icons.SIZE, (BOX_HEIGHT - _ICON) / 2
         marks.append(Group(_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=top)))

@@ -28,7 +28,7 @@ SMALLEST_SITE = (2 * SITE_PADDING + 48, SITE_HEAD + SITE_PADDING)
 SMALLEST_NOTE = (48, 32)
 
 Box = footprints.Box
-bounding_box, padded, members_of = Box.of, Box.framed, site_members
+bounding_box, padded, members_of = footprints.bounding_box, footprints.padded, site_members
 
 
 def has_place(element: Element) -> bool:

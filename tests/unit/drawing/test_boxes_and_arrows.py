@@ -85,6 +85,13 @@ def test_a_site_that_grows_for_many_boxes_pushes_what_is_below_it():
     assert_clear(DESIGN.evolve(boxes=boxes, notes=(Note(id="note-1", text="below"),)))
 
 
+def test_an_outside_box_goes_below_its_partner_when_the_side_is_taken():
+    design = DESIGN.evolve(boxes=(USERS, FIREWALL, BACKUP, COPY.evolve(site=None)))
+    start, end = path(drawn(design), NIGHTLY.id)
+    assert start.x == end.x
+    assert_clear(design)
+
+
 def test_arrows_go_around_cards_and_keep_their_labels_apart():
     back = Arrow(id="arrow-3", name="restore", a=COPY.id, b=BACKUP.id)
     far = Arrow(id="arrow-4", name="RDP", a=USERS.id, b=DESIGN.nodes[-1].id)
@@ -103,7 +110,7 @@ def test_an_arrow_to_a_vm_of_grouped_nodes_ends_at_the_group():
     assert scene.by_key[f"{design.nodes[0].id}:group"].bounds.holds(path(scene, ACCESS.id)[-1])
 
 
-@pytest.mark.parametrize("least", [0, 16, 30, 48])
+@pytest.mark.parametrize("least", [0, 18, 34, 48])
 def test_long_texts_stay_on_the_card(least):
     boxes = [COPY.evolve(id=f"box-{icon}", icon=icon, name="Long name " * 9, detail="x" * 99) for icon in BoxIcon]
     scene = drawn(DESIGN.evolve(boxes=tuple(boxes)), options=PictureOptions(least_text=least))
