@@ -75,17 +75,24 @@ class Hands:
             press(Key.Key_Tab)
         raise AssertionError(f"Tab does not reach {field}")
 
-    def insert(self, letter: Qt.Key, name: str) -> None:
-        """Take something in hand, put it down, name it."""
-        press(letter, Key.Key_Return, Key.Key_F2)
-        write(name)
+    def insert(self, entry: str, name: str) -> None:
+        """Choose from the insert menu, and type the name."""
+        press(Key.Key_Insert)
+        menu = QApplication.activePopupWidget()
+        for _ in menu.actions():
+            QTest.keyClick(menu, Key.Key_Down)
+            if menu.activeAction().text().replace("&", "").startswith(entry):
+                break
+        QTest.keyClick(menu, Key.Key_Return)
+        for letter in name:  # the first opens the editor
+            write(letter)
         press(Key.Key_Return)
         assert self.selected == name
 
     def connect(self, first: str, second: str) -> None:
         """Go from target to target until the window names the right one."""
         self.go_to(first)
-        press(Key.Key_C)
+        press(Key.Key_J, held=Held.ControlModifier)
         for _ in range(12):
             if any(f"Connect {first} and {second}?" in widget.text() for widget in self._window.findChildren(QLabel)):
                 press(Key.Key_Return)
@@ -102,18 +109,18 @@ def test_the_articles_two_plus_one_without_a_mouse(
     hands = Hands(window)
 
     press(Key.Key_N, held=Held.ControlModifier)
-    hands.insert(Key.Key_S, "Praha")
-    hands.insert(Key.Key_S, "Brno")
+    hands.insert("Site", "Praha")
+    hands.insert("Site", "Brno")
     for site, names in (("Praha", ("P1", "P2")), ("Brno", ("S1",))):
         hands.go_to(site)
-        hands.insert(Key.Key_A, f"Array {site}")
+        hands.insert("Array", f"Array {site}")
         for name in names:  # what comes goes beside what is selected
-            hands.insert(Key.Key_N, name)
+            hands.insert("Node", name)
     hands.connect("Praha", "Brno")  # a third link; two routes came with the site
     for node, numbers in (("P1", "123"), ("P2", "456")):
         hands.go_to(node)
         for number in numbers:
-            hands.insert(Key.Key_M, f"vm {number}")
+            hands.insert("Virtual machine", f"vm {number}")
     hands.go_to("S1")
     press(Key.Key_Return)
     hands.tab_to("Memory")

@@ -81,6 +81,7 @@ KEYS = {
     "Ctrl+Shift+K": "mode.compare",
     "Ctrl+Shift+R": "mode.simulate",
     "Ctrl+Shift+O": "mode.document",
+    "Ctrl+J": "tool.join",
     "Ctrl+L": "tool.link",
     "Ctrl+Shift+L": "arrange.lock",
     "Ctrl+G": "arrange.into_site",
@@ -91,7 +92,6 @@ KEYS = {
 }
 LETTERS = {
     "Home": "view.fit",
-    "F": "view.fit_selection",
     "V": "tool.select",
     "H": "tool.pan",
     "L": "tool.link",
@@ -101,12 +101,10 @@ LETTERS = {
     "M": "insert.vm",
     "W": "insert.witness",
     "T": "insert.note",
-    "Shift+A": "insert.quick",
     "Ins": "insert.quick",
     "G": "view.grid",
     "Shift+G": "view.snap",
     "O": "view.minimap",
-    "C": "tool.join",
 }
 
 
@@ -147,7 +145,7 @@ def test_every_key_of_the_program_is_pressed_here() -> None:
         return QKeySequence(keys).toString()
 
     assert {plain(keys) for spec in SPECS.values() for keys in spec.keys} == {plain(keys) for keys in KEYS}
-    assert {spec.canvas_key for spec in SPECS.values() if spec.canvas_key} == set(LETTERS) - {"Ins"}
+    assert {spec.canvas_key for spec in SPECS.values() if spec.canvas_key} == set(LETTERS)
 
 
 def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:

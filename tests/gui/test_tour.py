@@ -207,3 +207,15 @@ def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: S
     qtbot.waitUntil(window.canvas.view.hasFocus)
     qtbot.keyClick(window.canvas.view, Qt.Key.Key_Escape)
     assert (window.canvas.tool_name, window.tour.step) == ("select", 1)
+
+
+def test_the_card_waits_outside_compare(shell: Shell) -> None:
+    shell.open_all(())
+    window = _seen(shell).window
+    window.files.new_blank()
+    window.tour.begin()
+
+    for mode in (Mode.COMPARE, Mode.DESIGN):
+        _seen(shell).controller.set_mode(mode)
+        window.tour.look()
+        assert window.findChild(TourCard).isVisible() is (mode is Mode.DESIGN)

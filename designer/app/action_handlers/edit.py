@@ -6,13 +6,13 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
 
-from designer.app.canvas.clicked_part import ClickedPart
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import msg, msg_n
+from designer.drawing.clicked_part import ClickedPart
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import (
     AlignElements,
@@ -57,7 +57,7 @@ class EditHandlers(QObject):
         design, (field, _, rest) = self._controller.design, part.path.partition(".")
         self._port = None
         if design is not None and isinstance(node := design.by_id.get(part.element_id), Node):
-            self._port = node.ports[int(rest.split(".")[0])].name if field == "ports" else {"hbas": ""}.get(field)
+            self._port = node.ports[int(rest.split(".")[0])].name if ".switch" in rest else {"hbas": ""}.get(field)
 
     def _forget_port(self) -> None:
         self._port = None

@@ -19,6 +19,7 @@ class ContextMenus(QObject):
         self._controller = controller
         self._canvas = canvas
         self._menus = menus
+        self._settles = False
         self._at: Point | None = None
         self._joined_to: str | None = None
         canvas.menu_asked.connect(self.show_on_canvas)
@@ -44,7 +45,7 @@ class ContextMenus(QObject):
 
     def offer_insert(self, at: Point, joined_to: str | None) -> None:
         """Show the elements that can be inserted at a position, optionally connected to ``joined_to``."""
-        self._at, self._joined_to = at, joined_to
+        self._at, self._joined_to, self._settles = at, joined_to, False
         design, head = self._controller.design, None
         if design is not None and joined_to is not None:
             head = msg("Connect to {name}", name=caption(design, joined_to))
@@ -53,7 +54,9 @@ class ContextMenus(QObject):
         self._menus.insert_menu(self._canvas.insertable(at, joined_to), head).popup(spot)
 
     def insert_at_pointer(self) -> None:
+        settles = self._canvas.host.uses_auto_placement
         self.offer_insert(self._canvas.pointer_place(), None)
+        self._settles = settles
 
     def insert_at_selection(self) -> None:
         """Show the insert menu at the most recently selected element, regardless of the pointer."""
@@ -62,4 +65,4 @@ class ContextMenus(QObject):
 
     def _insert(self, placeable: Placeable) -> None:
         if self._at is not None:
-            self._canvas.insert(placeable, self._at, self._joined_to)
+            self._canvas.insert(placeable, self._at, self._joined_to, settles=self._settles)

@@ -11,6 +11,7 @@ from PySide6.QtGui import (
     QDropEvent,
     QFocusEvent,
     QHelpEvent,
+    QInputMethodEvent,
     QKeyEvent,
     QKeySequence,
     QMouseEvent,
@@ -26,7 +27,8 @@ from designer.app.canvas.tools.tool import Pointer, Tool
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 
-_COMMAND_MODIFIERS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
+_ALT_GR = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
+"""As Windows reports it."""
 _NAVIGATION_KEYS = frozenset(
     {Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down}
 )
@@ -206,8 +208,7 @@ class CanvasView(PictureView):
             self._show_cursor()
             event.accept()
             return
-        is_typed = event.text().isalnum() and not event.modifiers() & _COMMAND_MODIFIERS
-        if is_typed and self._tool is not None and self._tool.type_text(event.text()):
+        if event.modifiers() & _ALT_GR in {Qt.KeyboardModifier.NoModifier, _ALT_GR} and self._type(event.text()):
             event.accept()
             return
         # With nothing to undo, the window's Undo action is disabled and its shortcut arrives here.
@@ -216,6 +217,16 @@ class CanvasView(PictureView):
         if event.key() in _NAVIGATION_KEYS:
             self.leads = False
         event.setAccepted(is_taken)
+
+    def inputMethodQuery(self, query: Qt.InputMethodQuery) -> object:
+        """Accept an input method, through which X11 and Wayland deliver a letter after a dead key."""
+        return self._tool is not None if query == Qt.InputMethodQuery.ImEnabled else super().inputMethodQuery(query)
+
+    def inputMethodEvent(self, event: QInputMethodEvent) -> None:
+        self._type(event.commitString())
+
+    def _type(self, text: str) -> bool:
+        return bool(text.strip()) and text.isprintable() and self._tool is not None and self._tool.type_text(text)
 
     def keyReleaseEvent(self, event: QKeyEvent) -> None:
         if event.key() == Qt.Key.Key_Space and not event.isAutoRepeat():

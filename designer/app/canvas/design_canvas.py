@@ -1,6 +1,7 @@
 """The canvas widget of Design mode: assembles its parts, switches tools and follows the document."""
 
 from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.canvas_overlays import CanvasOverlays
@@ -82,6 +83,9 @@ class DesignCanvas(QWidget):
         )
         self.placer = self.host.placer
         self.tool_name = "select"
+        self._escape = QShortcut(QKeySequence(Qt.Key.Key_Escape), self, self.use_select)
+        """Leaves a tool wherever the focus is."""
+        self._escape.setEnabled(False)
         self._tool: Tool = SelectTool(self.host)
         view.set_tool(self._tool)
         view.show_grid(shown=context.preferences.grid)
@@ -125,6 +129,7 @@ class DesignCanvas(QWidget):
 
     def set_presenting(self, *, presenting: bool) -> None:
         """Leave the diagram alone on the canvas, as large as it fits, or bring the editor back."""
+        self.use_select()
         self.view.fits_up_to = _PRESENTED_MAX_ZOOM if presenting else 1.0
         for buttons in (self.overlays.view_switch, self.overlays.zoom_buttons):
             buttons.setVisible(not presenting)
@@ -174,9 +179,10 @@ class DesignCanvas(QWidget):
             self.show_view(View.OVERVIEW)
         self._tool = tool
         self.tool_name = name
+        self._escape.setEnabled(name != "select")
         self.host.preview(None)
         self.view.set_tool(tool)
-        if name != "select":  # so that Escape reaches a tool that was chosen from a menu
+        if name != "select":  # so that keys reach a tool that was chosen from a menu
             self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         self.overlays.reset_for_tool(name)
         self.tool_changed.emit(name)
@@ -230,7 +236,9 @@ class DesignCanvas(QWidget):
         else:
             self.host.show_properties()
 
-    def insert(self, placeable: Placeable, at: Point, connected_to: str | None = None) -> None:
+    def insert(
+        self, placeable: Placeable, at: Point, connected_to: str | None = None, *, settles: bool = False
+    ) -> None:
         """Place the palette entry and, in the same undo step, connect it to ``connected_to``."""
         design = self.design
         if design is None:
@@ -238,7 +246,9 @@ class DesignCanvas(QWidget):
         if not self._drawn.is_overview:
             at = self.pointer_place()  # a point of another view means nothing in the overview
         try:
-            command = insertion(self._controller.project, design, placeable, at, joined_to=connected_to)
+            command = insertion(
+                self._controller.project, design, placeable, at, joined_to=connected_to, settles=settles
+            )
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return

@@ -35,7 +35,7 @@ class InlineEditing(QObject):
         self._previous_focus: QWidget | None = None
 
     def commit_pending(self) -> None:
-        """Commit the text so far but keep the editor open: on the canvas, further letters would be shortcuts."""
+        """Commit the text so far but keep the editor open."""
         if self._field is not None:
             self._submit(*self._field.entry)
 
@@ -46,17 +46,19 @@ class InlineEditing(QObject):
         if design is None or item is None or not (isinstance(element, Note) or hasattr(element, "name")):
             return False
         if isinstance(element, Note):
-            self._begin_note(element_id, item, element.text)
+            self._begin_note(element_id, item, element.text, typed)
         else:
             self._begin_name(element_id, item, design.name_of(element_id), typed)
         return True
 
-    def _begin_note(self, element_id: str, item: SceneItem, text: str) -> None:
+    def _begin_note(self, element_id: str, item: SceneItem, text: str, typed: str) -> None:
         self.close()
         editor = NoteEditor(self._view.viewport(), text, element_id)
         TextLimit(editor, self._context, Note, "text")
         editor.reposition(self._view.mapFromScene(item.bounds.x, item.bounds.y), item.bounds, self._view.current_scale)
         self._open(editor)
+        if typed:
+            editor.insertPlainText(typed)
 
     def _begin_name(self, element_id: str, item: SceneItem, name: str, typed: str) -> None:
         """Open a name editor at the top of a symbol or in the middle of a link."""

@@ -20,12 +20,18 @@ _HOST_TYPES: dict[ElementKind, type[Element]] = {ElementKind.VM: Node, ElementKi
 
 
 def insertion(
-    project: Project, design: Design, placeable: Placeable, at: Point, *, joined_to: str | None = None
+    project: Project,
+    design: Design,
+    placeable: Placeable,
+    at: Point,
+    *,
+    joined_to: str | None = None,
+    settles: bool = False,
 ) -> Creating:
     """Return a command that places the element and, in the same undo step, connects it to ``joined_to``."""
     source = None if joined_to is None else design.find(joined_to)
     if source is None:
-        return placeable.command(design, round(at.x), round(at.y))
+        return placeable.command(design, round(at.x), round(at.y), settles=settles)
     carrier = _HOST_TYPES.get(placeable.kind)
     if carrier is not None and isinstance(source, carrier):
         home = boxes(design)[source.id]

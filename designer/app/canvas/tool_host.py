@@ -7,7 +7,6 @@ from PySide6.QtCore import QElapsedTimer, QObject, Signal
 
 from designer.app.canvas.canvas_overlays import CanvasOverlays
 from designer.app.canvas.canvas_view import CanvasView
-from designer.app.canvas.clicked_part import ClickedPart, part_at
 from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.navigator import Navigator
@@ -19,6 +18,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.texts import Message
+from designer.drawing.clicked_part import ClickedPart, loose_item_at, part_at
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
 from designer.editing.layout import bounds
@@ -108,8 +108,9 @@ class CanvasToolHost(QObject):
         return self._view.canvas.element_at(point)
 
     def part_at(self, point: Point) -> ClickedPart | None:
-        item = self._view.canvas.pickable_at(point)
-        return None if item is None else part_at(item, point)
+        loose = None if self._drawn.is_overview else loose_item_at(self.picture, point)
+        item = loose or self._view.canvas.pickable_at(point)
+        return None if item is None or self.design is None else part_at(self.design, item, point, self._context.text)
 
     # Editing
 

@@ -167,7 +167,7 @@ def needs_single_run(now: ActionState) -> Message | None:
 
 @record
 class ActionSpec:
-    """Definition of an action. ``canvas_key`` is a single-key shortcut that works while the canvas has focus."""
+    """Definition of an action. ``canvas_key`` works while the canvas has focus and typing would rename nothing."""
 
     id: str
     text: Message
@@ -270,7 +270,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("view.zoom_out", msg("Zoom out"), ("Ctrl+-",), "zoom-out", needs_diagram),
     ActionSpec("view.actual_size", msg("Actual size"), ("Ctrl+0", "Ctrl+Home"), "zoom-reset", needs_diagram),
     ActionSpec("view.fit", msg("Zoom to fit"), ("Ctrl+1",), "zoom-scan", needs_diagram, "Home"),
-    ActionSpec("view.fit_selection", msg("Zoom to selection"), ("Ctrl+2",), "focus-centered", needs_selection, "F"),
+    ActionSpec("view.fit_selection", msg("Zoom to selection"), ("Ctrl+2",), "focus-centered", needs_selection),
     ActionSpec("view.grid", msg("Grid"), (), "grid-dots", needs_canvas, "G", is_checkable=True),
     ActionSpec("view.snap", msg("Snap"), (), "magnet", needs_canvas, "Shift+G", is_checkable=True),
     ActionSpec("view.minimap", msg("Minimap"), (), "map", needs_diagram, "O", is_checkable=True, also=_MINIMAP),
@@ -298,7 +298,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("tool.select", msg("Select and move"), (), "pointer", needs_canvas, "V", is_checkable=True),
     ActionSpec("tool.pan", msg("Pan"), (), "hand-stop", needs_canvas, "H", is_checkable=True),
     ActionSpec("tool.link", msg("Draw link"), ("Ctrl+L",), "route", needs_canvas, "L", is_checkable=True),
-    ActionSpec("tool.join", msg("Connect with the keyboard"), (), "link", needs_selection, "C"),
+    ActionSpec("tool.join", msg("Connect with the keyboard"), ("Ctrl+J",), "link", needs_selection),
     ActionSpec("insert.site", msg("Site"), (), "building", needs_canvas, "S"),
     ActionSpec("insert.third_site", msg("Third site"), (), "building-community", needs_canvas),
     ActionSpec("insert.node", msg("Node"), (), "server", needs_canvas, "N"),
@@ -314,7 +314,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("insert.box", msg("Box"), (), "square-rounded", needs_canvas, "B", also=_BOXES),
     ActionSpec("tool.arrow", msg("Arrow"), (), "arrow-right", needs_canvas, "R", is_checkable=True),
     ActionSpec("insert.note", msg("Note"), (), "note", needs_canvas, "T"),
-    ActionSpec("insert.quick", msg("Insert here…"), (), "plus", needs_canvas, "Shift+A"),
+    ActionSpec("insert.quick", msg("Insert here…"), (), "plus", needs_canvas, "Ins"),
     ActionSpec("arrange.left", msg("Align left edges"), (), "layout-align-left", needs_two_placed),
     ActionSpec("arrange.centre", msg("Align centres"), (), "layout-align-center", needs_two_placed),
     ActionSpec("arrange.right", msg("Align right edges"), (), "layout-align-right", needs_two_placed),

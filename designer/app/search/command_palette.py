@@ -19,6 +19,7 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
+_OWN_KEYS = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Escape})
 _MAX_RESULTS = 60
 _SUBSEQUENCE_SCORE = 400
 _WIDTH, _HEIGHT = 560, 400
@@ -129,6 +130,7 @@ class CommandPalette(QFrame):
         self._no_matches = styled_label(role="dim")
         self._list = named(QTreeWidget(), "palette-list", context.text(msg("Search results")))
         set_up_two_columns(self._list)
+        self._list.setMinimumHeight(1)  # or a short list pushes the widgets above it together
         self._list.setRootIsDecorated(False)
         self._list.setUniformRowHeights(True)
         self._list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -176,8 +178,8 @@ class CommandPalette(QFrame):
         """Navigate the list from the search field; close when the field loses focus."""
         if watched is self._field and isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
             return self._key(event)
-        if watched is self._field and isinstance(event, QKeyEvent) and event.key() == Qt.Key.Key_Return:
-            event.accept()  # the window has a shortcut of its own on Alt+Enter
+        if watched is self._field and isinstance(event, QKeyEvent) and event.key() in _OWN_KEYS:
+            event.accept()  # the window has shortcuts of its own on Alt+Enter and Escape
             return True
         if watched is self._field and event.type() is QEvent.Type.FocusOut and self.isVisible():
             self.hide()
@@ -227,6 +229,7 @@ class CommandPalette(QFrame):
         self._shown = matches or nearest(typed, self._entries)
         self._list.clear()
         self._no_matches.setVisible(not matches)
+        self._list.setVisible(bool(self._shown))
         text = msg("No matches for “{typed}”. Closest results:", typed=typed)
         self._no_matches.setText(
             self._context.text(text if self._shown else msg("No matches for “{typed}”.", typed=typed))
@@ -244,7 +247,7 @@ class CommandPalette(QFrame):
                 item.setToolTip(0, entry.reason)
         self._select_row(0)
         rows = len(self._shown) * (self._list.sizeHintForRow(0) + 1)
-        head = 60 if matches else 60 + self._no_matches.sizeHint().height()
+        head = 60 if matches else 66 + self._no_matches.sizeHint().height()
         self.resize(self.width(), min(_HEIGHT, self._window.height() - 120, rows + head))
 
     def _row(self) -> int:

@@ -5,7 +5,6 @@ from collections.abc import Collection
 from PySide6.QtCore import QPoint, QRect, QSize
 from PySide6.QtWidgets import QApplication, QMainWindow, QWidget
 
-from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.inline_editing import NameEditor
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
@@ -40,10 +39,15 @@ class TourStage:
         return QApplication.mouseButtons().value != 0
 
     def is_editing(self) -> bool:
-        """Whether the keyboard is in a name on the canvas, or in a tool that Escape leaves."""
-        focus = QApplication.focusWidget()
-        is_in_tool = isinstance(focus, CanvasView) and not self._actions.action("tool.select").isChecked()
-        return isinstance(focus, NameEditor) or (is_in_tool and self._controller.mode is Mode.DESIGN)
+        """Whether the keyboard is in a name on the canvas."""
+        return isinstance(QApplication.focusWidget(), NameEditor)
+
+    def has_nodes(self) -> bool:
+        return self._controller.design is not None and bool(self._controller.design.nodes)
+
+    def is_elsewhere(self) -> bool:
+        """Whether the window shows a page that the tour does not use."""
+        return self.is_open() and self._controller.mode not in {Mode.DESIGN, Mode.SIMULATE}
 
     def has_drawn(self, parts: Collection[str]) -> bool:
         """Whether the next steps with these ids are done."""

@@ -70,6 +70,13 @@ class Tour(QObject):
         """Track the step's target and check whether the step is complete."""
         if self._card is None or self._ring is None:
             return
+        if self._index == 0 and self._stage.has_nodes():  # the user has imported or opened a design instead
+            self.end()
+            return
+        self._card.setHidden(self._stage.is_elsewhere())
+        if self._card.isHidden():
+            self._ring.hide()
+            return
         step = STEPS[self._index]
         self._ring.surround(self._stage.area_of(step.target) if step.target else None, done=self._is_ticked)
         within = self._window.centralWidget() or self._window

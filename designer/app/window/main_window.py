@@ -328,6 +328,7 @@ class MainWindow(QMainWindow):
         self.each.play_asked.connect(self._run.play_event)
         self.each.migration_asked.connect(self._run.move_role)
         self.canvas.view.pressed.connect(self.each.canvas_clicked)
+        self.canvas.view_shown.connect(self.each.canvas_clicked)
         self.each.rename_asked.connect(self.canvas.rename)
         self.each.revealed.connect(self.canvas.reveal)
         self.each.menu_asked.connect(self._popups.show_of_element)

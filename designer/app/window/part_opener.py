@@ -3,9 +3,9 @@
 from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
-from designer.app.canvas.clicked_part import ClickedPart
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.panels.side_panels import SidePanels
+from designer.drawing.clicked_part import ClickedPart, fabric_switch_of
 
 
 class PartOpener(QObject):
@@ -16,20 +16,33 @@ class PartOpener(QObject):
         self._controller = controller
         self._panels = panels
         self._single_click = QTimer(self, singleShot=True)
-        self._single_click.timeout.connect(self.list_vms)
+        self._single_click.timeout.connect(self._list_counted)
+        self._counts_replicas = False
         controller.selection_changed.connect(self._single_click.stop)
 
     def open(self, part: ClickedPart, edits: bool) -> None:
-        """Show the part of the selected element; ``edits`` also gives its field the focus."""
+        """Show the part of the selected element; ``edits`` also gives its field the focus, as for a setting."""
         self._single_click.stop()
+        design, guide = self._controller.design, self._panels.each.guide
+        if not part.element_id:
+            self._controller.select(())
         if part.is_vm_count:
+            self._counts_replicas = part.is_replica_count
             self._single_click.start(0 if edits else QApplication.doubleClickInterval())
-        elif edits:
+        elif design is not None and (switch := fabric_switch_of(design, part)):
             self._panels.show_panel("right", "inspector")
-            self._panels.each.guide.show_inspector()
+            guide.show_switch(design, switch)
+        elif not (part.element_id or part.path):
+            guide.follow_click()
+        elif edits or not part.element_id:
+            self._panels.show_panel("right", "inspector")
+            guide.show_inspector()
             self._panels.each.inspector.edit_field(part.path, part.text)
         elif part.path:
             self._panels.each.inspector.reveal_field(part.path)
+
+    def _list_counted(self) -> None:
+        (self.list_replicas if self._counts_replicas else self.list_vms)()
 
     def list_vms(self) -> None:
         """Show the table of VMs, and select those of the selected nodes."""

@@ -43,6 +43,7 @@ class OverviewAnswer:
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
+    ``loss`` is the clause of the note that says which data is lost.
     """
 
     text: Message
@@ -51,6 +52,7 @@ class OverviewAnswer:
     tone: Judgement | None = None
     event: str = ""
     is_best: bool = False
+    loss: Message | None = None
 
 
 def failure_answer(
@@ -93,7 +95,8 @@ def failure_answer(
         left_out,
         msg("misses the RTO") if is_late else None,
     )
-    return OverviewAnswer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
+    lost = loss if worst.rpo_s or worst.lossiest.is_loss_assumed else None
+    return OverviewAnswer(text, effect.explanation, note, _tone(design, kind, worst), effect.event, loss=lost)
 
 
 def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:
@@ -117,9 +120,10 @@ def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
     if any(exceeds_rto(design, each) or exceeds_rpo(design, each) for each in worst.effects):
         return Judgement.BAD
     leaves_site = kind is FailureKind.NODE and effect.changes_site and design.cluster.targets.restart_on_site
+    lacks_second_path = kind is FailureKind.LINK and effect.recovery is not Recovery.UNAFFECTED and effect.stopped_count
     return (
         Judgement.DOUBTFUL
-        if effect.impact.tone is Judgement.GOOD and (worst.rpo_s or leaves_site)
+        if effect.impact.tone is Judgement.GOOD and (worst.rpo_s or leaves_site or lacks_second_path)
         else effect.impact.tone
     )
 

@@ -36,7 +36,8 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
         return tuple(answers.values())
     note = msg("to do: {step}", step=missing.title)
     return tuple(
-        replace(answer, note=note, tone=None) if answer.tone is Judgement.BAD else answer for answer in answers.values()
+        replace(answer, note=note, tone=None, loss=None) if answer.tone is Judgement.BAD else answer
+        for answer in answers.values()
     )
 
 

@@ -116,7 +116,7 @@ def box_items(
         yield first
         line = Rect(rect.x + _INSET, rect.y + 0.56 * rect.height, rect.width - 2 * _INSET, 0.3 * rect.height)
         yield placed(f"{box.site.id}:place", (), line, 4, element_id=box.site.id, part_of=first.key, hint=texts[0])
-    yield from others
+    yield from (replace(other, part_of=first.key) for other in others)
 
 
 def _names(box: ArbiterBox, rect: Rect, failed: Sequence[str], lettering: Lettering) -> Iterator[SceneItem]:

@@ -17,7 +17,7 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
 from designer.drawing.symbols.pill import label, label_style
 from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, RADIUS, SIDE_ROLES, Frame, NodeSet, rates_text
-from designer.drawing.views.san_switches import SanSwitch, san_switches
+from designer.drawing.views.san_switches import SanSwitch, fabric_key, san_switches
 from designer.drawing.views.volume_sets import size_text
 from designer.model.link import SanLink
 from designer.model.node import Node
@@ -77,7 +77,8 @@ class HostPathPainter:
                 key, (tab, marks) = f"{array_id}:{switch.fabric}{at}", self._tab(name, role)
                 yield line_item(f"{key}:cable", array_id, curve, self._stroke(Stroke(role, 1.4), switch.element_id))
                 hint = msg("{name} – {facts}", name=tuple(cable.a.port for cable in cables), facts=rates_text(cables))
-                yield placed(key, marks, tab.moved(*end), 4, z=LABEL_Z, element_id=array_id, hint=hint)
+                item = placed(key, marks, tab.moved(*end), 4, z=LABEL_Z, element_id=array_id, hint=hint)
+                yield item if role is Role.REPLICATION else replace(item, spots=(Spot(item.bounds, "host_ports"),))
 
     def crossing_items(self, sites: Sequence[tuple[Site, Rect]]) -> Iterator[SceneItem]:
         """Yield each fabric's line between two sites: its circuits or, in a design without switches, its paths."""
@@ -198,7 +199,7 @@ class HostPathPainter:
         ends = (cable.a for cable in (*switch.hosts, *switch.replication))
         cabled = tuple(f"{self.frame.design.name_of(end.element)} {end.port}" for end in ends)
         hint = msg("{name} – {facts}", name=switch.name, facts=cabled)
-        key = switch.element_id or f"{switch.site}:fabric-{switch.fabric}"
+        key = switch.element_id or fabric_key(switch.site, switch.fabric)
         return placed(key, marks, rect, RADIUS, element_id=switch.element_id, hint=hint)
 
     def _stroke(self, usual: Stroke, *parts: str) -> Stroke:

@@ -33,6 +33,11 @@ def san_switches(frame: Frame) -> tuple[SanSwitch, ...]:
     return tuple(_of_iscsi(frame) if frame.design.uses_iscsi else _of_fibre_channel(frame))
 
 
+def fabric_key(site_id: str, fabric: str) -> str:
+    """Return the key of a Fibre Channel switch's scene item."""
+    return f"{site_id}:fabric-{fabric}"
+
+
 def _of_fibre_channel(frame: Frame) -> Iterator[SanSwitch]:
     ports = san_ports(frame.design)
     replicating = {(port.element, port.name) for port in ports if port.kind is PortKind.REPLICATION}

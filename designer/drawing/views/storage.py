@@ -16,7 +16,7 @@ from designer.drawing.graphics.geometry import Point, Rect, point_along, polylin
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style
 from designer.drawing.graphics.marks import Mark, bounds_of, card
-from designer.drawing.graphics.scene import LABEL_Z, SYMBOL_Z, SceneItem, placed
+from designer.drawing.graphics.scene import LABEL_Z, SYMBOL_Z, SceneItem, Spot, placed
 from designer.drawing.symbols.link import CORNER, LinkKind, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style
 from designer.drawing.symbols.witness import mediator_card
@@ -310,7 +310,8 @@ class _StorageView:
         yield SceneItem(key, element_id, SYMBOL_Z + 1, marks, polyline(points), bounds_of(marks), is_line=True)
         text = lettering.fitting(volumes.arrow_texts(), label_style(stroke.role), self._gap - 26)
         pill = label(lettering, text, Point(middle, y), role=stroke.role)
-        yield SceneItem(f"{key}:label", element_id, LABEL_Z, pill.marks, rectangle(pill.rect), pill.rect.grown(1))
+        box, spots = pill.rect.grown(1), (Spot(pill.rect, "mode", volumes.first.id),)
+        yield SceneItem(f"{key}:label", element_id, LABEL_Z, pill.marks, rectangle(pill.rect), box, spots=spots)
 
     def _mediator(self, cards: dict[_Shelf, Rect], bottom: float) -> Iterator[SceneItem]:
         """Yield the mediator below the gap, with a path to the lowest array of each of the first two sites."""

@@ -50,6 +50,12 @@ def set_switch_speed(design: Design, switch: Switch, rate_mbit: object) -> Macro
     return MacroCommand(commands, name, merge_key=("switch-speed", design.id, switch.id))
 
 
+def recable(design: Design, node_ids: tuple[str, ...], path: str, switch_id: str) -> MacroCommand:
+    """Plug the same port of each node into the switch; ``path`` is that of the port's switch."""
+    commands = tuple(SetProperty(design.id, node_id, path, switch_id) for node_id in node_ids)
+    return MacroCommand(commands, msg("Move the cable to {switch}", switch=design.name_of(switch_id)))
+
+
 def add_port(design: Design, node: Node) -> MacroCommand:
     """Add a port to a node that has some."""
     ports = (*node.ports, next_port(node, design.switches_in(node.site)))

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QInputMethodEvent, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QToolButton
 from pytestqt.qtbot import QtBot
@@ -11,6 +12,8 @@ from pytestqt.qtbot import QtBot
 from designer.analysis.bom.price_rows import price_rows
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.window.main_window import MainWindow
+from designer.assessment.outcome_words import Judgement
+from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.editing.commands.properties import SetProperty
 from designer.model.era import Era
@@ -20,6 +23,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.cables import CableUse, ethernet_cables
 from designer.planning.storage_choice import StorageChoice
+from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.mostly_slow
 LEFT = Qt.MouseButton.LeftButton
@@ -253,3 +257,136 @@ def test_a_new_project_starts_without_the_bottom_panel(window: MainWindow) -> No
     window.files.new_blank()
 
     assert not window.docks["bottom"].isVisible()
+
+
+@pytest.fixture
+def replica(open_window: Callable[[Project], MainWindow]) -> MainWindow:
+    shown = open_window(Project(designs=sample_project("stretch-or-replicate").designs[1:2]))
+    shown.resize(1366, 768)
+    QTest.qWait(1)
+    return shown
+
+
+@pytest.mark.parametrize(
+    ("view", "element_id", "words", "path"),
+    [
+        ("overview", "link-lan", "5 min", "replica.interval_s"),
+        ("storage", "link-lan", "5 min", "replica.interval_s"),
+        ("overview", "site-s", "HVSTANDBY", "replica.standby_name"),
+        ("overview", "site-p", "HVCLUSTER", "name"),
+    ],
+)
+@pytest.mark.parametrize("twice", [False, True])
+def test_a_setting_in_the_picture_opens_its_field(replica, view, element_id, words, path, *, twice) -> None:
+    replica.actions_set.trigger(f"view.{view}")
+
+    click(replica, element_id, words, twice=twice)
+
+    assert replica.canvas.host.selection == ()
+    assert replica.focusWidget() is replica.each.inspector.row(path).editor
+    assert not replica.focusWidget().visibleRegion().isEmpty()
+
+
+def test_a_thin_wan_shows_as_data_loss_above_its_properties(replica: MainWindow, qtbot: QtBot) -> None:
+    loss = replica.each.guide.verdicts.losses[1]
+    qtbot.waitUntil(lambda: loss.text().endswith("min of data lost"))
+
+    click(replica, "link-lan", "500 Mbit/s")
+    QTest.keyClick(replica.canvas.view, "2")
+    enter(replica, "0 Mbit/s")
+
+    qtbot.waitUntil(lambda: loss.shown_text == "unreplicated data lost")  # the VMs write more than 20 Mbit/s
+    assert loss.isVisible()
+    assert loss.geometry().bottom() <= replica.each.inspector.form.y()
+
+
+def test_a_fibre_channel_switch_lists_its_ports(replica: MainWindow) -> None:
+    replica.actions_set.trigger("view.storage")
+    page = replica.each.guide.fabric
+
+    click(replica, "", "FC P-B")
+
+    assert (page.isVisible(), replica.canvas.host.selection) == (True, ())
+    assert all(words in page.text() for words in ("FC P-B", "P3 HBA2", "Array P C2.P2", "p3 hbas"))
+    assert "HBA1" not in page.text()
+    page.linkActivated.emit("p3 hbas")
+    assert replica.focusWidget() is replica.each.inspector.row("hbas").editor
+
+
+@pytest.mark.parametrize(
+    ("target", "escapes", "result"),
+    [("switch-p-a", False, "switch-p-a"), ("switch-p-a", True, "switch-p-b"), ("switch-s-a", False, "switch-p-b")],
+)
+def test_a_dragged_port_is_recabled_within_its_site(replica, target, escapes, result) -> None:
+    replica.actions_set.trigger("view.network")
+    view, before = replica.canvas.view, replica.canvas.design
+    nodes, end = ("p1", *replica.canvas.picture.by_key["p1"].members), place_of(replica, target, "ports")
+
+    QTest.mousePress(view.viewport(), LEFT, pos=place_of(replica, "p1", "NIC2"))
+    QTest.mouseMove(view.viewport(), end)
+    if escapes:
+        QTest.keyClick(view, Qt.Key.Key_Escape)
+    QTest.mouseRelease(view.viewport(), LEFT, pos=end)
+
+    assert {replica.canvas.design.node(node).ports[1].switch for node in nodes} == {result}
+    replica.actions_set.trigger("edit.undo")
+    assert replica.canvas.design == before
+
+
+def test_vms_that_restart_for_one_switch_are_not_rated_good() -> None:
+    project = sample_project("stretch-or-replicate")
+    design = project.designs[2]
+    miscabled = SetProperty(design.id, "p1", "ports.1.switch", "switch-p-a").apply(project).design(design.id)
+
+    assert [if_this_fails(each)[2].tone for each in (design, miscabled)] == [Judgement.GOOD, Judgement.DOUBTFUL]
+
+
+@pytest.mark.parametrize(("view", "element_id"), [("overview", "site-p"), ("network", "switch-p-a")])
+def test_typing_renames_whatever_is_selected(window: MainWindow, view: str, element_id: str) -> None:
+    window.actions_set.trigger(f"view.{view}")
+    window.canvas.host.select((element_id,))
+    held, composed = Qt.KeyboardModifier, QInputMethodEvent()
+    composed.setCommitString("Č")
+    events = {
+        "h": QKeyEvent(QKeyEvent.Type.KeyPress, Qt.Key.Key_H, held.NoModifier, "h"),
+        "ł": QKeyEvent(QKeyEvent.Type.KeyPress, 0, held.ControlModifier | held.AltModifier, "ł"),
+        "Č": composed,
+    }
+    for first, event in events.items():
+        QApplication.sendEvent(window.canvas.view, event)
+        enter(window, "v2")
+        assert window.canvas.design.name_of(element_id) == f"{first}v2"
+
+
+@pytest.mark.parametrize("action", ["tool.pan", "tool.link", "insert.node"])
+def test_escape_leaves_a_tool_from_another_panel(window: MainWindow, action: str) -> None:
+    window.actions_set.trigger(action)
+    window.panels.go_to("bottom", "problems")
+
+    QTest.keyClick(window.focusWidget(), Qt.Key.Key_Escape)
+
+    assert window.canvas.tool_name == "select"
+
+
+@pytest.mark.parametrize(
+    ("sample", "view", "card", "part", "words"),
+    [("s2d-campus", "storage", "pool", "lun-01", "CSV-01"), ("active-active", "overview", "witness", "mediator", "or")],
+)
+def test_a_selected_card_does_not_cover_its_parts(open_window, sample, view, card, part, *, words) -> None:
+    window = open_window(sample_project(sample))
+    window.actions_set.trigger(f"view.{view}")
+    window.canvas.host.select((card,))
+
+    click(window, part, words)
+
+    assert window.canvas.host.selection == (part,)
+
+
+@pytest.mark.parametrize("typed", ["zzqqxx", "tidi"])
+def test_the_search_field_stands_clear_of_no_matches(window: MainWindow, typed: str) -> None:
+    window.search.ask()
+    box = window.search.box
+    box.field.setText(f"{typed} qqq")
+    QTest.qWait(1)
+
+    assert box.field.geometry().bottom() < box._no_matches.y()

@@ -91,7 +91,7 @@ def click(window: MainWindow, point: Point, keys: Qt.KeyboardModifier = NO) -> N
 # Placing
 
 
-def test_after_a_drop_from_the_palette_letters_go_to_the_canvas(window: MainWindow) -> None:
+def test_after_a_drop_from_the_palette_letters_name_the_element(window: MainWindow) -> None:
     view = window.canvas.view
     window.panels.go_to("left", "model")
     assert not view.hasFocus()
@@ -102,7 +102,7 @@ def test_after_a_drop_from_the_palette_letters_go_to_the_canvas(window: MainWind
 
     assert view.hasFocus()
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_N)
-    assert window.canvas.tool_name == "place"
+    assert QApplication.focusWidget().text() == "n"
 
 
 def test_a_letter_takes_something_else_in_hand(window: MainWindow) -> None:
@@ -138,11 +138,11 @@ def test_a_drag_from_the_palette_that_goes_elsewhere_leaves_nothing_on_the_canva
 # Connecting
 
 
-def test_c_goes_through_the_targets_and_enter_connects(window: MainWindow) -> None:
+def test_connecting_goes_through_the_targets_and_enter_connects(window: MainWindow) -> None:
     window._controller.run(RemoveElements(design_of(window).id, ("san-s1",)))
     window._controller.select(("s1",))
 
-    press_key(window, Qt.Key.Key_C)
+    window.actions_set.trigger("tool.join")
     assert window.canvas.tool_name == "join"
     assert window.canvas.view.adornments.target == "array-s"
     assert "array-p" in window.canvas.view.adornments.refused
@@ -160,7 +160,7 @@ def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
     monkeypatch.setattr(accessibility, "announce", lambda _speaker, text: said.append(text))
 
     window.canvas.host.select(("site-p",))
-    press_key(window, Qt.Key.Key_C)
+    window.actions_set.trigger("tool.join")
     press_key(window, Qt.Key.Key_Escape)
     window.canvas.host.select(("p1", "p2"))
 
@@ -174,7 +174,7 @@ def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
 
 def test_escape_leaves_connecting_without_a_step(window: MainWindow) -> None:
     window._controller.select(("site-p",))
-    press_key(window, Qt.Key.Key_C)
+    window.actions_set.trigger("tool.join")
     first = window.canvas.view.adornments.target
     press_key(window, Qt.Key.Key_Tab)
     assert window.canvas.tool_name == "join"
@@ -186,10 +186,10 @@ def test_escape_leaves_connecting_without_a_step(window: MainWindow) -> None:
 
 
 @pytest.mark.quick
-def test_c_joins_the_two_that_are_selected(window: MainWindow) -> None:
+def test_connecting_joins_the_two_that_are_selected(window: MainWindow) -> None:
     window._controller.select(("site-p", "site-s"))
 
-    press_key(window, Qt.Key.Key_C)
+    window.actions_set.trigger("tool.join")
 
     assert len(design_of(window).network_links) == 2
 

@@ -159,7 +159,7 @@ def test_of_many_objects_the_first_are_named_and_all_are_found(open_window) -> N
     )
     panel.bar.filter.setText("vm-40")
 
-    assert panel.table.item(0, 1).text().endswith("VM-12, 28 more")
+    assert panel.table.item(0, 1).text().endswith("VM-03, 37 more")
 
 
 def test_the_list_catches_up_when_it_comes_to_the_front(open_window) -> None:

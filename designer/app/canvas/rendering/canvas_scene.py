@@ -206,7 +206,7 @@ def _update_item(item: CanvasItem, value: SceneItem) -> tuple[QRectF, QRectF]:
 
 
 def _belongs(item: SceneItem, element_ids: frozenset[str]) -> bool:
-    return item.element_id in element_ids or item.part_of in element_ids
+    return item.element_id in element_ids or item.part_of.partition("@")[0] in element_ids
 
 
 def _intersecting(items: Iterable[CanvasItem], area: Edges) -> Iterator[CanvasItem]:

@@ -3,11 +3,13 @@
 from math import hypot
 
 from PySide6.QtCore import QMimeData, Qt
+from PySide6.QtWidgets import QApplication, QLineEdit
 
 from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, Placeable
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, resize_command
 from designer.app.canvas.tools.tool import Tool
+from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import is_boxed
 from designer.drawing.graphics.geometry import Point, Rect, corners_of
 from designer.drawing.graphics.scene import SceneItem
@@ -19,6 +21,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.note import Note
 from designer.model.project import Project
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP
 
@@ -128,7 +131,7 @@ class CanvasTool(Tool):
         if key == Qt.Key.Key_Home:
             return self._host.trigger_key("Home")
         if key == Qt.Key.Key_Insert:
-            return self._host.trigger_key("Shift+A")
+            return self._host.trigger_key("Ins")
         if not Qt.Key.Key_A <= key <= Qt.Key.Key_Z:
             return False
         return self._host.trigger_key(("Shift+" if modifiers & allowed else "") + chr(key))
@@ -226,6 +229,30 @@ class CanvasTool(Tool):
             if item.element_id and item.element_id not in rects:
                 rects[item.element_id] = item.bounds
         return rects
+
+
+class SelectingTool(CanvasTool):
+    """Base of the tools in which typing edits the selection."""
+
+    _clicked = ClickedPart("")
+
+    def type_text(self, text: str) -> bool:
+        """Rename the one selected element; a digit after a click on one of its values edits that value."""
+        design, chosen = self._host.design, self._host.selection
+        element = design.find(chosen[0]) if design is not None and len(chosen) == 1 else None
+        if self.is_holding or not (isinstance(element, Note) or hasattr(element, "name")):
+            return False
+        if text.isdigit() and self._clicked.path and chosen == (self._clicked.element_id,):
+            self._host.open_part(self._clicked, edits=True)
+            if isinstance(field := QApplication.focusWidget(), QLineEdit):
+                field.insert(text)
+        else:
+            self._host.rename(chosen[0], text)
+        return True
+
+    def _open(self, part: ClickedPart) -> None:
+        self._clicked = part
+        self._host.open_part(part, edits=False)
 
 
 def entry_id_of(data: QMimeData) -> str:

@@ -2,9 +2,9 @@
 
 from typing import Any, Protocol
 
-from designer.app.canvas.clicked_part import ClickedPart
 from designer.app.canvas.placer import Placer
 from designer.base.texts import Message
+from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
 from designer.editing.undo.command import Command

@@ -5,16 +5,16 @@ from itertools import chain
 
 from PySide6.QtCore import Qt
 
-from designer.app.canvas.clicked_part import ClickedPart
 from designer.app.canvas.overlays.adornments import END, HANDLE, Guide, band_rect, end_points, handle_points
 from designer.app.canvas.snapping import SnapTargets, on_grid, snap_offset
-from designer.app.canvas.tools.canvas_tool import CanvasTool
+from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, corner_at, resize_command
 from designer.app.canvas.tools.tool import Pointer
 from designer.app.canvas.tools.wire import LinkDrag
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.graphics.geometry import Point, corners_of, distance
 from designer.drawing.routes.waypoints import bend_at, bent_at_corner, bent_at_piece, is_level, piece_at
@@ -78,7 +78,7 @@ class _DragContext:
     sites: tuple[tuple[str, bounds.Box], ...]
 
 
-class SelectTool(CanvasTool):
+class SelectTool(SelectingTool):
     """The default tool."""
 
     def __init__(self, host: ToolHost) -> None:
@@ -86,7 +86,6 @@ class SelectTool(CanvasTool):
         self._gesture = _Gesture.NONE
         self._pressed: Pointer | None = None
         self._element: str | None = None
-        self._clicked: str | None = None
         self._was_selected = False
         self._is_inside = False
         """Whether the press was inside a site, where dragging starts a rubber band instead of moving the site."""
@@ -155,7 +154,6 @@ class SelectTool(CanvasTool):
         if not pointer.is_left:
             return
         gesture, self._gesture = self._gesture, _Gesture.NONE
-        self._clicked = self._element if gesture is _Gesture.PRESSED else None
         if gesture is _Gesture.PRESSED:
             self._click(pointer)
         elif gesture is _Gesture.WIRING:
@@ -190,17 +188,6 @@ class SelectTool(CanvasTool):
             self._host.rename(part.element_id)
         else:
             self._host.open_part(part, edits=True)
-
-    def type_text(self, text: str) -> bool:
-        """Rename what was just clicked. In a site, and after any other way of selecting, letters are shortcuts."""
-        clicked, self._clicked = self._clicked, None
-        if clicked is None or self.is_holding or self._host.selection != (clicked,):
-            return False
-        element = self._find(clicked)
-        if isinstance(element, Site) or not hasattr(element, "name"):
-            return False
-        self._host.rename(clicked, text)
-        return True
 
     def _renames(self, part: ClickedPart) -> bool:
         """Return whether the part is a note, or the name or the blank area of a card."""
@@ -254,7 +241,7 @@ class SelectTool(CanvasTool):
         elif not pointer.holds(Qt.KeyboardModifier.ShiftModifier):
             self._host.select((self._element,))
             if (part := self._host.part_at(pointer.at)) is not None:
-                self._host.open_part(part, edits=False)
+                self._open(part)
 
     def _lies_inside(self, element_id: str | None, pointer: Pointer) -> bool:
         """Return whether the pointer is on the background of an unselected site that has members.

@@ -58,7 +58,7 @@ class Tool:
         return False
 
     def type_text(self, text: str) -> bool:
-        """Handle a typed letter or digit before it counts as a key; return whether it was consumed."""
+        """Handle a typed character before it counts as a key; return whether it was consumed."""
         return False
 
     def drag_over(self, data: QMimeData, at: Point) -> bool:

@@ -44,7 +44,7 @@ _CELL_EDGES = 23
 _ROW, _ROW_EDGES = 26, 9
 _SEVERITY_WIDTH, _RULE_WIDTH, _OBJECT_WIDTH, _REMEDY_WIDTH = 120, 68, 130, 360
 _CARD_WIDTH = 480
-_MAX_NAMES = 12
+_MAX_NAMES = 3
 _OVERDUE_MS = 300
 """The delay before an outdated list is greyed out; it avoids flicker when the check is fast."""
 

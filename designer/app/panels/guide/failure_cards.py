@@ -111,6 +111,9 @@ class FailureCard(QPushButton):
         for label, line in zip((self.title, self.outcome, self.note), lines, strict=True):
             show_or_hide(label, line)
             label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)  # the card's tooltip says more
+        loss, clauses = self._context.text(answer.loss or ""), lines[-1].split("; ")
+        heads = (clauses[:count] for count in reversed(range(len(clauses))))
+        self.note.shorter = tuple("; ".join(dict.fromkeys((*head, loss))) for head in heads if loss)
         reason = self._context.text(answer.reason)
         self.setAccessibleName(", ".join(filter(None, lines)))
         self.setAccessibleDescription(reason)

@@ -10,6 +10,7 @@ from designer.app.document.applying_fixes import apply_fix
 from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
 from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.panels.guide.design_summary import DesignSummary
+from designer.app.panels.guide.fabric_page import FabricPage
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.panels.guide.step_list import StepList
 from designer.app.panels.guide.verdict_lines import VerdictLines
@@ -23,6 +24,7 @@ from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.next_steps import FAILOVER, NextStep, next_steps
 from designer.help.network_help import LAYOUT_MEANINGS
 from designer.model.design import Design
+from designer.planning.network.fabrics import FabricSwitch
 from designer.planning.network.layouts import suitable_layout
 
 
@@ -60,6 +62,9 @@ class GuidePanel(QStackedWidget):
         self.page.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.addWidget(self.page)
         self.addWidget(inspector)
+        self.fabric = FabricPage(context)
+        self.fabric.field_asked.connect(self._edit_field)
+        self._fabric_index = self.addWidget(scroll_area(self.fabric))
         self.verdicts = self._add_verdicts()
         self._refresh = LazyRefresh(self)
         self._refresh.due.connect(self._show_design)
@@ -76,6 +81,14 @@ class GuidePanel(QStackedWidget):
         """Show the selection's properties, or the cluster settings, until the next selection or click on the canvas."""
         self.setCurrentWidget(self._inspector)
 
+    def show_switch(self, design: Design, switch: FabricSwitch) -> None:
+        self.fabric.show_switch(design, switch)
+        self.setCurrentIndex(self._fabric_index)
+
+    def _edit_field(self, element_id: str, path: str) -> None:
+        self._controller.select((element_id,))
+        self._inspector.edit_field(path)
+
     def follow_click(self) -> None:
         """Return to the page of the selection after a click on the canvas, which need not change the selection."""
         self._follow_selection()
@@ -91,6 +104,7 @@ class GuidePanel(QStackedWidget):
         verdicts = VerdictLines(self._context)
         self._inspector.show_above(verdicts)
         self.failures.answered.connect(verdicts.show_answers)
+        self.failures.answered.connect(self._inspector.place_page)
         verdicts.next_steps.clicked.connect(self._show_steps)
         return verdicts
 
@@ -103,6 +117,8 @@ class GuidePanel(QStackedWidget):
     def _follow_change(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):
             self._refresh.ask()
+            if self.currentIndex() == self._fabric_index:
+                self._follow_selection()
 
     def _follow_selection(self) -> None:
         is_guiding = self._controller.design is not None and not self._controller.selection

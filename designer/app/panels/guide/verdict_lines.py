@@ -1,4 +1,4 @@
-"""The verdicts of If this fails, one line each, above the properties of an element."""
+"""The verdicts of If this fails, each with its data loss, above the properties of an element."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
@@ -11,7 +11,7 @@ from designer.app.layouts import grid
 from designer.app.panels.guide.failure_cards import SIGNS, is_about_drive
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head
+from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head, show_or_hide
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face
 from designer.model.design import Design
@@ -36,6 +36,7 @@ class VerdictLines(QWidget):
         super().__init__()
         self._context = context
         self.lines = tuple((QLabel(), QLabel(), ElidedLabel()) for _ in _TITLES)
+        self.losses = tuple(ElidedLabel() for _ in _TITLES)
         cells = grid(margins=(PADDING, PADDING, UNIT, 0), spacing=(RADIUS, 2), shares=(0, 0, 1))
         self.setLayout(cells)
         self.next_steps = push_button(context, msg("Next steps"))
@@ -46,19 +47,21 @@ class VerdictLines(QWidget):
         cells.setRowMinimumHeight(0, ICON)
         cells.addWidget(section_head(context, msg("If this fails")), 0, 0, 1, 3)
         cells.addWidget(self.next_steps, 0, 2, Qt.AlignmentFlag.AlignRight)
-        for row, labels in enumerate(self.lines, start=1):
-            for column, label in enumerate(labels):
+        for row, (labels, loss) in enumerate(zip(self.lines, self.losses, strict=True)):
+            for column, label in enumerate((*labels, loss)):
                 label.setFont(interface_font(9.0, Face.SEMIBOLD if column == 1 else Face.REGULAR))
                 label.setFixedHeight(ICON)
-                cells.addWidget(label, row, column)
+                cells.addWidget(label, 2 * row + 1 + (label is loss), min(column, 2))
+            loss.hide()
 
     def show_answers(self, design: Design, answers: "Sequence[OverviewAnswer]") -> None:
         text = self._context.text
         titles = (*_TITLES[:-1], msg("Drive")) if is_about_drive(design, answers[-1]) else _TITLES
-        for (sign, subject, outcome), title, answer in zip(self.lines, titles, answers, strict=True):
+        for (sign, subject, outcome), loss, title, answer in zip(self.lines, self.losses, titles, answers, strict=True):
             sign.setPixmap(self._context.icons.pixmap(*SIGNS[answer.tone or ""], _SIGN))
             subject.setText(text(worded_for(title, design)))
-            clauses = text(answer.note).split("; ") if answer.note else []
+            show_or_hide(loss, text(answer.loss or ""))
+            clauses = [clause for clause in text(answer.note or "").split("; ") if clause not in {"", loss.text()}]
             whole, *shorter = (_line(text(answer.text), clauses[:count]) for count in range(len(clauses), -1, -1))
             # A bad outcome keeps its first fact: "Automatic failover" alone would hide the VMs that stay off.
             outcome.shorter = tuple(shorter[:-1] if answer.tone == "bad" else shorter)

@@ -82,12 +82,11 @@ class Inspector(QWidget):
             row.editor.selectAll()
 
     def show_above(self, header: QWidget) -> None:
-        """Keep a widget of fixed height above every form."""
-        self._top = header.sizeHint().height()
+        """Keep a widget above every form; call :meth:`place_page` when its height changes."""
         self._header = header
         header.setParent(self)
         header.show()
-        self._place_page()
+        self.place_page()
 
     def save_preset(self, name: str) -> None:
         """Save the shown element's hardware as a user preset."""
@@ -113,10 +112,11 @@ class Inspector(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._place_page()
+        self.place_page()
 
-    def _place_page(self) -> None:
+    def place_page(self) -> None:
         if self._header is not None:
+            self._top = self._header.sizeHint().height()
             self._header.resize(self.width(), self._top)
         self._page.setGeometry(self.rect().adjusted(0, self._top, 0, 0))
 
@@ -139,7 +139,7 @@ class Inspector(QWidget):
             self.form.rest()
         self.form = form
         if self._page is not former:
-            self._place_page()
+            self.place_page()
             self._page.show()
             if former.isAncestorOf(self.window().focusWidget()):
                 self._page.setFocus(Qt.FocusReason.OtherFocusReason)
