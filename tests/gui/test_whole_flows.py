@@ -117,6 +117,7 @@ def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
 
     type_into(window.canvas.findChild(QLineEdit, "name-editor"), "HV-B1")
     assert QApplication.focusWidget() is window.canvas.view
+    QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Escape)
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_N)
 
     assert workspace.controller.design.node("s1").name == "HV-B1"
