@@ -10,7 +10,7 @@ from designer.app.canvas.note_editor import NoteEditor, note_text_command
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.scene import SceneItem
 from designer.editing.commands.elements import RenameElement
@@ -70,6 +70,7 @@ class InlineEditing(QObject):
         width = _NAME_WIDTH if item.is_line else roomy
         editor = NameEditor(self._view.viewport(), name, element_id)
         editor.setGeometry(QRect(corner.x() - (width // 2 if item.is_line else 0), corner.y(), width, _HEIGHT))
+        editor.setPlaceholderText("" if name else self._context.text(msg_in("arrow", "Label")))
         editor.abandoned.connect(self.close)
         self._open(editor)
         if typed:

@@ -84,7 +84,7 @@ class Placeable:
 
         Sites go to their usual places, and a node or array to the free place in its site that is nearest to the point.
         With ``settles``, the point only selects the site. The first node or array of an empty design also creates its
-        site. A point on the outline of a missing host also creates that host.
+        site. A point on the outline of a missing host also creates that host. A box joins its site's bottom row.
         """
         if self.kind in _SITED and all(site.role is SiteRole.THIRD for site in design.sites):
             return self._with_host(design, PLACEABLES[0].command(design, x, y), x, y)
@@ -109,7 +109,7 @@ class Placeable:
         if self.kind in _SITED and host is not None:
             slot = card_slot(design, host, Node if self.kind is ElementKind.NODE else Array, near=(x, y))
             return slot.x, slot.y
-        if not self.has_own_position or self.kind is ElementKind.SITE:
+        if not self.has_own_position or self.kind is ElementKind.SITE or (self.kind is ElementKind.BOX and host):
             return None, None
         width, height = _SIZES[self.kind]
         return round((x - width // 2) / 8) * 8, round((y - height // 2) / 8) * 8
