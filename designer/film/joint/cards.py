@@ -73,7 +73,7 @@ def _site(design: Design, site: Site, now: Census, lettering: Lettering, *, fram
     is_lost, room, y = site.id in now.down.sites, frame.width - 20, frame.y + 21
     role = Role.FAILED if is_lost else ROLE_OF[site.role]
     yield card(frame, 8, TINT_OF[role], Stroke(role))
-    size = 13 if lettering.width(site.name, Style(13, Face.SEMIBOLD)) <= room else 11
+    size = 13.0 if lettering.width(site.name, Style(13, Face.SEMIBOLD)) <= room else 11.0
     yield (name := lettering.line(site.name, Point(frame.x + 10, y), Style(size, Face.SEMIBOLD, role), room=room))
     lost = lettering.line(msg_in("site", "lost"), Point(frame.right - 10, y), _SMALL, anchor="end")
     if is_lost and name.width + lost.width + 6 < room:

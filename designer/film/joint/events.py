@@ -88,12 +88,14 @@ def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:
     return format_target(tuple(tuple(replace(it, id=ids.get(it.id, it.id)) for it in instant) for instant in instants))
 
 
-def _positions(design: Design) -> dict[tuple[SiteRole, type, int], str]:
+def _positions(design: Design) -> dict[tuple[SiteRole, int, int], str]:
     return {
-        (site.role, type(element), number): element.id
+        (site.role, kind, number): key
         for site in design.sites
-        for elements in ((site,), design.nodes_in(site.id), design.arrays_in(site.id))
-        for number, element in enumerate(elements)
+        for kind, ids in enumerate(
+            ([site.id], [it.id for it in design.nodes_in(site.id)], [it.id for it in design.arrays_in(site.id)])
+        )
+        for number, key in enumerate(ids)
     }
 
 

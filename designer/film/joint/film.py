@@ -86,7 +86,8 @@ class JointFilm:
         told = [msg("{what}.", what=_clock(self.courses, time_us))]
         for course in self.courses.courses:
             now, doing = _state(course, time_us)
-            count = now and msg("VMs running: {running} of {total}", running=now.running, total=len(course.design.vms))
+            total = len(course.design.vms)
+            count = msg("VMs running: {running} of {total}", running=now.running, total=total) if now else None
             time = duration_text(course.recovery_us) if course.recovery_us else None
             words = (joined(count, doing) if doing else joined(count, course.ending, time, course.note)) or ""
             told.append(msg("{label} ({note})", label=course.design.label, note=words))
