@@ -17,6 +17,7 @@ from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.failover.durations import AWAY_MS
 from designer.storage.access import reachable_arrays, replication_up
+from designer.storage.failover_table import CopyAge
 from designer.storage.pair import handled_together
 
 _NEED_NO_REPAIR = frozenset({LossKind.VM, LossKind.PAIR, LossKind.SPLIT, LossKind.RACE})
@@ -99,9 +100,13 @@ class _Recovery:
         untried = self._untried(copies)
         arrays = tuple(dict.fromkeys(self.design.name_of(loss.id.partition("/")[2]) for loss in untried))
         forced_ms = [at_ms for loss, at_ms in self._done_ms.items() if loss.kind is LossKind.QUORUM]
-        at_ms = (
-            max(forced_ms) + timings.manual_storage_ms if forced_ms else self._failed_ms + timings.manual_decision_ms
-        )
+        at_ms = max(forced_ms, default=self._failed_ms + timings.manual_decision_ms)
+        if any(
+            state.pair(loss.element).copy is CopyAge.OLD
+            or (forced_ms and not replication_up(self.design, down_of(state), self.design.lun(loss.element)))
+            for loss in untried
+        ):
+            at_ms += timings.manual_storage_ms
         return self._offer(msg("Promote the replicas on {arrays}", arrays=arrays), untried, at_ms)
 
     def fail_over(self) -> NextAction | None:

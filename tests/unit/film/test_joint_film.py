@@ -18,8 +18,9 @@ from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import counterpart, joint_events, joint_failure, joint_scenario
 from designer.film.joint.film import JointFilm
 from designer.model.design import Design
+from designer.model.policy import FailoverPolicy
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.fonts.ruler import FallbackRuler
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.commands import in_process
@@ -105,6 +106,22 @@ def test_the_curves_of_generated_designs_end_as_assessed(tmp_path, storage, opti
     in_process("new", file, "--nodes", "2+2", "--vms", "7", "--storage", storage, *options.split())
 
     assert_curves_agree(open_design(str(file), None)[1])
+
+
+@pytest.mark.parametrize(
+    ("blueprint", "target", "minutes"),
+    [
+        (Blueprint(2, 2, WitnessPlace.THIRD), "link:link-replication>site:site-p", 30 + 30),
+        (Blueprint(2, 2, WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT), "site:site-p", 30),
+        (Blueprint(1, 1, policy=FailoverPolicy.RESTRICT), "node:p1", 30),
+        (Blueprint(1, 1), "site:site-p", 30 + 30),
+    ],
+)
+def test_a_copy_is_checked_first_if_it_is_stale_or_cut_off_without_quorum(blueprint, target, minutes):
+    (course,) = courses_of([build(blueprint)], target).courses
+
+    assert course.acts[-1][0] // 60_000_000 == minutes
+    assert course.settled_us == pytest.approx(course.recovery_us, rel=0.01)
 
 
 def test_a_short_and_a_long_recovery_both_get_their_seconds():
