@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.finding import Finding, Severity, source_text
-from designer.analysis.lookups import groups_with_vm, ids, is_stretched, links_between, owners, pairs, pairs_by_arrays
+from designer.analysis.lookups import groups_with_vm, ids, links_between, owners, pairs_by_arrays
 from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.analysis.run import RULES
 from designer.base.record import record
@@ -17,15 +17,12 @@ from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import configured, managed_arrays, releases_for
 from designer.enabler.remedies import PAIRINGS, Pairing, SplitLuns, project_of, replicate, switches, upgrade
 from designer.enabler.services import EnablerChoices, default_choices, is_managed
+from designer.enabler.suitability import why_needless, why_short_of_arrays, why_short_of_nodes
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
-from designer.model.products import (
-    products_of,
-)
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.planning.storage_choice import is_unstretched
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -118,28 +115,13 @@ def _unselected(design: Design, choices: EnablerChoices) -> set[str]:
     return luns | {vm.id for vm in others} | {group.id for group in design.groups if group.vm not in selected}
 
 
-def _why_needless(design: Design) -> Message | None:
-    if design.replica is not None:
-        return msg("This design needs no Cluster Enabler: {product} copies its VMs.", product=design.replica.title)
-    if is_unstretched(design):
-        return msg("This design needs no Cluster Enabler: it has a single site.")
-    products = tuple(product.label for product in products_of(design))
-    if not products or any(is_managed(lun) for lun in pairs(design)):
-        return None
-    return msg(
-        "This design needs no Cluster Enabler: failover of its storage is handled by {products}.", products=products
-    )
-
-
 def _unsuitable_cluster(design: Design) -> Obstacle | None:
-    if (message := _why_needless(design)) is not None:
+    if (message := why_needless(design)) is not None:
         remedy = msg("There is nothing to configure.")
         return Obstacle("not-needed", EnablerStage.CHOOSE_CLUSTER, (), message, remedy, (), Standing.JUDGEMENT)
-    if not is_stretched(design):
-        message = msg("The cluster does not have nodes at two sites, so there is no site to fail over to.")
+    if (message := why_short_of_nodes(design)) is not None:
         return Obstacle("one-site", EnablerStage.CHOOSE_CLUSTER, (), message, msg("Add a node at each site."), ("S1",))
-    if len({array.site for array in design.arrays}) < 2:
-        message = msg("The design does not have arrays at two sites, so the Cluster Enabler has no pairs to manage.")
+    if (message := why_short_of_arrays(design)) is not None:
         remedy = msg("Add an array at each site and replicate the LUNs.")
         return Obstacle("no-arrays", EnablerStage.DISCOVER, (), message, remedy, ("S1",))
     return None

@@ -10,6 +10,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QToolBar, QToolButton
 
 from designer.app.canvas.placer import MIME_TYPE
+from designer.app.commands.key_conflicts import key_refusal
 from designer.app.document.document_controller import Mode
 from designer.app.document.file_names import stem_of_variant
 from designer.app.formatting.panel_names import PANELS
@@ -17,6 +18,8 @@ from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.editing.commands.placement import MoveElements
+from designer.model.project_data.priorities import Priorities, Weight
+from designer.persistence.files import load, save
 
 LEFT = Qt.MouseButton.LeftButton
 pytestmark = pytest.mark.mostly_slow
@@ -72,6 +75,62 @@ def test_settings_of_0_2_0_open_into_this_layout_with_their_preferences(qapp, qt
         preferences.language = "en"
         workspace.rebuild()  # takes the Czech texts of Qt out of the application
         workspace.dispose()
+
+
+def test_settings_of_0_4_0_hide_nothing_and_keep_their_values(qapp, qtbot, tasks, project, tmp_path) -> None:
+    """Saved with a hidden and a locked layer, rulers, a custom toolbar, and Layers and History in front."""
+    file = shutil.copy(Path(__file__).with_name("settings-0.4.0.ini"), tmp_path)
+    preferences = Preferences(QSettings(file, QSettings.Format.IniFormat))
+    workspace = Workspace(qapp, preferences, tasks, recovery_folder=tmp_path / "recovery")
+    try:
+        window = started(workspace, project, qtbot)
+        tools = (button.defaultAction() for button in window.tool_bar.findChildren(QToolButton))
+        window.actions_set.trigger("edit.select_all")
+        window.saved_layout.store()
+
+        assert [tool.iconText() for tool in tools if tool] == ["Open…", "Save", "Undo", "Redo"]
+        assert [tabs.current_name for tabs in window.sides.values()] == ["model", "inspector", "problems"]
+        assert window.canvas.view.viewportMargins().isNull()
+        assert window.canvas.picture.symbol_of("array-p") is not None
+        assert {"p1", "array-p"} <= set(workspace.controller.selection)
+        assert window.actions_set.action("arrange.auto").shortcut().toString() == "Ctrl+J"
+        assert preferences.own_keys["simulate.halt"] == "Ctrl+B"
+        assert key_refusal("file.update", "Ctrl+B", preferences.own_keys) is None
+        assert preferences.store.names("window/tools") == ("align", "view.rulers", "layer.vms")
+    finally:
+        workspace.dispose()
+
+
+def test_a_project_keeps_its_weights_through_an_edit_and_a_save(workspace, project, tmp_path) -> None:
+    path, priorities = tmp_path / "old.geocluster", Priorities(weights=(Weight(criterion="cost", points=7),))
+    save(project.evolve(priorities=priorities), path)
+    workspace.window.files.open_file(str(path))
+
+    for action in ("variant.duplicate", "file.save"):
+        assert workspace.window.actions_set.trigger(action)
+
+    assert (len(load(path).designs), load(path).priorities) == (2, priorities)
+
+
+def test_a_link_is_selected_removed_and_made_again_by_keyboard(window, workspace) -> None:
+    controller, view = workspace.controller, window.canvas.view
+
+    def tab_to(element_id: str) -> None:
+        controller.select(())
+        for _ in window.canvas.picture.items:
+            if controller.selection != (element_id,):
+                QTest.keyClick(view, Qt.Key.Key_Tab)
+        assert controller.selection == (element_id,)
+
+    view.setFocus()
+    tab_to("link-replication")
+    QTest.keyClick(view, Qt.Key.Key_Delete)
+    assert not controller.design.replication_links
+
+    tab_to("array-p")
+    assert window.actions_set.trigger("tool.join")
+    QTest.keyClick(view, Qt.Key.Key_Return)
+    assert [{link.a, link.b} for link in controller.design.replication_links] == [{"array-p", "array-s"}]
 
 
 def test_there_are_seven_menus(window) -> None:

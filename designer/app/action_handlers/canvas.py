@@ -13,7 +13,6 @@ from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
@@ -95,9 +94,6 @@ class CanvasHandlers(WindowPart):
             element_id for element_id in self._controller.selection if isinstance(design.find(element_id), LINK_TYPES)
         ]
         bent = [link_id for link_id in links if design.layout.route_of(link_id) is not None]
-        if not bent:
-            self._controller.notify(Notice(msg("This link is already routed automatically.")))
-            return
         steps: tuple[Command, ...] = tuple(SetWaypoints(design.id, link_id, ()) for link_id in bent)
         self._canvas.commit(steps[0] if len(steps) == 1 else MacroCommand(steps, msg("Auto-route links")))
 

@@ -29,7 +29,6 @@ from designer.editing.copying.cut_restore import Cutting
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
 from designer.model.design import Design
-from designer.model.link import SanLink
 from designer.model.node import Node
 
 
@@ -112,11 +111,8 @@ class EditHandlers(QObject):
         if design is None or not chosen:
             return
         group = next((group for group in design.groups if chosen[0] in {group.id, group.vm}), None)
-        if group is None:
-            message = msg("{role} is not clustered, so it has no resource group.", role=design.name_of(chosen[0]))
-            self._controller.notify(Notice(message))
-            return
-        ResourcesDialog(self._controller, self._context, group.id, self._canvas.window()).open_once()
+        if group is not None:
+            ResourcesDialog(self._controller, self._context, group.id, self._canvas.window()).open_once()
 
     def copy(self) -> None:
         """Put the selection on the clipboard as text."""
@@ -204,10 +200,7 @@ class EditHandlers(QObject):
 
     def rename(self) -> None:
         """Start in-place renaming on the canvas."""
-        design, chosen = self._controller.design, self._controller.selection
-        if design is not None and chosen and isinstance(design.by_id[chosen[0]], SanLink):
-            self._controller.notify(Notice(msg("A SAN link cannot be renamed: it is named after its endpoints.")))
-        elif chosen:
+        if chosen := self._controller.selection:
             self._canvas.rename(chosen[0])
 
     def select_all(self) -> None:

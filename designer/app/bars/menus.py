@@ -188,7 +188,7 @@ class Menus(QWidget):
         if head is not None:
             menu.addAction(self._context.text(head)).setEnabled(False)
             menu.addSeparator()
-        for placeable in offered:
+        for placeable in (entry for entry in offered if self._actions.reason(entry.enabling_action) is None):
             action = menu.addAction(self._context.icon(placeable.icon), self._context.text(placeable.text))
             action.triggered.connect(partial(self.placeable_chosen.emit, placeable))
         return menu

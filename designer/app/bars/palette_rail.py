@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
 
 from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
-from designer.app.commands.mnemonics import shown
+from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.support.new_elements import ElementKind
@@ -46,6 +46,16 @@ class RailButton(QToolButton):
         self.setIconSize(_ICON)
         self.setFixedSize(_BUTTON)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
+
+    def follow(self, action: QAction, tip: str) -> None:
+        """Be enabled with the action, and give its reason instead of ``tip`` while it is not."""
+        self._action, self._tip = action, tip
+        action.changed.connect(self._show_action)
+        self._show_action()
+
+    def _show_action(self) -> None:
+        self.setEnabled(self._action.isEnabled())
+        self.setToolTip(f"{self._action.toolTip()}\n{self._action.whatsThis() or self._tip}")
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         self._pressed_at = event.position().toPoint()
@@ -87,7 +97,7 @@ class PaletteRail(QToolBar):
         self.setStyleSheet("QToolBar { padding: 2px; }")  # a toolbar reads its margins only when its style changes
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.PreventContextMenu)
         self.buttons = {entry_id: self._add_button(entry_id, text) for entry_id, text in _RAIL.items()}
-        self.more = QMenu(self)
+        self.more = MnemonicMenu("", self)
         self.more.aboutToShow.connect(self._fill_more)
         button = RailButton(context.text(msg_in("palette", "More")))
         button.setIcon(context.icon("dots"))
@@ -115,7 +125,7 @@ class PaletteRail(QToolBar):
         button = RailButton(self._context.text(text), placeable, entry_id)
         button.setObjectName(f"palette:{entry_id}")
         button.setIcon(action.icon())
-        button.setToolTip(f"{action.toolTip()}\n{self._context.text(tip)}")
+        button.follow(action, self._context.text(tip))
         button.setCheckable(True)
         button.clicked.connect(partial(self._take, button, entry_id))
         self.addWidget(button)
@@ -146,6 +156,9 @@ class PaletteRail(QToolBar):
 
     def _offer(self, menu: QMenu, placeable: Placeable) -> QAction:
         action = menu.addAction(self._context.icon(placeable.icon), shown(self._context.text(placeable.text)))
+        enabling = self._actions.action(placeable.enabling_action)
+        action.setEnabled(enabling.isEnabled())
+        action.setWhatsThis(enabling.whatsThis())
         action.triggered.connect(partial(self.chosen.emit, placeable))
         return action
 

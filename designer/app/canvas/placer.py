@@ -75,6 +75,11 @@ class Placeable:
     workload_kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
 
     @property
+    def enabling_action(self) -> str:
+        """The action without which this entry does not apply either."""
+        return self.action or f"insert.{self.kind.value}"
+
+    @property
     def has_own_position(self) -> bool:
         """Whether the element has its own position on the canvas."""
         return self.kind in _SIZES

@@ -1,12 +1,9 @@
 """Collect the application state that enables and disables actions."""
 
 from designer.app.commands.actions import ActionState
+from designer.app.commands.applicability import refusals
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.editing.layout import bounds
-from designer.editing.support.volumes import takes_arrays
-from designer.model.site import SiteRole
-
-_BOTH = {SiteRole.PRIMARY, SiteRole.SECONDARY}
 
 
 def action_state_of(controller: DocumentController, *, plays_jointly: bool) -> ActionState:
@@ -24,10 +21,8 @@ def action_state_of(controller: DocumentController, *, plays_jointly: bool) -> A
         designs=len(controller.project.designs),
         can_undo=state.undo is not None,
         can_redo=state.redo is not None,
-        has_clipboard=True,
         has_problems=bool(controller.judgement.findings),
         has_run=plays_jointly or (controller.mode is Mode.SIMULATE and controller.timeline is not None),
         is_recommended=design is not None and design.id == controller.project.recommended,
-        has_both_sites=design is not None and {site.role for site in design.sites} >= _BOTH,
-        uses_arrays=design is None or takes_arrays(design),
+        refusals=() if design is None else refusals(controller.project, design, chosen),
     )

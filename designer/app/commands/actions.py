@@ -27,12 +27,11 @@ class ActionState:
     designs: int = 0
     can_undo: bool = False
     can_redo: bool = False
-    has_clipboard: bool = False
     has_problems: bool = False
     has_run: bool = False
     is_recommended: bool = False
-    has_both_sites: bool = False
-    uses_arrays: bool = True
+    refusals: tuple[tuple[str, Message], ...] = ()
+    """The actions that do not apply to the design, each with its reason."""
 
 
 LINK_KINDS = frozenset({"ReplicationLink", "NetworkLink", "SanLink", "WitnessPath"})
@@ -58,17 +57,8 @@ def needs_not_recommended(now: ActionState) -> Message | None:
     return needs_design(now) or (msg("This variant is already recommended.") if now.is_recommended else None)
 
 
-def needs_both_sites(now: ActionState) -> Message | None:
-    missing = msg("The variant needs a primary and a secondary site.")
-    return needs_design(now) or (None if now.has_both_sites else missing)
-
-
 def needs_canvas(now: ActionState) -> Message | None:
     return needs_design(now) or (None if now.mode is Mode.DESIGN else msg("Available in Design mode only."))
-
-
-def needs_arrays(now: ActionState) -> Message | None:
-    return needs_canvas(now) or (None if now.uses_arrays else msg("This variant keeps its volumes in storage pools."))
 
 
 def needs_diagram(now: ActionState) -> Message | None:
@@ -99,10 +89,6 @@ def needs_undo(now: ActionState) -> Message | None:
 
 def needs_redo(now: ActionState) -> Message | None:
     return None if now.can_redo else msg("There is nothing to redo.")
-
-
-def needs_clipboard(now: ActionState) -> Message | None:
-    return needs_canvas(now) or (None if now.has_clipboard else msg("Nothing has been copied."))
 
 
 def needs_link(now: ActionState) -> Message | None:
@@ -231,7 +217,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("edit.redo", msg("Redo"), ("Ctrl+Y", "Ctrl+Shift+Z"), "arrow-forward-up", needs_redo),
     ActionSpec("edit.cut", msg("Cut"), ("Ctrl+X",), "cut", needs_selection),
     ActionSpec("edit.copy", msg("Copy"), ("Ctrl+C",), "copy", needs_selection),
-    ActionSpec("edit.paste", msg("Paste"), ("Ctrl+V",), "clipboard", needs_clipboard),
+    ActionSpec("edit.paste", msg("Paste"), ("Ctrl+V",), "clipboard", needs_canvas),
     ActionSpec(
         "edit.copy_table", msg("Copy as table"), (), "table", needs_table_row, also=msg("spreadsheet, Excel, cells")
     ),
@@ -302,7 +288,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("insert.site", msg("Site"), (), "building", needs_canvas, "S"),
     ActionSpec("insert.third_site", msg("Third site"), (), "building-community", needs_canvas),
     ActionSpec("insert.node", msg("Node"), (), "server", needs_canvas, "N"),
-    ActionSpec("insert.array", msg("Array"), (), "database", needs_arrays, "A"),
+    ActionSpec("insert.array", msg("Array"), (), "database", needs_canvas, "A"),
     ActionSpec("insert.lun", msg_in("palette", "LUN pair"), (), "stack-2", needs_canvas),
     ActionSpec("insert.mediator", msg("Mediator"), (), "target", needs_canvas),
     ActionSpec("insert.vm", msg("Virtual machine"), (), "box", needs_canvas, "M"),
@@ -392,7 +378,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         msg("Swap primary and secondary site"),
         (),
         "switch-horizontal",
-        needs_both_sites,
+        needs_design,
         also=msg("site role, exchange, R1 and R2, main site"),
     ),
     ActionSpec("variant.duplicate", msg("Duplicate variant"), (), "copy", needs_design),
@@ -514,13 +500,17 @@ class ActionSet(QObject):
         return tuple(action_id for action_id, bound in self._bound.items() if bound.run is None)
 
     def refresh(self, now: ActionState) -> None:
-        """Enable or disable each action for this state and record the reasons."""
+        """Enable or disable each action for this state; a disabled one has its reason as its ``whatsThis``."""
         if now == self._situation:
             return
         self._situation = now
+        refused = dict(now.refusals)
         for bound in self._bound.values():
-            bound.reason = bound.spec.need(now)
-            bound.action.setEnabled(bound.reason is None)
+            reason = bound.spec.need(now) or refused.get(bound.spec.id)
+            if reason != bound.reason:
+                bound.reason = reason
+                bound.action.setWhatsThis(self._context.text(reason or ""))
+            bound.action.setEnabled(reason is None)
 
     def set_text(self, action_id: str, text: Message) -> None:
         """Replace the action's text, for example to name the step to undo."""

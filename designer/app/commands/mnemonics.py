@@ -2,8 +2,9 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtCore import QEvent
+from PySide6.QtGui import QAction, QHelpEvent
+from PySide6.QtWidgets import QMenu, QToolTip, QWidget
 
 
 class MnemonicMenu(QMenu):
@@ -12,6 +13,13 @@ class MnemonicMenu(QMenu):
     def __init__(self, title: str, parent: QWidget) -> None:
         super().__init__(title, parent)
         self.aboutToShow.connect(self._assign_mnemonics)
+
+    def event(self, event: QEvent) -> bool:
+        """Show why the entry under the pointer is disabled."""
+        if isinstance(event, QHelpEvent) and (action := self.actionAt(event.pos())) and action.whatsThis():
+            QToolTip.showText(event.globalPos(), action.whatsThis(), self, self.actionGeometry(action))
+            return True
+        return super().event(event)
 
     def _assign_mnemonics(self) -> None:
         with_mnemonics(self.actions())

@@ -123,9 +123,8 @@ class SearchIndex(QObject):
 
     def _palette_entries(self) -> Iterator[PaletteEntry]:
         """Yield the presets and the other palette entries that have no action."""
-        reason = self._actions.reason("insert.node")
         for placeable in self._canvas.placer.offered:
-            if reason is None and not placeable.action:
+            if not placeable.action and self._actions.reason(placeable.enabling_action) is None:
                 text = self._context.text(msg("Add {what}", what=placeable.text))
                 place = partial(self._canvas.use_place, placeable)
                 yield PaletteEntry(

@@ -70,12 +70,18 @@ QUORUM_MODES = {
 }
 
 
-def new_site(design: Design, role: SiteRole | None, name: str, words: DefaultNames = ENGLISH_NAMES) -> Site:
-    """Create a site with the given role, or with the first unused role."""
+def free_role(design: Design, role: SiteRole | None) -> SiteRole:
+    """Return the given role, or the first unused one; refuse a role that a site has."""
     free = [candidate for candidate in SiteRole if design.site_with_role(candidate) is None]
     wanted = role or (free[0] if free else None)
     if wanted is None or wanted not in free:
         raise refusal("sites-complete", msg("A variant has at most one primary, one secondary and one third site."))
+    return wanted
+
+
+def new_site(design: Design, role: SiteRole | None, name: str, words: DefaultNames = ENGLISH_NAMES) -> Site:
+    """Create a site with the given role, or with the first unused role."""
+    wanted = free_role(design, role)
     site_id = free_id(f"site-{ROLE_LETTERS[wanted]}", design.by_id)
     return Site(id=site_id, name=_name(design, name or words.site(wanted)), role=wanted)
 

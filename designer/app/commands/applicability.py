@@ -1,0 +1,80 @@
+"""Which commands do not apply to a design or to its selection, and why."""
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from designer.base.errors import EditRefused
+from designer.base.texts import Message, msg
+from designer.editing.layout import bounds
+from designer.editing.support import new_elements
+from designer.editing.support.volumes import takes_arrays
+from designer.enabler.suitability import why_unsuitable
+from designer.model.design import Design, Element
+from designer.model.link import SanLink
+from designer.model.project import Project
+from designer.model.site import SiteRole
+from designer.model.witness import WitnessKind
+from designer.model.workload import VirtualMachine
+
+_Refusals = Iterator[tuple[str, Message]]
+"""Action ids, separated by spaces, with their reason."""
+
+
+def refusals(project: Project, design: Design, chosen: Sequence[Element]) -> tuple[tuple[str, Message], ...]:
+    """Return the id of each action that could only refuse, with its reason."""
+    found = (*_of_project(project), *_of_design(design), *_of_insertions(design), *_of_selection(design, chosen))
+    return tuple((action_id, reason) for action_ids, reason in found for action_id in action_ids.split())
+
+
+def _of_project(project: Project) -> _Refusals:
+    if not any(design.vms for design in project.designs):
+        yield "variant.propose variant.resize", msg("Add or import VMs first; the variants are sized for them.")
+    if not any(design.nodes for design in project.designs):
+        yield "file.runbook file.update", msg("Add a node first.")
+
+
+def _of_design(design: Design) -> _Refusals:
+    if not design.shown_boxes and not any(map(bounds.has_place, design.elements())):
+        drawn = "file.export_picture edit.copy_picture edit.select_all arrange.auto arrange.lock_all"
+        yield f"{drawn} tool.link tool.arrow", msg("The diagram is empty.")
+    if not design.nodes:
+        yield "variant.era", msg("Add a node first.")
+    primary, secondary = map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    if primary is None or secondary is None:
+        yield "variant.swap_sites", msg("The variant needs a primary and a secondary site.")
+    if primary is None and secondary is None:
+        hosted = "insert.vm insert.file_server insert.sql_server insert.generic_service insert.lun"
+        yield f"variant.storage {hosted}", msg("Add a node first.")
+    if (reason := why_unsuitable(design)) is not None:
+        yield "variant.enabler", reason
+
+
+def _of_insertions(design: Design) -> _Refusals:
+    if not takes_arrays(design):
+        yield "insert.array", msg("This variant keeps its volumes in storage pools.")
+    trials = {
+        "insert.site": partial(new_elements.free_role, design, None),
+        "insert.third_site": partial(new_elements.free_role, design, SiteRole.THIRD),
+        "insert.mediator": partial(new_elements.new_mediator, design, None, ""),
+        "insert.witness": partial(new_elements.new_witness, design, WitnessKind.CLOUD, None, ""),
+    }
+    for action_id, trial in trials.items():
+        try:
+            trial()
+        except EditRefused as refusal:
+            yield action_id, refusal.message
+
+
+def _of_selection(design: Design, chosen: Sequence[Element]) -> _Refusals:
+    if not any(design.layout.route_of(element.id) for element in chosen):
+        yield "arrange.straighten", msg("This link is already routed automatically.")
+    match chosen:
+        case [SanLink()]:
+            yield "edit.rename", msg("A SAN link cannot be renamed; it is named after its endpoints.")
+        case [VirtualMachine() as role]:
+            from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of  # noqa: PLC0415 - loads the failure analysis
+
+            if isinstance(move := scenarios_of(design).move_of(design, role), Message):
+                yield "simulate.move", move
+            if design.group_of(role.id) is None:
+                yield "edit.dependencies", msg("{role} is not clustered, so it has no resource group.", role=role.name)
