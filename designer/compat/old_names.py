@@ -457,6 +457,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "VmCondition": "VmDisplayState",
     },
     "editing.commands.comparison": {"SetWeight": "compat.weights:SetWeight", "SetWeights": "compat.weights:SetWeights"},
+    "editing.commands.connections": {
+        "AttachLun": "compat.link_commands:AttachLun",
+        "DetachLun": "compat.link_commands:DetachLun",
+        "Disconnect": "compat.link_commands:Disconnect",
+    },
     "editing.commands.placement": {"Axis": "LayoutAxis", "Spread": "DistributionMode"},
     "editing.commands.reshape": {"AddMade": "AddDerivedDesign"},
     "editing.commands.resources": {"SetRequirements": "SetDependencies", "may_require": "allowed_dependencies"},

@@ -27,7 +27,7 @@ def refused(design, *chosen):
         (lambda: design_on(product_named("srdf-metro")), "enabler mediator witness site third_site"),
         (campus, "enabler mediator witness site third_site array"),
         (replicated, "enabler mediator witness"),
-        (single_site, "enabler mediator witness swap_sites"),
+        (single_site, "enabler mediator witness site swap_sites"),
     ],
 )
 def test_each_architecture_disables_only_what_it_cannot_take(make, names) -> None:
@@ -65,3 +65,5 @@ def test_the_menu_gives_the_reason_and_the_palette_follows(workspace) -> None:
     assert not window.rail.buttons["witness"].isEnabled()
     assert "already has a witness" in window.rail.buttons["witness"].toolTip()
     QToolTip.hideText()
+    assert not window.actions_set.trigger_canvas_key("W")
+    assert "already has a witness" in str(window.strip.notice.message)

@@ -15,7 +15,7 @@ from designer.editing.commands.comparison import (
     RemoveBaseline,
     RestoreDesign,
 )
-from designer.editing.commands.connections import AddArrow, AttachLun, Connect, DetachLun, Disconnect, MoveEnd
+from designer.editing.commands.connections import AddArrow, Connect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
@@ -415,9 +415,6 @@ DESIGN_COMMANDS = (
     "AddArrow",
     "SetBoxIcon",
     "MoveOutOfSite",
-    "Disconnect",
-    "AttachLun",
-    "DetachLun",
     "MoveElements",
     "MoveIntoSite",
     "ResizeSite",
@@ -598,7 +595,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
     standing = _mostly([element.id for element in design.elements() if has_place(element)])
     several = st.lists(known, max_size=4).map(tuple)
     group = st.lists(standing, unique=True, min_size=1, max_size=9).map(tuple)
-    sites, notes, vms, luns, nodes = (_ids_of(design, name) for name in ("sites", "notes", "vms", "luns", "nodes"))
+    sites, notes, vms, nodes = (_ids_of(design, name) for name in ("sites", "notes", "vms", "nodes"))
     links = _mostly([link.id for link in design.links()])
     mirrors = _mostly([link.id for link in design.replication_links])
     switches = _mostly([switch.id for switch in design.switches])
@@ -632,9 +629,6 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
             MoveOutOfSite, this, st.tuples(_ids_of(design, "boxes")), st.integers(-900, 900), st.just(0)
         ),
         "MoveEnd": st.builds(MoveEnd, this, links, known, known),
-        "Disconnect": st.builds(Disconnect, this, st.lists(links, max_size=2).map(tuple)),
-        "AttachLun": st.builds(AttachLun, this, vms, luns),
-        "DetachLun": st.builds(DetachLun, this, vms, luns),
         "MoveElements": st.builds(MoveElements, this, group, _offsets, _offsets),
         "MoveIntoSite": st.builds(MoveIntoSite, this, movable, sites, _offsets, _offsets),
         "ResizeSite": st.builds(ResizeSite, this, sites, _coordinates, _coordinates, _coordinates, _coordinates),

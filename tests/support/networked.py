@@ -3,8 +3,7 @@
 from functools import cache
 from typing import NamedTuple
 
-from designer.editing.commands.connections import Disconnect
-from designer.editing.commands.elements import RenameElement
+from designer.editing.commands.elements import RemoveElements, RenameElement
 from designer.editing.commands.network import SetNetworkLayout
 from designer.model.design import Design
 from designer.model.era import Era
@@ -62,7 +61,7 @@ def sample_on_one_lan(name: str) -> Project:
     project = sample_project(name)
     for design in project.designs:
         project = SetNetworkLayout(design.id, None).apply(project)
-        project = Disconnect(design.id, ("link-lan-b",)).apply(project)
+        project = RemoveElements(design.id, ("link-lan-b",)).apply(project)
         project = RenameElement(design.id, "link-lan", "LAN").apply(project)
     return project
 

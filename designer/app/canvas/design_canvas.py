@@ -190,7 +190,7 @@ class DesignCanvas(QWidget):
     # View
 
     def fit_selection(self) -> None:
-        self._navigator.fit(self._controller.selection)
+        self.fit_elements(self._controller.selection)
 
     def fit_elements(self, element_ids: tuple[str, ...]) -> None:
         if self._drawn.is_overview and any(

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QAction, QKeySequence
 
 from designer.app.commands.mnemonics import shown
@@ -453,6 +453,9 @@ class _Bound:
 class ActionSet(QObject):
     """The QActions of one window, built from the table, bound to handlers and enabled by the current state."""
 
+    refused = Signal(object)
+    """The reason, when a letter or a panel's button asks for an action that does not apply to the design."""
+
     def __init__(self, context: AppContext, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._context = context
@@ -478,6 +481,8 @@ class ActionSet(QObject):
         """Trigger the action as a menu would; return False if it is disabled."""
         action = self._bound[action_id].action
         if not action.isEnabled():
+            if self._situation is not None and action_id in dict(self._situation.refusals):
+                self.refused.emit(self.reason(action_id))
             return False
         action.trigger()
         return True

@@ -1,12 +1,12 @@
 """Which commands do not apply to a design or to its selection, and why."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
-from designer.editing.support import new_elements
+from designer.editing.support import auto_wiring, new_elements
 from designer.editing.support.volumes import takes_arrays
 from designer.enabler.suitability import why_unsuitable
 from designer.model.design import Design, Element
@@ -52,8 +52,8 @@ def _of_design(design: Design) -> _Refusals:
 def _of_insertions(design: Design) -> _Refusals:
     if not takes_arrays(design):
         yield "insert.array", msg("This variant keeps its volumes in storage pools.")
-    trials = {
-        "insert.site": partial(new_elements.free_role, design, None),
+    trials: dict[str, Callable[[], object]] = {
+        "insert.site": lambda: auto_wiring.check_site_role(design, new_elements.free_role(design, None)),
         "insert.third_site": partial(new_elements.free_role, design, SiteRole.THIRD),
         "insert.mediator": partial(new_elements.new_mediator, design, None, ""),
         "insert.witness": partial(new_elements.new_witness, design, WitnessKind.CLOUD, None, ""),

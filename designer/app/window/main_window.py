@@ -39,6 +39,7 @@ from designer.app.layouts import column, container, grows
 from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
+from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.notice_strip import NoticeStrip
 from designer.app.window.empty_canvas import EmptyCanvas
@@ -299,6 +300,7 @@ class MainWindow(QMainWindow):
         for signal in (controller.mode_changed, controller.document_opened):
             signal.connect(self._modes.show)
             signal.connect(self._modes.focus_page)
+        self.actions_set.refused.connect(lambda reason: controller.notify(Notice(reason)))
         controller.noticed.connect(self.strip.show_notice)
         controller.history_changed.connect(self.strip.prune_persistent)
         for signal in (controller.document_changed, controller.design_shown):
@@ -342,7 +344,7 @@ class MainWindow(QMainWindow):
     def _connect_pages(self) -> None:
         self.pages.proposal_asked.connect(self._variant.propose)
         self.pages.import_asked.connect(self.imports.ask_file)
-        self.pages.update_asked.connect(self.actions_set.action("file.update").trigger)
+        self.pages.update_asked.connect(partial(self.actions_set.trigger, "file.update"))
         self.search.requirement_wanted.connect(self.pages.show_requirement)
         self.search.tree_asked.connect(self._panel.show_in_tree)
         self.search.sample_wanted.connect(self.files.open_sample)

@@ -1,4 +1,4 @@
-"""Commands that connect and disconnect elements, and attach LUNs to VMs."""
+"""Commands that connect elements, and move the ends of their links."""
 
 from designer.base.ids import next_id
 from designer.base.record import record
@@ -9,9 +9,6 @@ from designer.editing.support.allowed_connections import refusal as joining_refu
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
-    captions,
-    check_is_link,
-    design_for_label,
     element_of,
     in_design,
     with_element,
@@ -19,7 +16,6 @@ from designer.editing.support.lookups import (
 )
 from designer.editing.support.naming import free_id, free_name, names_in, shared_ids
 from designer.editing.support.new_elements import new_witness_path
-from designer.editing.support.removal import without
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.design import Design, Link
 from designer.model.layout import Route
@@ -185,55 +181,6 @@ def ends_of(design: Design, link_id: str) -> tuple[str, ...]:
 
 def _kind(design: Design, a: str, b: str) -> ConnectionKind | None:
     return link_kind(design.find(a), design.find(b))
-
-
-@record
-class Disconnect(DesignCommand):
-    """Remove links."""
-
-    link_ids: tuple[str, ...]
-
-    def label(self, project: Project) -> Message:
-        return msg("Disconnect {what}", what=self._captions(project, *self.link_ids))
-
-    def _edit(self, design: Design) -> Design:
-        """Refuse ids that are not links."""
-        for link_id in self.link_ids:
-            check_is_link(design, link_id)
-        return without(design, self.link_ids)
-
-
-@record
-class AttachLun(DesignCommand):
-    """Attach a LUN to a VM."""
-
-    vm_id: str
-    lun_id: str
-
-    def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        return msg("Attach {lun} to {vm}", lun=captions(design, (self.lun_id,)), vm=captions(design, (self.vm_id,)))
-
-    def _edit(self, design: Design) -> Design:
-        """Append the LUN to the VM's list; return the same project if it is already attached."""
-        vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
-        return design if lun.id in vm.luns else with_element(design, vm.evolve(luns=(*vm.luns, lun.id)))
-
-
-@record
-class DetachLun(DesignCommand):
-    """Detach a LUN from a VM without removing it."""
-
-    vm_id: str
-    lun_id: str
-
-    def label(self, project: Project) -> Message:
-        design = design_for_label(project, self.design_id)
-        return msg("Detach {lun} from {vm}", lun=captions(design, (self.lun_id,)), vm=captions(design, (self.vm_id,)))
-
-    def _edit(self, design: Design) -> Design:
-        vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
-        return with_element(design, vm.evolve(luns=tuple(lun_id for lun_id in vm.luns if lun_id != lun.id)))
 
 
 def _san(design: Design, node_id: str, array_id: str) -> SanLink:

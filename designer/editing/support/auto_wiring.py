@@ -88,10 +88,15 @@ def with_witness_paths(design: Design) -> Design:
     return with_paths_from(design, (site.id for site in sites))
 
 
-def _with_site(before: Design, design: Design, site: Site) -> Design:
-    if site.role is SiteRole.SECONDARY and platform_of(before).product.is_for_one_site:
+def check_site_role(design: Design, role: SiteRole) -> None:
+    """Refuse a site that the storage product has no use for."""
+    if role is SiteRole.SECONDARY and platform_of(design).product.is_for_one_site:
         reason = msg("Without replication, a design has one site. For a second, change the storage product.")
         raise refusal("cannot-stand-there", reason)
+
+
+def _with_site(before: Design, design: Design, site: Site) -> Design:
+    check_site_role(before, site.role)
     return with_witness_paths(with_lan(design))
 
 

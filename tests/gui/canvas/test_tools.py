@@ -20,7 +20,7 @@ from designer.app.services.preferences import RubberBandMode
 from designer.app.services.presets import PresetLibrary
 from designer.drawing.graphics.geometry import Point, corners_of, point_along
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.connections import Connect, Disconnect
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.placement import MoveElements, MoveIntoSite, ResizeSite, SetWaypoints
 from designer.editing.commands.properties import MoveVms
@@ -374,7 +374,7 @@ def test_a_handle_pulls_a_line_to_another_element(
 def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    controller.attempt(Disconnect(DESIGN, ("san-s1",)))
+    controller.attempt(RemoveElements(DESIGN, ("san-s1",)))
     controller.commands.clear()
     canvas.use_link()
 

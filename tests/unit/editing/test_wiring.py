@@ -12,9 +12,9 @@ from designer.drawing.diagram.cluster_frames import cluster_frame
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.placement import places_of
 from designer.editing.changes import diff
-from designer.editing.commands.connections import Connect, Disconnect
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import SetPlatform
-from designer.editing.commands.elements import AddElement
+from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.fixes import fix_for
@@ -76,7 +76,7 @@ def test_the_new_id_is_that_of_the_element_not_of_what_it_brings() -> None:
 
 
 def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
-    project = drawn("node@site-s vm", Disconnect(DESIGN, ("link-lan", "link-lan-b")).apply(drawn(TWO_PLUS_ONE)))
+    project = drawn("node@site-s vm", RemoveElements(DESIGN, ("link-lan", "link-lan-b")).apply(drawn(TWO_PLUS_ONE)))
     assert project.design(DESIGN).network_links == ()
 
     project = Connect(DESIGN, "p1", "s1").apply(project)
@@ -93,7 +93,7 @@ def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
 def test_removed_host_paths_have_a_fix(rule: str, subject: str) -> None:
     project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm")
     paths = tuple(path.id for path in project.design(DESIGN).san_links_of("p1"))
-    project = Disconnect(DESIGN, paths).apply(project)
+    project = RemoveElements(DESIGN, paths).apply(project)
     fix = fix_for(project, DESIGN, rule, (subject,))
     assert fix is not None
     assert fix.apply(project).design(DESIGN).san_links_of("p1")[0].array == "array-p"
@@ -178,7 +178,7 @@ def test_the_next_step_centres_the_arrays() -> None:
 
 def test_an_outage_for_lack_of_a_witness_path_has_a_fix() -> None:
     project = drawn("site site node@site-p node@site-s array@site-p array@site-s vm witness")
-    project = Disconnect(DESIGN, ("path-s",)).apply(project)
+    project = RemoveElements(DESIGN, ("path-s",)).apply(project)
     outage = next(finding for finding in analyse(project.design(DESIGN)) if finding.rule == "SF01")
     fix = fix_for(project, DESIGN, outage.rule, outage.subjects)
     assert fix is not None

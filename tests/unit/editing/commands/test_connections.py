@@ -3,7 +3,8 @@
 import pytest
 
 from designer.base.errors import EditRefused
-from designer.editing.commands.connections import AttachLun, Connect, DetachLun, Disconnect, MoveEnd
+from designer.compat.link_commands import AttachLun, DetachLun, Disconnect
+from designer.editing.commands.connections import Connect, MoveEnd
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import SetWaypoints
 from designer.editing.support.allowed_connections import (
