@@ -219,3 +219,13 @@ def test_the_card_waits_outside_compare(shell: Shell) -> None:
         _seen(shell).controller.set_mode(mode)
         window.tour.look()
         assert window.findChild(TourCard).isVisible() is (mode is Mode.DESIGN)
+
+
+def test_an_unsaved_design_of_the_users_ends_the_offer(shell: Shell, project: Project) -> None:
+    shell.open_all(())
+    shell.offer_tour()
+
+    _seen(shell).controller.open(project, None)
+    _seen(shell).window.tour.look()
+
+    assert _seen(shell).window.tour.step is None

@@ -44,7 +44,7 @@ _CELL_EDGES = 23
 _ROW, _ROW_EDGES = 26, 9
 _SEVERITY_WIDTH, _RULE_WIDTH, _OBJECT_WIDTH, _REMEDY_WIDTH = 120, 68, 130, 360
 _CARD_WIDTH = 480
-_MAX_NAMES = 3
+_ROW_NAMES, _EXPLAINED_NAMES = 3, 12
 _OVERDUE_MS = 300
 """The delay before an outdated list is greyed out; it avoids flicker when the check is fast."""
 
@@ -313,11 +313,11 @@ class ProblemsPanel(QWidget):
         for column, cell in enumerate(cells):
             self.table.setItem(row, column, cell)
 
-    def _objects(self, design: Design, finding: Finding) -> str:
+    def _objects(self, design: Design, finding: Finding, most: int = _ROW_NAMES) -> str:
         """List only the first subjects; wrapping hundreds of names would take longer than the check."""
         subjects = [subject for subject in finding.subjects if subject in design.by_id]
-        shown = subjects if len(subjects) <= _MAX_NAMES + 1 else subjects[:_MAX_NAMES]
-        rest = (msg_n("{n} more", "{n} more", len(subjects) - _MAX_NAMES),) if len(shown) < len(subjects) else ()
+        shown = subjects if len(subjects) <= most + 1 else subjects[:most]
+        rest = (msg_n("{n} more", "{n} more", len(subjects) - most),) if len(shown) < len(subjects) else ()
         return ", ".join(map(self._context.text, (*titles_of(design, shown), *rest) or (msg("Cluster"),)))
 
     def _cell(self, text: str, role: Role) -> QTableWidgetItem:
@@ -401,7 +401,7 @@ class ProblemsPanel(QWidget):
         design, finding = self._controller.design, self.chosen
         if design is None or finding is None:
             return None
-        return explanation_of(self._context, finding, self._objects(design, finding))
+        return explanation_of(self._context, finding, self._objects(design, finding, _EXPLAINED_NAMES))
 
     def _copy(self) -> None:
         if (explanation := self._explanation()) is not None:
