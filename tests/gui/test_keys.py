@@ -101,6 +101,8 @@ LETTERS = {
     "M": "insert.vm",
     "W": "insert.witness",
     "T": "insert.note",
+    "B": "insert.box",
+    "R": "tool.arrow",
     "Ins": "insert.quick",
     "G": "view.grid",
     "Shift+G": "view.snap",

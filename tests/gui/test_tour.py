@@ -225,7 +225,7 @@ def test_an_unsaved_design_of_the_users_ends_the_offer(shell: Shell, project: Pr
     shell.open_all(())
     shell.offer_tour()
 
-    _seen(shell).controller.open(project, None)
+    _seen(shell).controller.adopt(project, None)
     _seen(shell).window.tour.look()
 
     assert _seen(shell).window.tour.step is None
