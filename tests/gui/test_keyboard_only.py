@@ -92,7 +92,7 @@ class Hands:
     def connect(self, first: str, second: str) -> None:
         """Go from target to target until the window names the right one."""
         self.go_to(first)
-        press(Key.Key_J, held=Held.ControlModifier)
+        press(Key.Key_J, held=Held.ControlModifier | Held.ShiftModifier)
         for _ in range(12):
             if any(f"Connect {first} and {second}?" in widget.text() for widget in self._window.findChildren(QLabel)):
                 press(Key.Key_Return)

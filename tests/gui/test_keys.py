@@ -81,7 +81,7 @@ KEYS = {
     "Ctrl+Shift+K": "mode.compare",
     "Ctrl+Shift+R": "mode.simulate",
     "Ctrl+Shift+O": "mode.document",
-    "Ctrl+J": "tool.join",
+    "Ctrl+Shift+J": "tool.join",
     "Ctrl+L": "tool.link",
     "Ctrl+Shift+L": "arrange.lock",
     "Ctrl+G": "arrange.into_site",

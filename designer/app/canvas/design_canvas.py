@@ -129,7 +129,6 @@ class DesignCanvas(QWidget):
 
     def set_presenting(self, *, presenting: bool) -> None:
         """Leave the diagram alone on the canvas, as large as it fits, or bring the editor back."""
-        self.use_select()
         self.view.fits_up_to = _PRESENTED_MAX_ZOOM if presenting else 1.0
         for buttons in (self.overlays.view_switch, self.overlays.zoom_buttons):
             buttons.setVisible(not presenting)

@@ -40,6 +40,9 @@ class Presenter(QObject):
         """Consume the presentation's keys so that they trigger nothing else."""
         if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress and not event.modifiers():
             return self._handle_key(event.key())
+        if isinstance(event, QKeyEvent) and event.key() == Qt.Key.Key_Escape:
+            event.accept()  # overrides the shortcut that would leave the pan tool
+            return True
         return super().eventFilter(watched, event)
 
     def _handle_key(self, key: int) -> bool:

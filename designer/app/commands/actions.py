@@ -284,7 +284,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("tool.select", msg("Select and move"), (), "pointer", needs_canvas, "V", is_checkable=True),
     ActionSpec("tool.pan", msg("Pan"), (), "hand-stop", needs_canvas, "H", is_checkable=True),
     ActionSpec("tool.link", msg("Draw link"), ("Ctrl+L",), "route", needs_canvas, "L", is_checkable=True),
-    ActionSpec("tool.join", msg("Connect with the keyboard"), ("Ctrl+J",), "link", needs_selection),
+    ActionSpec("tool.join", msg("Connect with the keyboard"), ("Ctrl+Shift+J",), "link", needs_selection),
     ActionSpec("insert.site", msg("Site"), (), "building", needs_canvas, "S"),
     ActionSpec("insert.third_site", msg("Third site"), (), "building-community", needs_canvas),
     ActionSpec("insert.node", msg("Node"), (), "server", needs_canvas, "N"),
