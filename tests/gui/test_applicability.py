@@ -5,7 +5,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtGui import QHelpEvent
 from PySide6.QtWidgets import QApplication, QToolTip
 
-from designer.app.commands.applicability import refusals
+from designer.app.action_handlers.applicability import refusals
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.model.design_platform import Platform
 from designer.model.products import product_named

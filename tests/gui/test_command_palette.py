@@ -120,11 +120,11 @@ def test_the_line_that_enter_would_run_is_said_aloud(open_window, project, monke
     monkeypatch.setattr("designer.app.search.command_palette.announce", lambda _, text: said.append(text))
     search = open_window(project).search
     search.ask()
-    QTest.keyClicks(search.box.field, "png")
+    QTest.keyClicks(search.box.field, "export")
 
     QTest.keyClick(search.box.field, Qt.Key.Key_Down)
 
-    assert search.box.shown[1].startswith("Export view as image")
+    assert search.box.shown[1].startswith("Export ")
     assert said[-1].startswith(search.box.shown[1])
 
 

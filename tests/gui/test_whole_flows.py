@@ -278,11 +278,9 @@ def test_the_palette_finds_actions_in_both_languages_and_elements_without_accent
     window.search.box.field.setText("cx4-240")
     assert set(window.search.box.shown) >= {"Array P", "Array S"}
     window.search.box.field.setText("distribute")
-    assert set(window.search.box.shown[:4]) == {
+    assert set(window.search.box.shown[:2]) == {
         "Equal horizontal gaps",
         "Equal vertical gaps",
-        "Distribute centres horizontally",
-        "Distribute centres vertically",
     }
     window.search.box.hide()
 

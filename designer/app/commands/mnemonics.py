@@ -16,9 +16,11 @@ class MnemonicMenu(QMenu):
 
     def event(self, event: QEvent) -> bool:
         """Show why the entry under the pointer is disabled."""
-        if isinstance(event, QHelpEvent) and (action := self.actionAt(event.pos())) and action.whatsThis():
-            QToolTip.showText(event.globalPos(), action.whatsThis(), self, self.actionGeometry(action))
-            return True
+        if isinstance(event, QHelpEvent):
+            action: QAction | None = self.actionAt(event.pos())
+            if action is not None and action.whatsThis():
+                QToolTip.showText(event.globalPos(), action.whatsThis(), self, self.actionGeometry(action))
+                return True
         return super().event(event)
 
     def _assign_mnemonics(self) -> None:

@@ -7,6 +7,7 @@ from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QShowEvent
 from PySide6.QtWidgets import QMainWindow, QWidget
 
+from designer.app.action_handlers.action_context import action_state_of
 from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
 from designer.app.action_handlers.file import FileHandlers
@@ -30,7 +31,6 @@ from designer.app.canvas.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
 from designer.app.canvas.presenter import Presenter
 from designer.app.cluster_setup.platform_button import PlatformButton
-from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
 from designer.app.document.document_controller import DocumentController

@@ -6,8 +6,8 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
+from designer.app.action_handlers.action_context import action_state_of
 from designer.app.cluster_setup.platform_button import PlatformButton
-from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import needs_failable
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import DocumentController

@@ -1,7 +1,7 @@
 """Collect the application state that enables and disables actions."""
 
+from designer.app.action_handlers.applicability import refusals
 from designer.app.commands.actions import ActionState
-from designer.app.commands.applicability import refusals
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.editing.layout import bounds
 
