@@ -11,6 +11,7 @@ from designer.model.workload import MemoryKind, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from tests.support.builders import full_project
+from tests.support.surroundings import surrounded
 from tests.support.tiers import ERP, tiered
 from tests.support.unstretched import replicated
 
@@ -38,7 +39,7 @@ def _fields():
             (OTHER_REPLICATION, WitnessPlace.DISK),
         )
     )
-    for design in (*full_project().designs, *current, replicated(), tiered(replicated(), (ERP, slice(1)))):
+    for design in (*full_project().designs, *current, surrounded(replicated()), tiered(replicated(), (ERP, slice(1)))):
         dynamic = [vm.evolve(memory=vm.memory.evolve(kind=MemoryKind.DYNAMIC)) for vm in design.vms]
         roles = [vm.evolve(kind=WorkloadKind.SQL_SERVER) for vm in design.vms]
         owners = [(element, sections_of(design, element)) for element in (*design.elements(), *dynamic, *roles)]

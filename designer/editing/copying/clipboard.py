@@ -19,6 +19,7 @@ from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
 from designer.editing.support.lookups import in_design, in_listing_order, shortened
 from designer.editing.support.naming import shared_ids
+from designer.editing.support.variant_labels import with_following_label
 from designer.editing.support.volumes import is_shared
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
@@ -145,7 +146,12 @@ class Paste(BaseCommand):
                     return back
             return pasted(design, fragment, offset=offset, inside=self.inside, elsewhere=shared_ids(project))
 
-        return in_design(project, self.design_id, received)
+        after, own = in_design(project, self.design_id, received), project.design(self.design_id)
+        was = self.cutting.before if self.cutting else None
+        if was is None or (was.id, was.label) != (own.id, own.label):
+            return after
+        # A label that matches the node counts only since the cut is the user's own.
+        return after.with_design(with_following_label(project, was, after.design(own.id).evolve(label=own.label)))
 
 
 def _with_hosted_vms(design: Design, ids: set[str]) -> set[str]:

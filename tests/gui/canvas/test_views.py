@@ -70,9 +70,9 @@ def test_placing_linking_and_arranging_return_to_the_overview(window: MainWindow
     assert window.findChild(QPushButton, "view:overview").isChecked()
 
 
-@pytest.mark.parametrize(("entry", "nodes"), [(b"node", 3), (b"note", 2)])
-def test_a_drop_adds_a_node_to_the_site_under_it_and_the_view_stays(
-    window: MainWindow, entry: bytes, nodes: int
+@pytest.mark.parametrize(("entry", "nodes", "view"), [(b"node", 3, View.STORAGE), (b"note", 2, View.OVERVIEW)])
+def test_a_dropped_node_joins_the_site_under_it_and_a_note_goes_to_the_overview(
+    window: MainWindow, entry: bytes, nodes: int, view: View
 ) -> None:
     data = QMimeData()
     data.setData(MIME_TYPE, entry)
@@ -81,9 +81,9 @@ def test_a_drop_adds_a_node_to_the_site_under_it_and_the_view_stays(
     for event in (QDragEnterEvent(*drag), QDropEvent(*drag)):
         QApplication.sendEvent(window.canvas.view.viewport(), event)
 
-    assert window.canvas.shown_view is View.STORAGE
+    assert window.canvas.shown_view is view
     assert len(window.canvas.design.nodes_in("site-s")) == nodes
-    assert not window.canvas.design.notes
+    assert len(window.canvas.design.notes) == (entry == b"note")
 
 
 def test_each_view_keeps_its_zoom_and_zooming_does_not_change_the_layout(window: MainWindow) -> None:
