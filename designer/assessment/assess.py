@@ -32,8 +32,8 @@ from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row

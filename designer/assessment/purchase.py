@@ -7,7 +7,7 @@ from designer.analysis.bom.costs import billed_costs, cost_terms, unit_price
 from designer.analysis.bom.parts import OPTIONAL_GROUPS, OTHER, PartGroup, parts_of
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.project_data.prices import PriceList
+from designer.model.prices import PriceList
 
 
 @record

@@ -17,7 +17,7 @@ from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.replica.sizing import FIRST_COPY_NOTE, replica_load
 

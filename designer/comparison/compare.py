@@ -14,8 +14,8 @@ from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import Recommendation, dismissed_questions, recommendation_of
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.priorities import Priorities
 from designer.model.project_data.reliability import TypedReliability
 from designer.resilience.evaluation.matrix import Row, events_of

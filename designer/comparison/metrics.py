@@ -25,7 +25,7 @@ from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference import limits
 from designer.model.site import SiteRole

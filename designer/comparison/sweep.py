@@ -14,8 +14,8 @@ from designer.comparison.compare import figures
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of

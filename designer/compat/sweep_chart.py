@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.comparison.compare import figures
 from designer.comparison.trade_off import COST, DOWNTIME, SERVERS
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape

@@ -10,9 +10,9 @@ from designer.base.ids import IdText, check_unique, replace_by_id
 from designer.base.texts import msg
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.prices import PriceList
 from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.estate import EstateSummary
-from designer.model.project_data.prices import PriceList
 from designer.model.project_data.priorities import Priorities
 from designer.model.project_data.register import DocumentDetails, RegisterEntry
 from designer.model.project_data.reliability import TypedReliability

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
-from designer.model.project_data.prices import Price
+from designer.model.prices import Price
 
 
 class BoxIcon(StrEnum):

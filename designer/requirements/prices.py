@@ -9,8 +9,8 @@ from designer.analysis.bom.parts import OWN_DISKS, BomItem, PartGroup, array_kin
 from designer.base.memoize import memoize
 from designer.editing.commands.prices import with_stored_price
 from designer.model.design import ANNOTATIONS, Design
+from designer.model.prices import MOST_PRICE, NO_PRICE, ListedPrice, Price, PriceList, StoredPrice
 from designer.model.project import Project
-from designer.model.project_data.prices import MOST_PRICE, NO_PRICE, ListedPrice, Price, PriceList, StoredPrice
 
 _NOT_BOUGHT = {"label", "description", "vms", "groups", *ANNOTATIONS, "waivers", "layout", "networks", "cluster"}
 _SETTINGS = ("cluster.enabler", "cluster.costs", "replica")

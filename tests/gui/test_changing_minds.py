@@ -29,8 +29,8 @@ from designer.inventory.inventory import Inventory, Machine, Origin
 from designer.inventory.target_options import Target
 from designer.model.design_platform import Platform
 from designer.model.link import SanProtocol
+from designer.model.prices import Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
 from designer.planning.storage_choice import Variant

@@ -14,7 +14,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import SetMemory, SetProperty
 from designer.editing.support.new_elements import ElementKind
-from designer.model.project_data.prices import Price, PriceList
+from designer.model.prices import Price, PriceList
 from designer.requirements.commands import SetFact, SetWrites
 from tests.support.estates import three_architectures
 

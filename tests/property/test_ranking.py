@@ -19,8 +19,8 @@ from designer.compat.weights import weigh
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.prices import Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.model.project_data.priorities import MAX_WEIGHT
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings

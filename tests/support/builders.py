@@ -93,11 +93,11 @@ from designer.model.layout import Route, Waypoint
 from designer.model.link import SanProtocol
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
+from designer.model.prices import Price, PriceList, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, Paper, Template
 from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
-from designer.model.project_data.prices import Price, PriceList, StoredPrice
 from designer.model.project_data.priorities import Priorities, Weight
 from designer.model.project_data.register import (
     DocumentDetails,

@@ -8,8 +8,8 @@ from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import Targets
+from designer.model.prices import Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,

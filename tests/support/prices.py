@@ -3,8 +3,8 @@
 from designer.analysis.bom.costs import costs
 from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.model.prices import Price
 from designer.model.project import Project
-from designer.model.project_data.prices import Price
 
 
 def row(project: Project, kind: str) -> PriceRow:

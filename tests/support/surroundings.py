@@ -1,6 +1,6 @@
 """Boxes and arrows around a generated design."""
 
-from designer.model.project_data.prices import Price
+from designer.model.prices import Price
 from designer.model.surroundings import Arrow, BoxIcon, ExternalBox
 
 USERS = ExternalBox(id="box-1", name="Users", detail="12 branches", icon=BoxIcon.USERS)

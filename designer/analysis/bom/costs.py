@@ -6,7 +6,7 @@ from designer.analysis.bom.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, Price, PriceList
+from designer.model.prices import NO_PRICES, Price, PriceList
 
 GROUP_NAMES = {
     PartGroup.SERVERS: msg("servers"),

@@ -23,8 +23,8 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
+from designer.model.prices import NO_PRICE, Price
 from designer.model.project_data.part_kinds import box_kind, server_kind, spelled_kind, switch_kind
-from designer.model.project_data.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind

@@ -5,8 +5,8 @@ from designer.analysis.bom.kind_texts import former_text
 from designer.analysis.bom.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.base.record import record
 from designer.base.texts import Message
+from designer.model.prices import Price, StoredPrice
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, StoredPrice
 
 
 @record

@@ -21,7 +21,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds, percent_text, rate_text, two_digits
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.replica.links import replica_links
 from designer.replica.sizing import FIRST_COPY_NOTE, PEAK_S, USABLE_PERCENT, replica_load

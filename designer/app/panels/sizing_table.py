@@ -8,7 +8,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 
 _SHARES = (30, 19)
 """The widths of the name and value columns in per cent; the derivation takes the rest."""

@@ -9,7 +9,7 @@ from designer.editing.support.lookups import caption
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
-from designer.model.project_data.prices import Price
+from designer.model.prices import Price
 from designer.model.surroundings import Arrow
 
 

@@ -20,7 +20,7 @@ from designer.comparison.ranking.order import row_keys, standing
 from designer.comparison.summary import answers
 from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
-from designer.model.project_data.prices import PriceList
+from designer.model.prices import PriceList
 from designer.requirements.differences import differences
 from designer.requirements.table import FACT_BY_ID
 from designer.storage.racks import SiteText, worded_for

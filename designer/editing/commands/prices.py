@@ -4,9 +4,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
+from designer.model.prices import Price, PriceList, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import box_kind
-from designer.model.project_data.prices import Price, PriceList, StoredPrice
 
 
 @record

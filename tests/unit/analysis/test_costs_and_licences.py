@@ -9,7 +9,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct
-from designer.model.project_data.prices import PriceList
+from designer.model.prices import PriceList
 from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 

@@ -8,8 +8,8 @@ from designer.analysis.bom.costs import costs
 from designer.analysis.bom.parts import product_parts
 from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.caveats import caveats
+from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import ListedPrice, Price, PriceList
 from designer.model.replica import ReplicaProduct
 from designer.requirements.prices import with_kept_prices
 from tests.support.designs import changed, with_settings

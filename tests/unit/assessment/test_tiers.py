@@ -16,8 +16,8 @@ from designer.comparison.ranking.common_targets import have_different_targets, o
 from designer.comparison.summary import answers
 from designer.model.era import Era
 from designer.model.policy import FailureCase
+from designer.model.prices import Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.model.requirements import Tier, TierTargets
 from designer.model.tiers import start_priority
 from designer.persistence.codec import decode

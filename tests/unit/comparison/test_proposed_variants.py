@@ -8,8 +8,8 @@ from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
 from designer.comparison.proposal.propose import addition_of, propose
+from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import ListedPrice, Price, PriceList
 from designer.model.requirements import Tier, TierTargets
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, NO_REPLICATION
 from designer.persistence.files import load

@@ -11,9 +11,9 @@ from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, RecoveryTargets
+from designer.model.prices import Price, PriceList
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.model.project_data.priorities import Priorities
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

@@ -19,7 +19,7 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.model.design import Design
-from designer.model.project_data.prices import NO_PRICE, Price
+from designer.model.prices import NO_PRICE, Price
 from designer.planning.network.cables import CableUse, cables_of
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Align, Cell, Column, Row, Section, Table, Text, highlighted

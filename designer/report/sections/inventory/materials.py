@@ -49,7 +49,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.model.node import Edition, Node
-from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.workload import WorkloadKind

@@ -21,8 +21,8 @@ from designer.comparison.summary.key_rows import key_rows
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.reliability import SetPartFigures
+from designer.model.prices import Price
 from designer.model.project import Project
-from designer.model.project_data.prices import Price
 from designer.model.project_data.reliability import PartKind, TypedFigures
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built

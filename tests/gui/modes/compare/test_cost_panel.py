@@ -6,8 +6,8 @@ from PySide6.QtCore import Qt
 from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
 from designer.comparison.compare import compare
+from designer.model.prices import Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
 
 DESIGNS = tuple(build(Blueprint(*nodes, vms=2)) for nodes in ((1, 1), (2, 2), (2, 1)))

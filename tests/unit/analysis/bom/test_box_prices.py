@@ -5,8 +5,8 @@ from designer.assessment.assess import Assessment, assess
 from designer.comparison.ranking.order import ranked
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
+from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.prices import NO_PRICES, Price, PriceList
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.variants import caption_of

@@ -9,9 +9,9 @@ from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.variants import RemoveDesign
 from designer.model.era import Era
 from designer.model.node import Edition
+from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import server_kind
-from designer.model.project_data.prices import Price
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section

@@ -5,7 +5,7 @@ import pytest
 from designer.comparison.diff.change_texts import altered_texts, element_text, value_text
 from designer.comparison.diff.difference import CLUSTER, difference
 from designer.model.design import Design
-from designer.model.project_data.prices import Price
+from designer.model.prices import Price
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.surroundings import BACKUP, COPY, FIREWALL, USERS, surrounded
 

@@ -17,7 +17,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import ConfirmPrices, MarkExamplePrices, SetCostPeriod, SetCurrency
 from designer.editing.undo.command import Command
-from designer.model.project_data.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
+from designer.model.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
 
 
 def enter_prices(controller: DocumentController, context: AppContext, window: QWidget) -> None:

@@ -8,7 +8,7 @@ from designer.base.texts import msg
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.undo.command import refusal
 from designer.inventory.parsing.table import number
-from designer.model.project_data.prices import MOST_PRICE
+from designer.model.prices import MOST_PRICE
 
 FIELDS = ("once", "yearly")
 """The fields of a price, in the order of the table's columns."""
