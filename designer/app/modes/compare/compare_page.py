@@ -324,7 +324,7 @@ class ComparePage(QWidget):
         self.differences.show_designs(designs)
         self.memory.show_memory(designs, outcome.value.memory)
         self.card.show_comparison(comparison)
-        if self.player.awaits_event:
+        if self.player.is_open and self.player.played is None:  # it has waited for the ranking
             self.play_deciding()
 
     def _ask_targets(self, design_id: str) -> None:

@@ -56,10 +56,6 @@ class JointPlayer(QFrame):
         return bool(self.designs)
 
     @property
-    def awaits_event(self) -> bool:
-        return self.is_open and self.played is None
-
-    @property
     def is_playing(self) -> bool:
         return self._timer.isActive()
 

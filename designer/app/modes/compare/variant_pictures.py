@@ -1,7 +1,6 @@
 """The diagrams of the compared variants side by side, with synchronised zoom and pan."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
 
 from PySide6.QtCore import QEvent, QObject, QPointF, QTimer, Signal
 from PySide6.QtWidgets import QSizePolicy, QWidget
@@ -13,7 +12,6 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, Panel, clear
 from designer.app.widgets.preview import scene_of
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.diagram.level_of_detail import is_tiny
 from designer.drawing.graphics.geometry import Rect
@@ -37,15 +35,6 @@ _USER_INPUT = frozenset(
     }
 )
 """Events by which the user pans or zooms. A resize also scrolls a view, but must not be propagated."""
-
-
-@record
-class _Signs:
-    """The difference markers drawn over one diagram."""
-
-    elements: Mapping[str, Sign] = field(default_factory=dict)
-    chosen: str = ""
-    missing: tuple[Missing, ...] = ()
 
 
 class VariantPictures(QWidget):
@@ -87,8 +76,7 @@ class VariantPictures(QWidget):
     ) -> None:
         """Draw the difference markers; variants that are not listed get none."""
         for picture in self._pictures:
-            lacks = tuple(missing.get(picture.design_id, ()))
-            picture.show_signs(_Signs(dict(signs.get(picture.design_id, {})), chosen, lacks))
+            picture.show_signs(signs.get(picture.design_id, {}), chosen, missing.get(picture.design_id, ()))
         if self._fitted:
             self._fit_later.start()
 
@@ -157,7 +145,7 @@ class _VariantPicture(Panel):
         self._context = context
         self.design_id = design_id
         self._scene = Scene()
-        self._signs = _Signs()
+        self._signs: tuple[Mapping[str, Sign], str, tuple[Missing, ...]] = {}, "", ()
         self._name = ElidedLabel()
         self._name.setFont(interface_font(10.5, Face.SEMIBOLD))
         self._name.setContentsMargins(PADDING, 6, PADDING, 5)
@@ -174,16 +162,14 @@ class _VariantPicture(Panel):
         self._draw()
         self.view.setAccessibleName(self._context.text(msg("Diagram of variant {label}", label=design.label)))
 
-    def show_signs(self, signs: _Signs) -> None:
-        if signs != self._signs:
+    def show_signs(self, elements: Mapping[str, Sign], chosen: str, missing: Sequence[Missing]) -> None:
+        if (signs := (dict(elements), chosen, tuple(missing))) != self._signs:
             self._signs = signs
             self._draw()
 
     def _draw(self) -> None:
-        lettering, signs = self._context.lettering, self._signs
-        self.view.show_scene(
-            marked_differences(lettering, self._scene, signs.elements, signs.chosen, missing=signs.missing)
-        )
+        signs, chosen, missing = self._signs
+        self.view.show_scene(marked_differences(self._context.lettering, self._scene, signs, chosen, missing=missing))
 
 
 def _fitting_scale(view: CanvasView) -> float:

@@ -36,7 +36,7 @@ class VariantHeads(QHeaderView):
         self.marked_column = -1
         self.starred: str | None = None
         self.name_points = 12.0
-        self._is_editable = True
+        self.is_editable = True
         self.stars = [self._button() for _ in range(MAX_VARIANTS)]
         for place, star in enumerate(self.stars):
             star.setCheckable(True)
@@ -58,17 +58,13 @@ class VariantHeads(QHeaderView):
     def show_designs(self, designs: Sequence[Design], suggested: Design | None) -> None:
         self.designs, self.suggested = designs, suggested
         for place, star in enumerate(self.stars):
-            star.setVisible(self._is_editable and place < len(designs))
-        self.add.setVisible(self._is_editable and suggested is not None)
+            star.setVisible(self.is_editable and place < len(designs))
+        self.add.setVisible(self.is_editable and suggested is not None)
         if suggested is not None:
             name = self._context.text(msg("Adds “{label}” to the project", label=suggested.label))
             self.add.setToolTip(name)
             self.add.setAccessibleName(name)
         self.show_star(self.starred)
-
-    def set_editable(self, *, editable: bool) -> None:
-        self._is_editable = editable
-        self.show_designs(self.designs, self.suggested)
 
     def show_star(self, design_id: str | None) -> None:
         """Fill the star of the variant that the project recommends."""

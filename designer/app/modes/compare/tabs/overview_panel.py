@@ -96,7 +96,9 @@ class OverviewPanel(QWidget):
         for label in (self.targets, self.footnote):
             label.setFont(interface_font(_PRESENTED_POINTS if presenting else _POINTS))
         self.change.setVisible(not presenting)
-        self.table.heads.set_editable(editable=not presenting)
+        heads = self.table.heads
+        heads.is_editable = not presenting
+        heads.show_designs(heads.designs, heads.suggested)
         self.table.is_presenting = presenting
         self.table.fit()
         self.table.viewport().update()
