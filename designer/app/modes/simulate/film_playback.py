@@ -82,7 +82,7 @@ class FilmPlayback(Playback):
 
     def set_film(self, film: Film, track: Track) -> None:
         """Load a run, paused at its opening."""
-        self._load(FilmPace(track, self.pace.clock, film))
+        self.load(FilmPace(track, self.pace.clock, film))
 
     @property
     def film(self) -> Film | None:

@@ -193,11 +193,8 @@ class Playback(QObject):
     def is_at_end(self) -> bool:
         return self._cursor == self._pace.end
 
-    def set_track(self, track: Track) -> None:
+    def load(self, pace: Pace) -> None:
         """Load a run, paused at its start."""
-        self._load(Pace(track, self._pace.clock))
-
-    def _load(self, pace: Pace) -> None:
         self.pause()
         self._pace = pace
         self._cursor = pace.start

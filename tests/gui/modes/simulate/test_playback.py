@@ -27,7 +27,7 @@ def wall() -> Wall:
 @pytest.fixture
 def playback(qapp, wall: Wall) -> Playback:
     playback = Playback(seconds=wall)
-    playback.set_track(TRACK)
+    playback.load(Pace(TRACK, Clock.EVENT))
     return playback
 
 
