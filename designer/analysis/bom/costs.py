@@ -37,6 +37,14 @@ class PricedPart:
     amount: float
     is_to_check: bool = False
 
+    @property
+    def purchase(self) -> float:
+        return self.part.count * (self.price.once or 0.0)
+
+    @property
+    def yearly(self) -> float:
+        return self.part.count * (self.price.yearly or 0.0)
+
 
 @record
 class CostFigure:
@@ -55,6 +63,14 @@ class CostFigure:
     @property
     def total(self) -> float:
         return sum(line.amount for line in self.lines)
+
+    @property
+    def purchase(self) -> float:
+        return sum(item.purchase for item in self.parts)
+
+    @property
+    def yearly(self) -> float:
+        return sum(line.yearly for line in self.lines)
 
     @property
     def is_complete(self) -> bool:
@@ -154,5 +170,4 @@ def missing_prices(design: Design, figure: CostFigure) -> Message | None:
 def _lines(priced: Sequence[PricedPart]) -> Iterator[CostLine]:
     for group, name in GROUP_NAMES.items():
         if members := [item for item in priced if item.part.group is group]:
-            yearly = sum(item.part.count * (item.price.yearly or 0.0) for item in members)
-            yield CostLine(name, sum(item.amount for item in members), yearly)
+            yield CostLine(name, sum(item.amount for item in members), sum(item.yearly for item in members))
