@@ -162,6 +162,7 @@ _LABELS: dict[str, Message] = {
     "host_ports": msg("Host ports"),
     "items": msg("Prices"),
     "mtu": msg("MTU"),
+    "word_styles": msg("Word styles"),
     "names_program": msg("Show the program name and project fingerprint"),
     "format": msg("Format"),
     "further_resources": msg("Additional resources"),

@@ -59,6 +59,8 @@ def report(  # noqa: PLR0913 - the document's options
     if paper is not None:
         template = project.document.template.evolve(paper=paper)
         project = project.evolve(document=project.document.evolve(template=template))
+    if word_template is None:
+        word_template = project.document.template.word_file
     sheet = None
     if kind == "docx" and word_template is not None:
         from designer.report.office.word.writer import template_sheet  # noqa: PLC0415 - only Word files need it

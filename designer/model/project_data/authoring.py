@@ -15,6 +15,7 @@ MAX_MARKDOWN = 100_000
 MAX_TITLE = MAX_COMPANY = 120
 MAX_FOOTER = 200
 MAX_LOGO_BYTES = 512 * 1024
+MAX_WORD_BYTES = 8 * 1024 * 1024
 MAX_IMAGES_BYTES = 10 * 1024 * 1024
 """The limit for all images of a project together."""
 
@@ -22,6 +23,7 @@ ChapterKey = Annotated[str, Field(pattern=r"^[a-z][a-z0-9-]{0,39}$")]
 """The name of a generated chapter, or ``own-`` and a number for one that the architect added."""
 _Colour = Annotated[str, Field(pattern=r"^(#[0-9a-fA-F]{6})?$")]
 _PNG_OR_JPEG = r"^((iVBORw0KGg|/9j/)[A-Za-z0-9+/]*={0,2})?$"
+_ZIP = r"^(UEsD([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)?$"
 
 
 class ChapterText(Frozen):
@@ -78,7 +80,8 @@ class Template(Frozen):
     """A company's branding. ``logo`` is a PNG or JPEG file in Base64; colours are ``#rrggbb`` or empty.
 
     ``heading_colour`` is for the title and headings, ``accent_colour`` for rules, the cover's mark and links.
-    ``names_program`` prints the program's name and the project's fingerprint.
+    ``names_program`` prints the program's name and the project's fingerprint. ``word_styles`` is a .docx file in
+    Base64, whose styles, headers and footers a Word document takes.
     """
 
     company: str = Field(default="", max_length=MAX_COMPANY)
@@ -88,3 +91,8 @@ class Template(Frozen):
     accent_colour: _Colour = ""
     paper: Paper = Paper.A4
     names_program: bool = True
+    word_styles: str = Field(default="", max_length=(MAX_WORD_BYTES + 2) // 3 * 4, pattern=_ZIP, repr=False)
+
+    @property
+    def word_file(self) -> bytes | None:
+        return base64.b64decode(self.word_styles) or None
