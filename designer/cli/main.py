@@ -44,6 +44,7 @@ COMMANDS: dict[str, Message] = {
     "explore": msg("inject every fault at every step and verify the model's safety invariants"),
     "calibrate": msg("compare the pre-copy model with measured migrations"),
     "report": msg("generate the design document as PDF, Word or Excel"),
+    "export": msg("write the documents, tables, runbook and diagram into a folder"),
     "draw": msg("export the diagram as an image, or for draw.io or yEd"),
     "animate": msg("export a simulation as an animation: HTML, GIF or MP4"),
     "import": msg("create a design from an inventory of hosts and VMs"),
@@ -59,7 +60,7 @@ _ACTIVITIES: dict[str, Message] = {
     "simulate": msg("Simulating…"),
     "animate": msg("Simulating…"),
     **dict.fromkeys(("failures", "availability", "compare"), msg("Calculating…")),
-    **dict.fromkeys(("report", "runbook", "draw"), msg("Generating…")),
+    **dict.fromkeys(("report", "export", "runbook", "draw"), msg("Generating…")),
 }
 """What a long command shows while it cannot tell its share. Those that fork workers must not start the timer thread."""
 
@@ -120,86 +121,52 @@ def _command_first(words: Sequence[str]) -> list[str]:
     return list(words)
 
 
-def _load(name: str) -> CommandModule:  # noqa: C901, PLR0911, PLR0912 - one return a command
+def _load(name: str) -> CommandModule:  # noqa: C901, PLR0912 - one case a command
     """Import a command's module on demand, to keep start-up fast."""
     # ruff: noqa: PLC0415
+    command: CommandModule
     match name:
         case "new":
-            from designer.cli.commands import new
-
-            return new
+            from designer.cli.commands import new as command
         case "configure":
-            from designer.cli.commands import configure
-
-            return configure
+            from designer.cli.commands import configure as command
         case "samples":
-            from designer.cli.commands import samples
-
-            return samples
+            from designer.cli.commands import samples as command
         case "check":
-            from designer.cli.commands import check
-
-            return check
+            from designer.cli.commands import check as command
         case "simulate":
-            from designer.cli.commands import simulate
-
-            return simulate
+            from designer.cli.commands import simulate as command
         case "failures":
-            from designer.cli.commands import failures
-
-            return failures
+            from designer.cli.commands import failures as command
         case "availability":
-            from designer.cli.commands import availability
-
-            return availability
+            from designer.cli.commands import availability as command
         case "compare":
-            from designer.cli.commands import compare
-
-            return compare
+            from designer.cli.commands import compare as command
         case "sweep":
-            from designer.cli.commands import sweep
-
-            return sweep
+            from designer.cli.commands import sweep as command
         case "explore":
-            from designer.cli.commands import explore
-
-            return explore
+            from designer.cli.commands import explore as command
         case "calibrate":
-            from designer.cli.commands import calibrate
-
-            return calibrate
+            from designer.cli.commands import calibrate as command
         case "report":
-            from designer.cli.commands import report
-
-            return report
+            from designer.cli.commands import report as command
+        case "export":
+            from designer.cli.commands import export as command
         case "draw":
-            from designer.cli.commands import draw
-
-            return draw
+            from designer.cli.commands import draw as command
         case "animate":
-            from designer.cli.commands import animate
-
-            return animate
+            from designer.cli.commands import animate as command
         case "import":
-            from designer.cli.commands import importing
-
-            return importing
+            from designer.cli.commands import importing as command
         case "update":
-            from designer.cli.commands import update
-
-            return update
+            from designer.cli.commands import update as command
         case "runbook":
-            from designer.cli.commands import runbook
-
-            return runbook
+            from designer.cli.commands import runbook as command
         case "schema":
-            from designer.cli.commands import schema
-
-            return schema
+            from designer.cli.commands import schema as command
         case _:
-            from designer.cli.commands import doctor
-
-            return doctor
+            from designer.cli.commands import doctor as command
+    return command
 
 
 def _language_of(words: Sequence[str]) -> Language:

@@ -146,25 +146,43 @@ class Prepared:
         self._target = target
         self._fresh = fresh
         self._keep_former = keep_former
+        self._is_swapped = False
+        self.former: Path | None = None
 
     def put_in_place(self) -> None:
         """Replace the target, keeping its old content as the backup. Raises ``OSError``, changing nothing."""
+        self.swap(reversibly=self._keep_former)
+        self.settle()
+
+    def swap(self, *, reversibly: bool = True) -> None:
+        """Replace the target, whose content stays in ``former`` until ``settle`` or ``swap_back``."""
         if self._fresh is None:
             return
-        former: Path | None = None
         try:
-            if self._keep_former:
-                former = _link_or_copy(self._target)
+            if reversibly and self._target.exists():
+                self.former = _link_or_copy(self._target)
             _replace(self._fresh, self._target)
         except BaseException:
             self.discard()
-            if former is not None:
-                _remove(former)
+            if self.former is not None:
+                _remove(self.former)
             raise
-        self._fresh = None
-        if former is not None:
-            _store_backup(former, self._target)
-        _flush_folder(self._target.parent)
+        self._fresh, self._is_swapped = None, True
+
+    def swap_back(self) -> None:
+        if self.former is not None:
+            _replace(self.former, self._target)
+        elif self._is_swapped:
+            windows_files.with_retries(self._target.unlink)
+
+    def settle(self) -> None:
+        if self.former is not None and self._keep_former:
+            _store_backup(self.former, self._target)
+        elif self.former is not None:
+            _remove(self.former)
+        if self._is_swapped:
+            _flush_folder(self._target.parent)
+        self.former, self._is_swapped = None, False
 
     def discard(self) -> None:
         """Delete the temporary file, unless it is already in place."""

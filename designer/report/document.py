@@ -1,7 +1,7 @@
 """Generate the design document of a project as PDF, Word or Excel: analyse, assemble, write."""
 
 from collections.abc import Callable, Collection
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal, get_args
 
@@ -10,13 +10,15 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.report.assemble import assemble, prints_comparison
 from designer.report.chapter import Chapter
-from designer.report.evidence import analysed, evidence_for
+from designer.report.content import Document
+from designer.report.evidence import Evidence, analysed, evidence_for
 from designer.report.fonts.ruler import FallbackRuler
 from designer.report.office.worksheets import worksheets
 from designer.report.outline import printed_chapters
+from designer.report.paper import Sheet
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
-from designer.report.subject import find_subject
+from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import pdf
 from designer.report.user_texts import default_name_translations
@@ -27,7 +29,7 @@ if TYPE_CHECKING:
 Progress = Callable[[float], None]
 DocumentKind = Literal["pdf", "docx", "xlsx"]
 DOCUMENT_KINDS: tuple[DocumentKind, ...] = get_args(DocumentKind)
-_SHARE_OF_EVIDENCE, _SHARE_OF_TYPESETTING = 0.5, 0.2
+_SHARE_OF_SUBJECT, _ANALYSED, _ASSEMBLED = 0.25, 0.25, 0.75
 
 
 def report(  # noqa: PLR0913 - the document's options
@@ -59,18 +61,7 @@ def report(  # noqa: PLR0913 - the document's options
     if paper is not None:
         template = project.document.template.evolve(paper=paper)
         project = project.evolve(document=project.document.evolve(template=template))
-    if word_template is None:
-        word_template = project.document.template.word_file
-    sheet = None
-    if kind == "docx" and word_template is not None:
-        from designer.report.office.word.writer import template_sheet  # noqa: PLC0415 - only Word files need it
-
-        sheet = template_sheet(word_template, paper, project.document.template.paper)
-    ruler = FallbackRuler()
-    words = default_name_translations(translator) | project.document.own_words(translator.language)
-    translator = translator.knowing(words)
-    today = "" if reproducible else datetime.now(tz=UTC).astimezone().date().isoformat()
-    early = _scaled_progress(progress, 0.0, _SHARE_OF_EVIDENCE)
+    early = scaled_progress(progress, 0.0, _SHARE_OF_SUBJECT * 1.5) if progress else None  # it reports two thirds
     compares = (
         kind != "xlsx"
         and design_id is None
@@ -80,33 +71,87 @@ def report(  # noqa: PLR0913 - the document's options
     if warn is not None:
         for warning in filter(None, (subject.warning, *text_warnings(project, subject.design))):
             warn(warning)
-    if kind == "xlsx":
-        from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
-
-        chosen = next(variant for variant in subject.variants if variant.design.id == subject.design.id)
-        tables = worksheets(project, analysed(chosen, translator, ruler, on=project.document.date or today), without)
-        writing = _scaled_progress(progress, _SHARE_OF_EVIDENCE, 1.0)
-        return workbook(tables, project, translator, design=subject.design, reproducible=reproducible, progress=writing)
-    evidence = evidence_for(subject, translator, ruler, today=today, progress=early)
-    evidence = replace(evidence, collected=collected, sheet=sheet)
-    middle = _scaled_progress(progress, _SHARE_OF_EVIDENCE, 1 - _SHARE_OF_TYPESETTING)
-    tree = assemble(evidence, profile, date_text(evidence.date), without, also=also, progress=middle)
-    later = _scaled_progress(progress, 1 - _SHARE_OF_TYPESETTING, 1.0)
-    if kind == "docx":
-        from designer.report.office.word.writer import word  # noqa: PLC0415 - only Word files need it
-
-        data = word(
-            tree, translator, ruler, template=word_template, paper=paper, reproducible=reproducible, progress=later
-        )
-    else:
-        data = pdf(tree, translator, ruler, reproducible=reproducible, progress=later)
-    if warn is not None:
-        for warning in ruler.warnings():
+    writer = DocumentWriter(subject, translator, reproducible, word_template, paper, without, also, collected)
+    data = writer.write(profile, kind, scaled_progress(progress, _SHARE_OF_SUBJECT, 1.0))
+    if warn is not None and kind != "xlsx":
+        for warning in writer.ruler.warnings():
             warn(warning)
     return data
 
 
-def _scaled_progress(progress: Progress | None, start: float, end: float) -> Progress | None:
-    if progress is None:
-        return None
-    return lambda share: progress(start + (end - start) * share)
+@dataclass
+class DocumentWriter:
+    """Writes the documents of a subject. All share its analysis, and a profile's formats share the content tree."""
+
+    subject: DocumentSubject
+    translator: Translator
+    reproducible: bool = False
+    word_template: bytes | None = None
+    paper: Paper | None = None
+    without: Collection[Chapter] = ()
+    also: Collection[Chapter] = ()
+    collected: "CollectedCluster | None" = None
+
+    def __post_init__(self) -> None:
+        own_words = self.subject.project.document.own_words(self.translator.language)
+        self.translator = self.translator.knowing(default_name_translations(self.translator) | own_words)
+        self.ruler = FallbackRuler()
+        self._today = printed_today(reproducible=self.reproducible)
+        self._evidence: Evidence | None = None
+        self._trees: dict[tuple[Profile, Sheet | None], Document] = {}
+
+    def write(self, profile: Profile, kind: DocumentKind, progress: Progress) -> bytes:
+        if kind == "xlsx":
+            return self._workbook(progress)
+        later = scaled_progress(progress, _ASSEMBLED, 1.0)
+        if kind == "pdf":
+            tree = self._tree(profile, None, progress)
+            return pdf(tree, self.translator, self.ruler, reproducible=self.reproducible, progress=later)
+        from designer.report.office.word.writer import template_sheet, word  # noqa: PLC0415 - only Word files need it
+
+        template = self.subject.project.document.template
+        styles = template.word_file if self.word_template is None else self.word_template
+        tree = self._tree(
+            profile, None if styles is None else template_sheet(styles, self.paper, template.paper), progress
+        )
+        return word(
+            tree,
+            self.translator,
+            self.ruler,
+            template=styles,
+            paper=self.paper,
+            reproducible=self.reproducible,
+            progress=later,
+        )
+
+    def _tree(self, profile: Profile, sheet: Sheet | None, progress: Progress) -> Document:
+        if self._evidence is None:
+            early = scaled_progress(progress, 0.0, _ANALYSED)
+            self._evidence = evidence_for(self.subject, self.translator, self.ruler, today=self._today, progress=early)
+        if (profile, sheet) not in self._trees:
+            evidence = replace(self._evidence, collected=self.collected, sheet=sheet)
+            date, middle = date_text(evidence.date), scaled_progress(progress, _ANALYSED, _ASSEMBLED)
+            self._trees[profile, sheet] = assemble(
+                evidence, profile, date, self.without, also=self.also, progress=middle
+            )
+        return self._trees[profile, sheet]
+
+    def _workbook(self, progress: Progress) -> bytes:
+        from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
+
+        project, design = self.subject.project, self.subject.design
+        variant = next(variant for variant in self.subject.variants if variant.design.id == design.id)
+        on = project.document.date or self._today
+        chosen = self._evidence.chosen if self._evidence else analysed(variant, self.translator, self.ruler, on=on)
+        tables = worksheets(project, chosen, self.without)
+        return workbook(
+            tables, project, self.translator, design=design, reproducible=self.reproducible, progress=progress
+        )
+
+
+def printed_today(*, reproducible: bool) -> str:
+    return "" if reproducible else datetime.now(tz=UTC).astimezone().date().isoformat()
+
+
+def scaled_progress(progress: Progress | None, start: float, end: float) -> Progress:
+    return lambda share: progress(min(end, start + (end - start) * share)) if progress else None

@@ -71,6 +71,7 @@ class VariantCourse:
     cause: Message | None = None
     data_note: Message | None = None
     is_planned: bool = False
+    scenario: Scenario | None = None
 
     @property
     def refusal(self) -> Message | None:
@@ -181,6 +182,7 @@ def _played(design: Design, scenario: Scenario) -> VariantCourse:
         counts=counts,
         acts=tuple(sorted(acts.items())),
         is_planned=scenario.movement is not None,
+        scenario=scenario,
     )
 
 

@@ -1,0 +1,49 @@
+"""``geocluster export``: the documents, tables, runbook and diagram of one variant, in a folder."""
+
+from argparse import Namespace
+from functools import partial
+from pathlib import Path
+
+from designer.base.texts import msg
+from designer.cli.console import Console
+from designer.cli.projects import add_project_options, named_place, open_design, other_variants_note, refuse_onto_input
+from designer.cli.usage import Options
+from designer.drawing.views.view import View
+from designer.report.handover.export import export_handover
+from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
+
+
+def add_options(options: Options) -> None:
+    add_project_options(options, design=False)
+    options.option("-o", "--output", metavar="DIR", required=True, about=msg("output folder"))
+    options.option("--design", metavar="ID", about=msg("design to use (default: the one that report documents)"))
+    options.option("--issue", metavar="VERSION", about=msg("issue the files as this version, and record it in FILE"))
+    about = msg("produce byte-identical output for the same input; no dates except the document's own")
+    options.flag("--reproducible", about=about)
+
+
+def run(arguments: Namespace, console: Console) -> int:
+    refuse_onto_input(arguments.output, arguments.file)
+    project, design = open_design(arguments.file, arguments.design)
+    ticks = {item: tuple(offered_formats(item)) for item in Deliverable if item is not Deliverable.ANIMATIONS}
+    order = HandoverOrder(
+        named_place(arguments.output),
+        ticks | {Deliverable.DIAGRAMS: ("svg",)},
+        console.translator.language,
+        design_id=None if arguments.design is None else design.id,
+        version=arguments.issue,
+        reproducible=arguments.reproducible,
+        views=(View.OVERVIEW,),
+    )
+    handover = export_handover(project, order, partial(console.progress, msg("Exporting")), Path(arguments.file))
+    for item in handover.open_items:
+        console.note(msg("Still open: {item}", item=item.text))
+    for warning in handover.warnings:
+        console.note(warning)
+    names = tuple(path.name for path in handover.files)
+    console.note(msg("Written to {folder}: {files}.", folder=arguments.output, files=names))
+    if handover.command is not None:
+        console.note(msg("Version {version} is recorded in {file}.", version=arguments.issue, file=arguments.file))
+    if arguments.design is None and project.recommended is None:
+        console.closing_note = other_variants_note(project, project.design(handover.design_id))
+    return 0

@@ -1,0 +1,63 @@
+"""Write the ticked files from one assessment, all or nothing."""
+
+from dataclasses import replace
+from functools import partial
+from os.path import realpath
+from pathlib import Path
+
+from designer.assets.translations import translator
+from designer.base.errors import ProjectUnwritable
+from designer.base.texts import msg
+from designer.model.project import Project
+from designer.persistence.codec import encode
+from designer.persistence.file_set import write_together
+from designer.report.document import DocumentWriter, Progress, printed_today, scaled_progress
+from designer.report.handover.contents import planned_files
+from designer.report.handover.open_items import open_items
+from designer.report.handover.order import Deliverable, Handover, HandoverOrder
+from designer.report.subject import find_subject
+from designer.report.versions.change_lines import change_lines
+from designer.report.versions.issuing import issue_command
+
+_EFFORTS = {".pdf": 6, ".docx": 4, ".html": 4, ".mp4": 30}
+"""Rough times for the progress bar; any other file counts as 1."""
+_ASSESSED, _GENERATED = 0.15, 0.98
+
+
+def export_handover(
+    project: Project, order: HandoverOrder, progress: Progress = lambda _share: None, project_file: Path | None = None
+) -> Handover:
+    """Raises ``DesignerError``, or whatever ``progress`` raises to cancel; no file has changed then.
+
+    An issued version is saved in ``project_file`` together with the other files.
+    """
+    today, words = printed_today(reproducible=order.reproducible), translator(order.language)
+    compares = order.design_id is None and len(project.designs) > 1
+    subject = find_subject(project, order.design_id, scaled_progress(progress, 0, _ASSESSED), with_comparison=compares)
+    command, saved = None, {}
+    if order.version is not None:
+        changes = change_lines(subject) if order.changes is None else order.changes
+        command = issue_command(subject, order.version, max(today, project.document.date), changes)
+        subject = replace(subject, project=command.apply(project))
+        saved = {project_file: encode(subject.project)} if project_file else {}
+    documents = DocumentWriter(subject, words, reproducible=order.reproducible, word_template=order.word_template)
+    planned = {order.folder / name: generate for name, generate in planned_files(order, documents, words)}
+    if project_file and realpath(project_file) in map(realpath, planned):
+        text = msg(
+            "{output} is the input file or its backup and would be overwritten. Choose another name.",
+            output=project_file.name,
+        )
+        raise ProjectUnwritable("output-is-input", text)
+    write_together(order.folder, dict.fromkeys([*planned, *saved], b""), dry_run=True)
+    contents, done = {}, _ASSESSED
+    step = (_GENERATED - _ASSESSED) / (sum(_EFFORTS.get(path.suffix, 1) for path in planned) or 1)
+    for path, generate in planned.items():
+        progress(done)
+        start, done = done, done + step * _EFFORTS.get(path.suffix, 1)
+        contents[path] = generate(scaled_progress(progress, start, done))
+    warnings = documents.ruler.warnings()
+    if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
+        warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
+    handover = Handover(tuple(planned), command, subject.design.id, open_items(subject, today), warnings)
+    write_together(order.folder, contents | saved, backed_up=project_file, confirm=partial(progress, 1.0))
+    return handover

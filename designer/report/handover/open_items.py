@@ -1,0 +1,60 @@
+"""What is still open before an export, and where to check it."""
+
+from collections.abc import Iterator
+from enum import Enum, auto
+
+from designer.analysis.bom.price_rows import price_rows
+from designer.analysis.run import analyse
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.report.stated_facts import text_warnings
+from designer.report.subject import DocumentSubject
+from designer.report.versions.history import history
+from designer.requirements.differences import differences
+
+
+class CheckPlace(Enum):
+    PROBLEMS = auto()
+    PRICES = auto()
+    REQUIREMENTS = auto()
+    COMPARE = auto()
+    DOCUMENT = auto()
+    VERSIONS = auto()
+
+
+@record
+class OpenItem:
+    """``key`` is the rule, the kind of part or the fact to show at that place."""
+
+    text: Message
+    place: CheckPlace
+    key: str = ""
+
+
+def open_items(subject: DocumentSubject, today: str = "") -> tuple[OpenItem, ...]:
+    """Errors come first. Waivers count on the document's date, or else ``today``."""
+    return tuple(_items(subject, today))
+
+
+def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
+    project, designs = subject.project, [variant.design for variant in subject.variants]
+    for finding in analyse(subject.design, project.document.date or today):
+        if finding.is_open_error:
+            text = msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
+            yield OpenItem(text, CheckPlace.PROBLEMS, finding.rule)
+    for row in price_rows(project):
+        if row.to_check and any(row.counts[project.designs.index(design)] for design in designs):
+            yield OpenItem(msg("{title}. {text}", title=row.title, text=row.to_check), CheckPlace.PRICES, row.kind)
+    for difference in differences(designs):
+        text = msg("The variants differ. {difference}", difference=difference.text)
+        yield OpenItem(text, CheckPlace.REQUIREMENTS, difference.fact)
+    if subject.warning is not None:
+        yield OpenItem(subject.warning, CheckPlace.COMPARE)
+    yield from (OpenItem(text, CheckPlace.DOCUMENT) for text in text_warnings(project, subject.design))
+    own = {baseline.id for baseline in history(project)}
+    if names := tuple(baseline.name for baseline in project.baselines if baseline.id not in own):
+        text = msg(
+            "The project file holds versions of another design or customer, which are not printed: {names}.",
+            names=names,
+        )
+        yield OpenItem(text, CheckPlace.VERSIONS)

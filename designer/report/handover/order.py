@@ -1,0 +1,69 @@
+"""What an export is asked to write, and what it returns."""
+
+import shutil
+from collections.abc import Collection, Mapping
+from enum import StrEnum
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from designer.base.record import record
+from designer.base.texts import Language, Message, msg
+from designer.drawing.views.view import View
+from designer.editing.undo.command import Command
+
+if TYPE_CHECKING:
+    from designer.report.handover.open_items import OpenItem
+
+
+class Deliverable(StrEnum):
+    HLD = "hld"
+    LLD = "lld"
+    TABLES = "tables"
+    RUNBOOK = "runbook"
+    DIAGRAMS = "diagrams"
+    ANIMATIONS = "animations"
+
+    @property
+    def label(self) -> Message:
+        return _OFFERS[self][0]
+
+
+_OFFERS = {
+    Deliverable.HLD: (msg("High-level design"), {"pdf": "PDF", "docx": "Word"}),
+    Deliverable.LLD: (msg("Low-level design"), {"pdf": "PDF", "docx": "Word"}),
+    Deliverable.TABLES: (msg("Tables"), {"xlsx": "Excel"}),
+    Deliverable.RUNBOOK: (msg("Runbook"), {"md": "Markdown", "ps1": "PowerShell"}),
+    Deliverable.DIAGRAMS: (msg("Diagrams"), {"svg": "SVG", "png": "PNG", "drawio": "draw.io"}),
+    Deliverable.ANIMATIONS: (msg("Animations"), {"html": "HTML", "mp4": "MP4"}),
+}
+
+
+def offered_formats(deliverable: Deliverable) -> dict[str, str]:
+    """Return the names of the formats that this computer can write, by suffix."""
+    return {kind: name for kind, name in _OFFERS[deliverable][1].items() if kind != "mp4" or shutil.which("ffmpeg")}
+
+
+@record
+class HandoverOrder:
+    """``ticks`` holds suffixes. A ``version`` is issued, with ``changes`` in place of the generated lines."""
+
+    folder: Path
+    ticks: Mapping[Deliverable, Collection[str]]
+    language: Language = "en"
+    design_id: str | None = None
+    version: str | None = None
+    changes: tuple[Message | str, ...] | None = None
+    reproducible: bool = False
+    word_template: bytes | None = None
+    views: tuple[View, ...] = tuple(View)
+
+
+@record
+class Handover:
+    """The files that were written, and the ``command`` that records their version in the project."""
+
+    files: tuple[Path, ...]
+    command: Command | None
+    design_id: str
+    open_items: "tuple[OpenItem, ...]"
+    warnings: tuple[Message, ...]
