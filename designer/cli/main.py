@@ -6,6 +6,7 @@ import traceback
 from argparse import Namespace
 from collections.abc import Sequence
 from contextlib import nullcontext
+from importlib import import_module
 from typing import Protocol
 
 from designer import __version__
@@ -121,52 +122,9 @@ def _command_first(words: Sequence[str]) -> list[str]:
     return list(words)
 
 
-def _load(name: str) -> CommandModule:  # noqa: C901, PLR0912 - one case a command
+def _load(name: str) -> CommandModule:
     """Import a command's module on demand, to keep start-up fast."""
-    # ruff: noqa: PLC0415
-    command: CommandModule
-    match name:
-        case "new":
-            from designer.cli.commands import new as command
-        case "configure":
-            from designer.cli.commands import configure as command
-        case "samples":
-            from designer.cli.commands import samples as command
-        case "check":
-            from designer.cli.commands import check as command
-        case "simulate":
-            from designer.cli.commands import simulate as command
-        case "failures":
-            from designer.cli.commands import failures as command
-        case "availability":
-            from designer.cli.commands import availability as command
-        case "compare":
-            from designer.cli.commands import compare as command
-        case "sweep":
-            from designer.cli.commands import sweep as command
-        case "explore":
-            from designer.cli.commands import explore as command
-        case "calibrate":
-            from designer.cli.commands import calibrate as command
-        case "report":
-            from designer.cli.commands import report as command
-        case "export":
-            from designer.cli.commands import export as command
-        case "draw":
-            from designer.cli.commands import draw as command
-        case "animate":
-            from designer.cli.commands import animate as command
-        case "import":
-            from designer.cli.commands import importing as command
-        case "update":
-            from designer.cli.commands import update as command
-        case "runbook":
-            from designer.cli.commands import runbook as command
-        case "schema":
-            from designer.cli.commands import schema as command
-        case _:
-            from designer.cli.commands import doctor as command
-    return command
+    return import_module(f"designer.cli.commands.{'importing' if name == 'import' else name}")
 
 
 def _language_of(words: Sequence[str]) -> Language:
@@ -207,7 +165,7 @@ def _report_error(console: Console, error: DesignerError) -> int:
 
 def _report_internal_error(console: Console, error: Exception) -> int:
     """Report an unexpected exception and how to get its traceback, which also goes to the log file."""
-    from designer.persistence.log_file import log_error
+    from designer.persistence.log_file import log_error  # noqa: PLC0415 - keeps start-up fast
 
     log_error(__name__, f"geocluster {__version__}\n{traceback.format_exc()}")
     if os.environ.get(_TRACEBACK):

@@ -33,6 +33,15 @@ AIMS = {
 }
 """In reference loops: for about 120 VMs, and for large clusters."""
 OPTIONS = {"simulate": ("--fail", "site:site-p"), "report": ("-o", "document.pdf")}
+SEPARATE = (
+    *(("report", "--profile", name, "-o", f"{name}.{kind}") for name in ("hld", "lld") for kind in ("pdf", "docx")),
+    ("report", "-o", "tables.xlsx"),
+    ("runbook", "-o", "runbook.md"),
+    ("runbook", "-o", "runbook.ps1"),
+    ("draw", "-o", "overview.svg"),
+)
+EXPORT_SHARE = 0.6
+"""The aim of ``export``, as a share of the separate commands that write the same files."""
 UNIFORM = {
     "iscsi": "--nodes 3+3 --vms 120 --witness third --storage active-active --san iscsi",
     "replica": "--nodes 3+3 --vms 120 --witness third --storage hyper-v-replica",
@@ -130,6 +139,16 @@ def in_loops(arguments: tuple[str, ...], folder: Path, aim: float) -> tuple[floa
     return median_low(runs)
 
 
+def export_share(name: str, folder: Path) -> float:
+    """Run ``export`` before and after the separate commands, and divide its mean time by their sum."""
+    export, seconds = ("export", "-o", "handover"), []
+    for command, *options in (export, *SEPARATE, export):
+        cost = measure((*PROGRAM, command, name, *options), folder)
+        assert cost is not None
+        seconds.append(cost.seconds)
+    return (seconds[0] + seconds[-1]) / 2 / sum(seconds[1:-1])
+
+
 def show(design: str, command: str, figures: str, *, is_met: bool) -> bool:
     print(f"{design:9} {command:13} {figures}{'' if is_met else '  MISSED'}", flush=True)
     return is_met
@@ -139,7 +158,7 @@ def main() -> int:
     """Measure the chosen commands on the chosen designs."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("designs", nargs="*", metavar="DESIGN", help=", ".join(DESIGNS))
-    parser.add_argument("--only", nargs="+", choices=tuple(AIMS), default=tuple(AIMS))
+    parser.add_argument("--only", nargs="+", choices=(*AIMS, "export"), default=(*AIMS, "export"))
     chosen = parser.parse_args()
     if unknown := set(chosen.designs) - set(DESIGNS):
         parser.error(f"unknown design: {', '.join(sorted(unknown))}")
@@ -150,6 +169,11 @@ def main() -> int:
         for design in dict.fromkeys(chosen.designs or DESIGNS):
             name = generate(design, folder)
             for command in chosen.only:
+                if command == "export":
+                    share = export_share(name, folder)
+                    figures = f"{share:5.0%} of the separate commands  (aim {EXPORT_SHARE:.0%})"
+                    met.append(show(design, command, figures, is_met=share <= EXPORT_SHARE))
+                    continue
                 aim, most_mib = AIMS[command][design not in SMALL], MOST_MIB[design not in SMALL]
                 arguments = (*PROGRAM, command, name, *OPTIONS.get(command, ()))
                 cost = costs[design, command] = in_loops(arguments, folder, aim)
