@@ -84,7 +84,15 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
     "memory-gib": (msg("Installed memory"), "GiB", metrics.memory_gib),
     "licences": (msg("Windows Server licences"), "", lambda variant: metrics.licences(variant.design)),
     "cost": (msg("Cost"), "", lambda variant: metrics.cost(variant.design, variant.prices)),
+    "purchase-cost": (
+        msg("Purchase price"),
+        "",
+        lambda variant: metrics.cost(variant.design, variant.prices, "purchase"),
+    ),
+    "annual-cost": (msg("Cost per year"), "", lambda variant: metrics.cost(variant.design, variant.prices, "yearly")),
 }
+PARTS_OF_COST = frozenset({"purchase-cost", "annual-cost"})
+_PRICED = {"cost", *PARTS_OF_COST}
 OF_TWO_SITES = frozenset({"lan-cut", "blackout-s", *(name for name in _CRITERIA if "-after-site-" in name)})
 _HIGHER_IS_BETTER = frozenset({"votes-left-after-site-loss", HEADROOM})
 
@@ -99,7 +107,7 @@ def criteria_of(
     tell(0.0)
     columns = []
     for variant in variants:
-        columns.append([_cell(variant, name) if name == "cost" else variant.derived(_cell, name) for name in ids])
+        columns.append([_cell(variant, name) if name in _PRICED else variant.derived(_cell, name) for name in ids])
         tell(len(columns) / len(variants))
     return tuple(
         Criterion(

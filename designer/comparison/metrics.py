@@ -299,10 +299,11 @@ def licences(design: Design) -> CriterionValue:
     )
 
 
-def cost(design: Design, prices: PriceList = NO_PRICES) -> CriterionValue:
+def cost(design: Design, prices: PriceList = NO_PRICES, sum_name: str = "total") -> CriterionValue:
     """Return the sum of the entered prices; None if there are none. An incomplete sum does not rank."""
     figure = costs(design, prices)
     reason = cost_reason(design, figure)
     if figure is None:
         return CriterionValue(None, reason)
-    return CriterionValue(figure.total, reason, told=figure.text, is_partial=not figure.is_complete)
+    amount = getattr(figure, sum_name)
+    return CriterionValue(amount, reason, told=figure.marked(amount), is_partial=not figure.is_complete)

@@ -161,6 +161,7 @@ _LABELS: dict[str, Message] = {
     "counts": msg("Counts"),
     "host_ports": msg("Host ports"),
     "items": msg("Prices"),
+    "named_costs": msg("Other costs"),
     "mtu": msg("MTU"),
     "word_styles": msg("Word styles"),
     "names_program": msg("Show the program name and project fingerprint"),

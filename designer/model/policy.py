@@ -9,6 +9,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.record import record
 from designer.model.addresses import AddressText
+from designer.model.prices import NamedCost
 from designer.model.replica import ReplicaSettings
 from designer.model.requirements import Requirements
 
@@ -279,13 +280,14 @@ class Validation(StrEnum):
 class Costs(Frozen):
     """Entered prices that belong to no single element; all in one ``currency``, None if unknown.
 
-    ``years`` is the period over which recurring costs are counted.
+    ``years`` is the period over which recurring costs are counted. ``named_costs`` count in this variant only.
     """
 
     currency: str = Field(default="", max_length=12)
     licences: float | None = Field(default=None, ge=0, le=1e12)
     other: float | None = Field(default=None, ge=0, le=1e12)
     years: int = Field(default=5, ge=1, le=50)
+    named_costs: tuple[NamedCost, ...] = ()
 
 
 class ClusterSettings(Frozen):

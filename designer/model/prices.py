@@ -8,6 +8,7 @@ from designer.base.record import record
 MOST_PRICE = 1e12
 MOST_YEARS = 50
 MOST_CURRENCY_LENGTH = 12
+MOST_COST_NAME_LENGTH = 120
 
 
 class Price(Frozen):
@@ -36,16 +37,25 @@ class ListedPrice(Frozen):
     carried_from: str | None = Field(default=None, min_length=1, max_length=2000)
 
 
+class NamedCost(Frozen):
+    """A cost that belongs to no part, such as the migration."""
+
+    name: str = Field(min_length=1, max_length=MOST_COST_NAME_LENGTH)
+    price: Price = Price()
+
+
 class PriceList(Frozen):
     """Entered prices, all in one ``currency``, with annual costs counted for ``years``.
 
     Where either is None, a design's own cost settings apply. ``is_example`` marks the prices as made up.
+    ``named_costs`` count in every variant.
     """
 
     currency: str | None = Field(default=None, max_length=MOST_CURRENCY_LENGTH)
     years: int | None = Field(default=None, ge=1, le=MOST_YEARS)
     items: tuple[ListedPrice, ...] = ()
     is_example: bool = False
+    named_costs: tuple[NamedCost, ...] = ()
 
     def price_of(self, kind: str) -> Price:
         return next((item.price for item in self.items if item.kind == kind), NO_PRICE)

@@ -45,10 +45,12 @@ class Align(StrEnum):
 
 
 class Formula(StrEnum):
-    """How a workbook calculates a cell: from the two cells to its left, or from all those above it."""
+    """How a workbook calculates a cell of the bill."""
 
-    PRODUCT = "product"
-    SUM = "sum"
+    PURCHASE = "=D{row}*E{row}"
+    YEARLY = "=D{row}*G{row}"
+    OVER_YEARS = "=H{row}+I{row}*J{row}"
+    SUM = "=SUM({column}2:{column}{above})"
 
 
 class Look(StrEnum):

@@ -41,6 +41,7 @@ from designer.editing.commands.prices import (
     PriceChange,
     SetCostPeriod,
     SetCurrency,
+    SetNamedCost,
     SetPrices,
 )
 from designer.editing.commands.properties import (
@@ -93,7 +94,7 @@ from designer.model.layout import Route, Waypoint
 from designer.model.link import SanProtocol
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
-from designer.model.prices import Price, PriceList, StoredPrice
+from designer.model.prices import NamedCost, Price, PriceList, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, Paper, Template
 from designer.model.project_data.baseline import Baseline
@@ -397,6 +398,7 @@ PROJECT_COMMANDS = (
     "SetAssumption",
     "ResetAssumption",
     "SetPrices",
+    "SetNamedCost",
     "MarkExamplePrices",
     "SetCurrency",
     "SetCostPeriod",
@@ -566,6 +568,9 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         ),
         "ResetAssumption": st.builds(ResetAssumption, st.sampled_from(AssumptionKind)),
         "MarkExamplePrices": st.builds(MarkExamplePrices, st.booleans()),
+        "SetNamedCost": st.builds(
+            SetNamedCost, designs | st.just(""), st.integers(0, 1), st.sampled_from([NamedCost(name="Training"), None])
+        ),
         "SetPrices": st.builds(
             SetPrices,
             st.tuples(

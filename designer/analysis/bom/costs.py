@@ -2,12 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.bom.parts import BomItem, PartGroup, box_parts, parts_of
+from designer.analysis.bom.parts import OTHER, BomItem, PartGroup, box_parts, parts_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceList
+from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
 
+PURCHASE, EACH_YEAR = msg("Purchase"), msg("Each year")
 GROUP_NAMES = {
     PartGroup.SERVERS: msg("servers"),
     PartGroup.ARRAYS: msg("arrays"),
@@ -81,14 +83,21 @@ class CostFigure:
         return tuple(item for item in self.parts if item.part.group is PartGroup.BOXES)
 
     @property
+    def named(self) -> tuple[PricedPart, ...]:
+        return tuple(item for item in self.parts if named_cost_place(item.part.kind))
+
+    @property
     def is_of_cluster(self) -> bool:
-        """Whether anything but boxes has a price."""
-        return len(self.parts) > len(self.boxes)
+        """Whether anything but boxes and named costs has a price."""
+        return len(self.parts) > len(self.boxes) + len(self.named)
 
     @property
     def text(self) -> Message:
         """The total with its currency, marked if prices are missing or are examples."""
-        total = money_text(self.total, self.currency)
+        return self.marked(self.total)
+
+    def marked(self, amount: float) -> Message:
+        total = money_text(amount, self.currency)
         if self.is_example:
             total = marked_as_example(total)
         return total if self.is_complete else msg("{total} (prices missing)", total=total)
@@ -108,7 +117,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     """Return the design's costs, or None if no price is entered. A price stored in the design overrides the list."""
     currency, years = cost_terms(design, prices)
     priced, unpriced = [], list[str]()
-    for part in (*parts_of(design), *box_parts(design)):
+    for part in billed_parts(design, prices):
         price = unit_price(part, prices)
         if price.is_entered:
             priced.append(PricedPart(part, price, part.count * price.over(years), is_to_check(part, prices)))
@@ -117,6 +126,14 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     if not priced:
         return None
     return CostFigure(currency, years, tuple(_lines(priced)), tuple(unpriced), tuple(priced), prices.is_example)
+
+
+def billed_parts(design: Design, prices: PriceList) -> Iterator[BomItem]:
+    """Yield everything that can have a price."""
+    yield from (*parts_of(design), *box_parts(design))
+    for owner, named in (("", prices.named_costs), (design.id, design.cluster.costs.named_costs)):
+        for at, cost in enumerate(named):
+            yield BomItem(named_cost_kind(owner, at), PartGroup.OTHER, msg("{name}", name=cost.name), 1, (), cost.price)
 
 
 def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
@@ -145,7 +162,8 @@ def unchecked_prices(figure: CostFigure | None) -> Message | None:
 
 
 def money_text(amount: float, currency: str, digits: int = 0) -> Message:
-    number = Decimal(amount, digits)
+    """An amount with cents shows them, so that printed amounts add up."""
+    number = Decimal(amount, 2 if round(amount, 2) % 1 else digits)
     return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
 
 
@@ -154,9 +172,22 @@ def cost_reason(design: Design, figure: CostFigure | None) -> Message:
     if figure is None:
         names = tuple(box.name for box in design.shown_boxes if box.price.is_entered)
         return msg("Nothing is priced except {names}.", names=names) if names else msg("The design is not priced.")
-    lines = tuple(msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines)
+    lines = tuple(msg("{what} {amount}", what=item.what, amount=money_text(item.amount, "")) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
-    return sentences(breakdown, missing_prices(design, figure), unchecked_prices(figure))
+    return sentences(breakdown, split_text(figure), missing_prices(design, figure), unchecked_prices(figure))
+
+
+def split_text(figure: CostFigure) -> Message | None:
+    """State the purchase and the yearly cost; None if the total is all purchase."""
+    once, yearly = (money_text(amount, figure.currency) for amount in (figure.purchase, figure.yearly))
+    return msg("Purchase {once}, each year {yearly}.", once=once, yearly=yearly) if figure.yearly else None
+
+
+def omitted_parts(design: Design, prices: PriceList) -> tuple[Message, ...]:
+    """Name the parts that have no price and need none for a complete total. A box without a price is not bought."""
+    optional = (part for part in billed_parts(design, prices) if not part.needs_price and part.kind != OTHER)
+    unpriced = (part for part in optional if not unit_price(part, prices).is_entered)
+    return tuple(dict.fromkeys(part.title for part in unpriced if part.group is not PartGroup.BOXES))
 
 
 def missing_prices(design: Design, figure: CostFigure) -> Message | None:

@@ -1,8 +1,8 @@
 """The kinds of parts in a project, each with its price and its quantity in every design."""
 
-from designer.analysis.bom.costs import is_to_check, unit_price
+from designer.analysis.bom.costs import billed_parts, is_to_check, unit_price
 from designer.analysis.bom.kind_texts import former_text
-from designer.analysis.bom.parts import BomItem, PartGroup, box_parts, parts_of
+from designer.analysis.bom.parts import BomItem, PartGroup
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.prices import Price, StoredPrice
@@ -41,7 +41,7 @@ class PriceRow:
 
 def price_rows(project: Project) -> tuple[PriceRow, ...]:
     """Return the rows by group, and within a group in the order in which the designs use them."""
-    parts = [(design.id, part) for design in project.designs for part in (*parts_of(design), *box_parts(design))]
+    parts = [(design.id, part) for design in project.designs for part in billed_parts(design, project.prices)]
     kinds: dict[str, list[tuple[str, BomItem]]] = {}
     for group in PartGroup:
         for design_id, part in parts:

@@ -4,16 +4,16 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
-from designer.model.prices import Price, PriceList, StoredPrice
+from designer.model.prices import NamedCost, Price, PriceList, StoredPrice
 from designer.model.project import Project
-from designer.model.project_data.part_kinds import box_kind
+from designer.model.project_data.part_kinds import box_kind, named_cost_place
 
 
 @record
 class PriceChange:
     """A new price for a kind of part, which ``replaces`` the prices stored in designs.
 
-    A sum for all licences belongs to one design, and stays there; so does a box's price.
+    A sum for all licences belongs to one design, and stays there; so does the price of a box or named cost.
     """
 
     kind: str
@@ -34,6 +34,12 @@ class SetPrices(BaseCommand):
     def apply(self, project: Project) -> Project:
         changed, prices = project, project.prices
         for change in self.changes:
+            if named := named_cost_place(change.kind):
+                owner, at = named
+                for cost in named_costs(changed, owner)[at : at + 1]:
+                    changed = SetNamedCost(owner, at, cost.evolve(price=change.price)).apply(changed)
+                prices = prices.evolve(named_costs=changed.prices.named_costs)
+                continue
             if owners := [design for design in changed.designs if change.kind in map(box_kind, design.boxes)]:
                 for design in owners:
                     changed = changed.with_design(_with_box_price(design, change))
@@ -46,6 +52,27 @@ class SetPrices(BaseCommand):
         if prices != project.prices:
             changed = changed.evolve(prices=_with_shared_terms(prices, project))
         return project if changed == project else changed
+
+
+@record
+class SetNamedCost(BaseCommand):
+    """Replace a named cost of one design, or of all if the id is empty. None deletes; a position past the end adds."""
+
+    owner: str
+    position: int
+    cost: NamedCost | None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Edit other costs")
+
+    def apply(self, project: Project) -> Project:
+        named = list(named_costs(project, self.owner))
+        named[self.position : self.position + 1] = [self.cost] if self.cost else []
+        if not self.owner:
+            return _with_prices(project, project.prices.evolve(named_costs=tuple(named)))
+        design = project.design(self.owner)
+        cluster = design.cluster.evolve(costs=design.cluster.costs.evolve(named_costs=tuple(named)))
+        return project if cluster == design.cluster else project.with_design(design.evolve(cluster=cluster))
 
 
 @record
@@ -109,6 +136,10 @@ class MarkExamplePrices(BaseCommand):
 
     def apply(self, project: Project) -> Project:
         return _with_prices(project, project.prices.evolve(is_example=self.is_example))
+
+
+def named_costs(project: Project, owner: str) -> tuple[NamedCost, ...]:
+    return project.design(owner).cluster.costs.named_costs if owner else project.prices.named_costs
 
 
 def with_stored_price(design: Design, place: StoredPrice, amount: float | None) -> Design:

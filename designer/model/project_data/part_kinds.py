@@ -27,6 +27,17 @@ def box_kind(box: ExternalBox) -> str:
     return spelled_kind("box", box.id, box.name)
 
 
+def named_cost_kind(design_id: str, position: int) -> str:
+    """The id is empty for a cost of all variants. The list never holds this kind either."""
+    return spelled_kind("named-cost", design_id, position)
+
+
+def named_cost_place(kind: str) -> tuple[str, int] | None:
+    """Invert :func:`named_cost_kind`; None for any other kind."""
+    head, *place = kind.split("/")
+    return (place[0], int(place[1])) if head == "named-cost" else None
+
+
 def ethernet_rates(node: Node) -> tuple[int, ...]:
     """Return the speeds of the node's physical ports in Mbit/s, ascending. Without ports, each adapter is one."""
     return tuple(sorted([port.rate_mbit for port in node.ports] or [nic.rate_mbit for nic in node.nics]))

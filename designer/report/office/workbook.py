@@ -122,10 +122,7 @@ def _fill(sheet: Worksheet, table: Table, translator: Translator) -> dict[str, f
 
 def _put_formula(target: Worksheet, formula: Formula, figure: FormattedNumber) -> float:
     """Write the formula, which shows zero as a dash, and return its result."""
-    if formula is Formula.SUM:
-        target.value = f"=SUM({target.column_letter}2:{target.offset(row=-1).coordinate})"
-    else:
-        target.value = f"={target.offset(column=-2).coordinate}*{target.offset(column=-1).coordinate}"
+    target.value = formula.value.format(row=target.row, above=target.row - 1, column=target.column_letter)
     shown = figure.number_format()
     target.number_format = f'{shown};-{shown};"–"'
     return figure.value

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import reduce
 from math import inf
 
+from designer.analysis.bom.costs import EACH_YEAR, PURCHASE, money_text
 from designer.analysis.lookups import oldest_era
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
@@ -204,6 +205,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     cost = next((variant.cost for variant in variants if variant.cost), None)
     columns = (
         Column(msg("Variant")),
+        *(map(Column, (PURCHASE, EACH_YEAR)) if _cost_parts(chosen, variants) else ()),
         Column(msg("Servers") if cost is None else msg_n("Cost, {n} year", "Cost, {n} years", cost.years)),
         Column(msg("A server fails")),
         Column(worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), chosen.design)),
@@ -246,11 +248,21 @@ def _variant_row(variant: Assessment, variants: Sequence[Assessment]) -> tuple[C
     )
     return (
         Cell(variant.design.label, strong=True),
+        *map(Cell, _cost_parts(variant, variants)),
         Cell(purchase),
         _outcome(variant.singles.worst_case(FailureKind.NODE), with_count=True),
         _outcome(variant.singles.worst_case(FailureKind.SITE), with_count=False),
         Cell(msg("VMs cannot run"), Tone.BAD) if variant.idle_count else targets,
     )
+
+
+def _cost_parts(variant: Assessment, variants: Sequence[Assessment]) -> tuple[Text, ...]:
+    """The purchase and the yearly cost, wherever the total is shown; nothing if all totals are purchase alone."""
+    if not any(other.cost and other.cost.yearly for other in variants):
+        return ()
+    if variant.cost is None or variant.purchase.lacks_prices_of(other.purchase for other in variants if other.cost):
+        return "–", "–"
+    return money_text(variant.cost.purchase, ""), money_text(variant.cost.yearly, "")
 
 
 def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:

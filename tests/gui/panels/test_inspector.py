@@ -24,6 +24,7 @@ from designer.model.project import Project
 from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
+from tests.support.surroundings import BACKUP
 
 DESIGN = "two-plus-one"
 
@@ -608,3 +609,18 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
 def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(())
     assert inspector.row("timings.vm_boot_ms").origin == "assumed"
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support", extend=True)  # the offscreen platform
+@pytest.mark.parametrize("path", ["price.once", "price.yearly"])
+def test_a_monthly_price_of_a_box_becomes_its_cost_per_year(inspector, controller, path):
+    controller.adopt(Project(designs=(controller.design.evolve(boxes=(BACKUP,)),)), None)
+    controller.select((BACKUP.id,))
+    editor = line(inspector, path)
+    type_into(editor, "900", Qt.Key.Key_End)
+    editor.commit_pending()
+
+    QTest.keyClicks(editor, "/month\r")
+
+    assert [line(inspector, f"price.{name}").text() for name in ("once", "yearly")] == ["9,000", "10,800"]
+    assert "10,800 a year" in inspector.row(path).reading.text()

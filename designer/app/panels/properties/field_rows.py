@@ -7,14 +7,27 @@ field had before the edit. Validation errors appear under the field.
 import re
 from abc import abstractmethod
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from enum import Enum
 from textwrap import fill
+from typing import cast
 
 from PySide6.QtCore import QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QMouseEvent
-from PySide6.QtWidgets import QCheckBox, QLabel, QMenu, QPushButton, QSizePolicy, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import (
+    QCheckBox,
+    QLabel,
+    QMenu,
+    QPushButton,
+    QSizePolicy,
+    QToolButton,
+    QVBoxLayout,
+    QWidget,
+)
 
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.formatting.quantities import PRICE
+from designer.app.formatting.typed_price import is_recurring, parse_amount, yearly_reading
 from designer.app.layouts import column, grows, row
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
@@ -23,6 +36,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import restyle, show_or_hide, styled_label
+from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
@@ -246,6 +260,37 @@ class TextRow(FieldRow):
         self.withdrawn.emit()
 
 
+class BoxPriceRow(TextRow):
+    """A recurring price goes to the cost per year, whichever field it is typed in."""
+
+    def __init__(self, spec: FieldSpec, context: AppContext, parent: QWidget | None) -> None:
+        super().__init__(spec, context, parent)
+        self.reading = styled_label(role="field", wrap=True)
+        cast("QVBoxLayout", self.layout()).addWidget(self.reading)
+        self.reading.hide()
+
+    def _show(self, design: Design, element: Element | None, *, same: bool) -> None:
+        super()._show(design, element, same=same)
+        self.reading.hide()
+
+    def _parsed(self, text: str) -> object:
+        with suppress(EditRefused):
+            return None if is_recurring(text) else parse_amount(text)
+        return None
+
+    def _accept(self, text: str) -> None:
+        try:
+            amount, reading = parse_amount(text), yearly_reading(text)
+        except EditRefused as refusal:
+            self.refuse(refusal.message)
+            return
+        if reading is None:
+            super()._accept(text)
+        else:
+            self.committed.emit("price.yearly", amount)
+            show_or_hide(self.reading, self._context.text(reading))
+
+
 class LongTextRow(FieldRow):
     """A multi-line text."""
 
@@ -379,7 +424,7 @@ class SeveralRow(FieldRow):
 ROWS: dict[EditorKind, Callable[[FieldSpec, AppContext, QWidget | None], FieldRow]] = {
     EditorKind.TEXT: TextRow,
     EditorKind.TEXT_LIST: TextRow,
-    EditorKind.QUANTITY: TextRow,
+    EditorKind.QUANTITY: lambda spec, *rest: (BoxPriceRow if spec.quantity is PRICE else TextRow)(spec, *rest),
     EditorKind.COMPUTED: TextRow,
     EditorKind.LONG_TEXT: LongTextRow,
     EditorKind.CHOICE: ChoiceRow,

@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 from designer.analysis.bom.costs import (
+    EACH_YEAR,
+    PURCHASE,
     CostFigure,
     billed_costs,
     is_to_check,
@@ -38,6 +40,7 @@ def purchase_section(assessment: Assessment) -> Section | None:
     items, cost = _Items(), billed_costs(design, assessment.prices)
     for title, price, count in _items(assessment):
         items[title, price] += count
+    items.update((item.part.title, item.price) for item in (cost.named if cost else ()))
     licensing = (
         msg("{title}: {value}", title=licence.product, value=licence.reason) for licence in assessment.hardware.windows
     )
@@ -105,6 +108,10 @@ def _priced(first: tuple[Column, ...], items: _Items, cost: CostFigure) -> tuple
     period = msg_n("Over {n} year", "Over {n} years", cost.years)
     titles = (msg("Each"), msg("Each, per year"), period) if is_annual else (msg("Each"), msg("Total"))
     total = msg("Total") if cost.is_complete else msg("Total of the priced items")
+    if is_annual:
+        once, running = (money_text(amount, cost.currency) for amount in (cost.purchase, cost.yearly * cost.years))
+        rows.append((Cell(PURCHASE, strong=True), "", "", "", Cell(once, strong=True)))
+        rows.append(tuple(Cell(text, strong=True) for text in (EACH_YEAR, "", "", _amount(cost.yearly), running)))
     rows.append(
         highlighted(
             Cell(marked_as_example(total) if cost.is_example else total, strong=True),
@@ -116,4 +123,4 @@ def _priced(first: tuple[Column, ...], items: _Items, cost: CostFigure) -> tuple
 
 
 def _amount(price: float | None) -> Text:
-    return "–" if price is None else money_text(price, "", 2 if price % 1 else 0)
+    return "–" if price is None else money_text(price, "")

@@ -4,8 +4,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from designer.analysis.bom.costs import (
+    EACH_YEAR,
+    PURCHASE,
     CostFigure,
+    PricedPart,
     billed_costs,
+    cost_terms,
     marked_as_example,
     marked_to_check,
     missing_prices,
@@ -91,9 +95,12 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
             rows += [GroupRow(title), *(_row(item, cost) for item in items)]
     columns = [Column(msg("Quantity"), Align.RIGHT), Column(msg("Item"), share=5), Column(msg("Location"), share=2)]
     if cost is not None:
-        columns.append(Column(msg("Cost"), Align.RIGHT))
-        amount = Cell(money_text(cost.total, cost.currency), strong=True)
-        rows.append(("", Cell(_total_title(cost), strong=True), "", amount))
+        period = msg_n("Over {n} year", "Over {n} years", cost.years)
+        columns += (
+            Column(title, Align.RIGHT) for title in ((PURCHASE, EACH_YEAR, period) if cost.yearly else (msg("Cost"),))
+        )
+        sums = _amounts(cost, cost.purchase, cost.yearly, cost.total)
+        rows.append(("", Cell(_total_title(cost), strong=True), "", *(Cell(text, strong=True) for text in sums)))
     table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), bill_note(design, cost))
     return Section(msg("Bill of materials"), (table,))
 
@@ -105,21 +112,28 @@ def bill_list(design: Design, prices: PriceList) -> Table:
     currency = entered if entered.isalpha() or entered in "$€£" else ""  # other text does not fit a number format
     heading = msg("Cost") if currency == entered else msg("{value} ({origin})", value=msg("Cost"), origin=entered)
     rows: list[Row] = []
-    total = 0.0
+    years = str(cost_terms(design, prices)[1])
+
+    def calculated(amount: float, formula: Formula) -> Cell:
+        return Cell(money_text(amount, currency), strong=formula is Formula.SUM, formula=formula)
+
     for title, items in _groups(design, cost) if design.nodes or design.arrays else ():
         for item in items:
-            priced, count = _amount(cost, item.subject), item.count or 1
-            amount = (priced or 0) * item.share
-            each = "" if priced is None else money_text(amount / count, currency)
-            product = Cell(money_text(amount, currency), formula=Formula.PRODUCT)
-            rows.append((title, _what(item, cost), item.where, str(count), each, product))
-            total += amount
+            priced, count = _priced(cost, item.subject), item.count or 1
+            once, yearly, amount = _shares(item, priced)
+            each = money_text(once / count, currency) if priced else ""
+            annual = money_text(yearly / count, currency) if yearly else ""
+            split = calculated(once, Formula.PURCHASE), calculated(yearly, Formula.YEARLY)
+            total = calculated(amount, Formula.OVER_YEARS)
+            rows.append((title, _what(item, cost), item.where, str(count), each, total, annual, *split, years))
     if rows:
-        added = Cell(money_text(total, currency), strong=True, formula=Formula.SUM)
-        rows.append(("", Cell(_total_title(cost), strong=True), "", "", "", added))
+        sums = (cost.total, cost.purchase, cost.yearly) if cost else (0, 0, 0)
+        total, *parts = (calculated(amount, Formula.SUM) for amount in sums)
+        rows.append(("", Cell(_total_title(cost), strong=True), "", "", "", total, "", *parts, ""))
     columns = (
         *map(Column, (msg("Category"), msg("Item"), msg("Location"))),
         *(Column(title, Align.RIGHT) for title in (msg("Quantity"), msg("Unit cost"), heading)),
+        *(Column(title, Align.RIGHT) for title in (msg("Unit cost per year"), PURCHASE, EACH_YEAR, msg("Years"))),
     )
     variant = msg("{title}: {values}.", title=msg("Variant"), values=design.label)
     return Table("", columns, tuple(rows), sentences(variant, bill_note(design, cost)))
@@ -137,7 +151,7 @@ def _groups(design: Design, cost: CostFigure | None) -> tuple[tuple[Message, tup
         (msg("Cables"), tuple(_cables(design))),
         (msg("Licences"), tuple(_licences(design))),
         (msg("Other equipment"), tuple(_boxes(design))),
-        (msg("Other costs"), () if _amount(cost, OTHER) is None else (_Item(0, msg("Lump sum"), "", OTHER),)),
+        (msg("Other costs"), tuple(_other_costs(cost))),
     )
 
 
@@ -175,8 +189,18 @@ def _row(item: _Item, cost: CostFigure | None) -> Row:
     cells: tuple[Cell | Text, ...] = (str(item.count) if item.count else "", _what(item, cost), item.where)
     if cost is None:
         return cells
-    amount = _amount(cost, item.subject)
-    return (*cells, Cell("–") if amount is None else money_text(amount * item.share, cost.currency))
+    priced = _priced(cost, item.subject)
+    return (*cells, *(text if priced else Cell("–") for text in _amounts(cost, *_shares(item, priced))))
+
+
+def _shares(item: _Item, priced: PricedPart | None) -> tuple[float, ...]:
+    """Return the row's purchase, yearly cost and total."""
+    return tuple(item.share * it for it in (priced.purchase, priced.yearly, priced.amount)) if priced else (0, 0, 0)
+
+
+def _amounts(cost: CostFigure, once: float, yearly: float, total: float) -> tuple[Text, ...]:
+    split = (money_text(amount, "") if amount else "–" for amount in (once, yearly) if cost.yearly)
+    return (*split, money_text(total, cost.currency))
 
 
 def _what(item: _Item, cost: CostFigure | None) -> Text:
@@ -184,9 +208,9 @@ def _what(item: _Item, cost: CostFigure | None) -> Text:
     return marked_to_check(item.what) if any(item.subject in (*p.subjects, p.kind) for p in parts) else item.what
 
 
-def _amount(cost: CostFigure | None, subject: str | None) -> float | None:
+def _priced(cost: CostFigure | None, subject: str | None) -> PricedPart | None:
     parts = () if cost is None else cost.parts
-    return next((item.amount for item in parts if subject in (*item.part.subjects, item.part.kind)), None)
+    return next((item for item in parts if subject in (*item.part.subjects, item.part.kind)), None)
 
 
 def _servers(design: Design) -> Iterator[_Item]:
@@ -352,6 +376,12 @@ def _boxes(design: Design) -> Iterator[_Item]:
     for box, part in zip(design.shown_boxes, box_parts(design), strict=True):
         if box.price.is_entered:
             yield _Item(1, part.title, _place_of(design, box.site) if box.site else "", part.kind)
+
+
+def _other_costs(cost: CostFigure | None) -> Iterator[_Item]:
+    if _priced(cost, OTHER):
+        yield _Item(0, msg("Lump sum"), "", OTHER)
+    yield from (_Item(1, item.part.title, "", item.part.kind) for item in (cost.named if cost else ()))
 
 
 def _places(design: Design, parts: Iterable[Node | Array | Switch | FabricSwitch | WitnessPath]) -> Message:

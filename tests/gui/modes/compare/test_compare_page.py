@@ -221,7 +221,7 @@ def test_every_criterion_of_the_contract_has_a_row(page):
     assert keys >= {
         *("node-loss", "site-loss", "lan-cut", "votes-left-after-site-loss", "memory-after-site-loss"),
         *("not-started-after-site-loss", "blackout-s", "rto-node-s", "rto-site-s", "single-points"),
-        *("nodes", "cores", "memory-gib", "licences", "cost"),
+        *("nodes", "cores", "memory-gib", "licences", "cost", "purchase-cost", "annual-cost"),
     }
 
 

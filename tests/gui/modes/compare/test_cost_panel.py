@@ -59,6 +59,9 @@ def test_complete_prices_are_broken_down_and_charted(priced):
     assert rows(panel)["Servers"] == ["200 EUR", "400 EUR", "300 EUR"]
     assert rows(panel)["Arrays"] == ["100 EUR"] * 3
     assert rows(panel)["Cost over 5 years"] == ["300 EUR", "500 EUR", "400 EUR"]
+    assert (rows(panel)["Purchase"][0], rows(panel)["Each year"][0]) == ("300 EUR", "0 EUR")
+    assert "not in the total" in panel.omitted.text()
+    assert "Storage fabric" in panel.omitted.text()
     assert not panel.empty.isVisible()
     assert panel.dominance.text().startswith("2+1 costs no more than 2+2")
     assert {f"dot:{design.id}" for design in DESIGNS} <= panel.chart.value.by_key.keys()

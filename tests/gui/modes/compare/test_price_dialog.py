@@ -4,8 +4,8 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLineEdit
 
+from designer.app.formatting.typed_price import parse_amount
 from designer.app.modes.compare.prices.price_dialog import PriceDialog
-from designer.app.modes.compare.prices.price_entry import parse_amount
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
 from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RenameElement
@@ -53,6 +53,8 @@ def start_typing(qtbot, dialog: PriceDialog, text: str) -> QLineEdit:
         ("1\u00a0250\u00a0000,- Kč", 1_250_000),
         ("CHF 12'500", 12_500),
         ("0", 0),
+        *((text, 10_800) for text in ("900/month", "900 měsíčně", "900,- Kč/měs.", "€900 per month", "900 za mesic")),
+        *((text, 10_800) for text in ("900 EUR / Month", "900/m", "2 700 quarterly", "10,800 p.a.", "10800/ROK")),
         (" ", None),
     ],
 )
@@ -60,7 +62,23 @@ def test_amounts_are_read_as_quotations_write_them(text, amount):
     assert parse_amount(text) == amount
 
 
-@pytest.mark.parametrize("text", ["30k", "1.5 mil", "-5", "1,2,3", "nan", "EUR", "9" * 14])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "30k",
+        "9m",
+        "900/week",
+        "/month",
+        "900/3 month",
+        "900 monthly 12",
+        "1.5 mil",
+        "-5",
+        "1,2,3",
+        "nan",
+        "EUR",
+        "9" * 14,
+    ],
+)
 def test_other_text_is_not_guessed_at(text):
     with pytest.raises(EditRefused):
         parse_amount(text)
@@ -207,3 +225,25 @@ def test_a_box_is_priced_in_all_variants_by_one_undoable_entry(dialog, controlle
     assert totals(dialog) == ["700"] * 3
     dialog.undo_button.click()
     assert controller.project == before
+
+
+@pytest.mark.parametrize(("column", "cells"), [(0, ["900/month"]), (1, ["900/month"]), (0, ["900/month", ""])])
+def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(dialog, column, cells):
+    dialog.table.enter(0, FIRST_PRICE + column, [cells])
+
+    assert totals(dialog)[0] == "108,000"
+    assert dialog.reading.isVisible()
+    assert dialog.reading.text() == "“900/month” counts as 10,800 a year."
+
+
+def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(dialog):
+    dialog.add_cost.menu().aboutToShow.emit()
+    dialog.add_cost.menu().actions()[2].trigger()
+    type_ahead(dialog, "rack\n50\n")
+    assert dialog.table.item(dialog.table.currentRow(), 0).text() == "rack"
+
+    dialog.delete_cost.click()
+    assert totals(dialog) == ["–"] * 3
+
+    dialog.undo_button.click()
+    assert totals(dialog) == ["–", "50", "–"]

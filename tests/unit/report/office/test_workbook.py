@@ -17,11 +17,11 @@ from designer.report.office.workbook import workbook
 PROJECT = Project(document=DocumentDetails(date="2024-03-05", classification="R&D only"))
 COSTS = Table(
     "Bill",
-    tuple(Column(title, Align.RIGHT) for title in ("Quantity", "Unit cost", "Cost")),
+    tuple(Column(title, Align.RIGHT) for title in (*"ABC", "Quantity", "Unit cost", "Cost")),
     (
-        ("3", "10", Cell("30", formula=Formula.PRODUCT)),
-        ("2", "", Cell("0", formula=Formula.PRODUCT)),
-        ("", "", Cell("30", formula=Formula.SUM)),
+        (*"abc", "3", "10", Cell("30", formula=Formula.PURCHASE)),
+        (*"abc", "2", "", Cell("0", formula=Formula.PURCHASE)),
+        (*"abc", "", "", Cell("30", formula=Formula.SUM)),
     ),
 )
 
@@ -92,8 +92,8 @@ def test_amounts_and_totals_are_formulas_with_their_results():
 
     sheets = (load_workbook(io.BytesIO(data), data_only=only).active for only in (False, True))
 
-    assert [[cell.value for cell in sheet["C"][1:]] for sheet in sheets] == [
-        ["=A2*B2", "=A3*B3", "=SUM(C2:C3)"],
+    assert [[cell.value for cell in sheet["F"][1:]] for sheet in sheets] == [
+        ["=D2*E2", "=D3*E3", "=SUM(F2:F3)"],
         [30, 0, 30],
     ]
 

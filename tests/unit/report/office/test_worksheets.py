@@ -68,10 +68,14 @@ def test_cables_and_switch_ports_are_numbers(book):
 @pytest.mark.parametrize("currency", ["EUR", "Kč (bez DPH)"])
 def test_the_bill_adds_up_to_the_cost_of_the_design(project, currency):
     priced = project.evolve(prices=project.prices.evolve(currency=currency))
-    *items, total = (list(row.values())[-3:] for row in records(book_of(priced)["Bill"]))
+    *items, total = records(book_of(priced)["Bill"])
+    once, yearly = (
+        sum(it["Quantity"] * (it[name] or 0) for it in items) for name in ("Unit cost", "Unit cost per year")
+    )
 
-    assert total[-1] == pytest.approx(costs(priced.main_design(), priced.prices).total)
-    assert total[-1] == pytest.approx(sum(quantity * (each or 0) for quantity, each, _ in items))
+    assert (total["Purchase"], total["Each year"]) == pytest.approx((once, yearly))
+    assert list(total.values())[5] == pytest.approx(once + items[0]["Years"] * yearly)
+    assert list(total.values())[5] == pytest.approx(costs(priced.main_design(), priced.prices).total)
 
 
 def test_every_manual_recovery_names_its_procedure(book):

@@ -1,8 +1,10 @@
 """The Prices dialog: the price table with the currency and the cost period."""
 
+from functools import partial
+
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QSpinBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QSizePolicy, QSpinBox, QWidget
 
 from designer.analysis.bom.costs import cost_terms
 from designer.app.document.dialog_history import DialogHistory
@@ -11,7 +13,7 @@ from designer.app.layouts import STRETCH, container, gap, row
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, secondary_button
+from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, secondary_button, show_or_hide
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -48,17 +50,21 @@ class PriceDialog(Dialog):
         self.undo_button = secondary_button(context, msg("Undo"), self._history.undo, icon="arrow-back-up")
         self.confirm = secondary_button(context, msg("Confirm price"), lambda: self._confirm(only_current=True))
         self.confirm_all = secondary_button(context, msg("Confirm all"), lambda: self._confirm(only_current=False))
-        acting = [self.undo_button, self.confirm, self.confirm_all]
+        self.reading = plain_label(context, "", wrap=True)
+        self.add_cost = secondary_button(context, msg("Add other cost"), icon="plus")
+        self.add_cost.setMenu(QMenu(self.add_cost))
+        self.delete_cost = secondary_button(context, msg("Delete cost"), self.table.delete_cost, icon="trash")
+        acting = [self.undo_button, self.add_cost, self.delete_cost, self.confirm, self.confirm_all]
         close = secondary_button(context, msg_in("action", "Close"), self.reject)
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
             "Parts that the variants have in equal number need no price for the ranking. "
-            "Enter 0 for what you already own. You can paste a column from a spreadsheet."
+            "A price can be monthly: 900/month. You can paste a column from a spreadsheet."
         )
         note = hint_label(context, hint)
-        for label in (self.error_label, note):
+        for label in (self.error_label, self.reading, note):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        self.lay_out(self._terms(), self.table, self.error_label, note, acting=acting, ending=[close])
+        self.lay_out(self._terms(), self.table, self.error_label, self.reading, note, acting=acting, ending=[close])
         self._connect()
 
     def refresh(self) -> None:
@@ -66,7 +72,9 @@ class PriceDialog(Dialog):
             return
         project = self._controller.project
         self.error_label.hide()
+        self.reading.hide()
         self.table.show_project(project)
+        self.add_cost.setEnabled(bool(project.designs))
         self.example.setChecked(project.prices.is_example)
         if project.designs:
             currency, years = cost_terms(project.designs[0], project.prices)
@@ -75,12 +83,19 @@ class PriceDialog(Dialog):
             with QSignalBlocker(self.years):
                 self.years.setValue(years)
         self.undo_button.setEnabled(self._history.can_undo)
-        self._offer_confirming()
+        self._offer_buttons()
 
-    def _offer_confirming(self) -> None:
+    def _offer_buttons(self) -> None:
+        self.delete_cost.setEnabled(bool(self.table.cost_place(self.table.currentRow())))
         self.confirm.setEnabled(bool(self.table.kinds_to_check(only_current=True)))
         for button in (self.confirm, self.confirm_all):
             button.setVisible(bool(self.table.kinds_to_check()))
+
+    def _list_variants(self) -> None:
+        menu, labels = self.add_cost.menu(), {design.id: design.label for design in self._controller.project.designs}
+        menu.clear()
+        for owner, title in ({"": self._context.text(msg("All variants"))} | labels).items():
+            menu.addAction(title.replace("&", "&&"), partial(self.table.add_cost, owner))
 
     def _confirm(self, *, only_current: bool) -> None:
         self.table.setFocus()
@@ -94,7 +109,9 @@ class PriceDialog(Dialog):
     def _connect(self) -> None:
         controller = self._controller
         self.table.edited.connect(self._run_alone)
-        self.table.currentCellChanged.connect(self._offer_confirming)
+        self.table.currentCellChanged.connect(self._offer_buttons)
+        self.table.understood.connect(partial(show_or_hide, self.reading))
+        self.add_cost.menu().aboutToShow.connect(self._list_variants)
         self.table.refused.connect(self._show_error)
         self.currency.textEdited.connect(lambda text: self._run(SetCurrency(text.strip())))
         self.years.valueChanged.connect(lambda years: self._run(SetCostPeriod(years)))
@@ -117,5 +134,6 @@ class PriceDialog(Dialog):
 
     def _show_error(self, reason: Message) -> None:
         self.table.typing.refuse()
+        self.reading.hide()
         self.error_label.setText(self._context.text(reason))
         self.error_label.show()

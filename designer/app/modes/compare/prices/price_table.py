@@ -16,9 +16,19 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.analysis.bom.costs import billed_costs, cost_reason, cost_terms, marked_as_example, money_text
+from designer.analysis.bom.costs import (
+    EACH_YEAR,
+    PURCHASE,
+    billed_costs,
+    cost_reason,
+    cost_terms,
+    marked_as_example,
+    money_text,
+)
+from designer.analysis.bom.parts import OTHER
 from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.formatting.typed_price import yearly_reading
 from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
@@ -26,8 +36,10 @@ from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.commands.prices import SetPrices
+from designer.editing.commands.prices import SetNamedCost, SetPrices, named_costs
+from designer.model.prices import MOST_COST_NAME_LENGTH, NamedCost
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
 
 FIRST_PRICE = 1
 FIRST_VARIANT = FIRST_PRICE + len(FIELDS)
@@ -44,6 +56,9 @@ class PriceTable(QTableWidget):
 
     refused = Signal(object)
     """The message for input that is not a price."""
+
+    understood = Signal(str)
+    """How the recurring prices that were entered count."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
@@ -62,8 +77,9 @@ class PriceTable(QTableWidget):
 
     def show_project(self, project: Project) -> None:
         """Fill the table, keeping the current cell."""
-        self._project, self._rows = project, price_rows(project)
-        self.setRowCount(len(self._rows) + 1)
+        self._project = project
+        self._rows = tuple(row for row in price_rows(project) if row.kind != OTHER or row.price.is_entered)
+        self.setRowCount(len(self._rows) + 3)
         self._show_headings([design.label for design in project.designs])
         for at, row in enumerate(self._rows):
             self._show_row(at, row)
@@ -74,6 +90,28 @@ class PriceTable(QTableWidget):
     def kinds_to_check(self, *, only_current: bool = False) -> tuple[str, ...]:
         rows = (row for at, row in enumerate(self._rows) if at == self.currentRow() or not only_current)
         return tuple(row.kind for row in rows if row.to_check)
+
+    def cost_place(self, row: int) -> tuple[str, int] | None:
+        return named_cost_place(self._rows[row].kind) if 0 <= row < len(self._rows) else None
+
+    def add_cost(self, owner: str) -> None:
+        """Add a named cost to this variant, or to all, and start editing its name."""
+        self.setFocus()
+        position = len(named_costs(self._project, owner))
+        self.edited.emit(SetNamedCost(owner, position, NamedCost(name=self._context.text(msg("Other costs")))))
+        for at, row in enumerate(self._rows):
+            if row.kind == named_cost_kind(owner, position):
+                self.setCurrentCell(at, 0)
+                self.edit(self.currentIndex())
+
+    def rename_cost(self, row: int, text: str) -> None:
+        if (place := self.cost_place(row)) and (name := " ".join(text.split())):
+            self.edited.emit(SetNamedCost(*place, NamedCost(name=name, price=self._rows[row].price)))
+
+    def delete_cost(self) -> None:
+        self.setFocus()
+        if place := self.cost_place(self.currentRow()):
+            self.edited.emit(SetNamedCost(*place, None))
 
     def amount_text(self, row: int, column: int) -> str:
         """Return the text with which editing a price starts."""
@@ -92,12 +130,16 @@ class PriceTable(QTableWidget):
             self.edited.emit(self._edit(row, column, cells))
         except EditRefused as refusal:
             self.refused.emit(refusal.message)
+        else:
+            readings = filter(None, (yearly_reading(text, self._currency) for texts in cells for text in texts))
+            self.understood.emit(" ".join(map(self._context.text, readings)))
 
     def closeEditor(self, editor: QWidget, hint: QAbstractItemDelegate.EndEditHint) -> None:
         super().closeEditor(editor, hint)
         self._show_totals(self._project)
         if hint is QAbstractItemDelegate.EndEditHint.SubmitModelCache:  # Enter moves down, as in a spreadsheet
-            self.setCurrentCell(min(self.currentRow() + 1, len(self._rows) - 1), self.currentColumn())
+            row, column = self.currentRow(), self.currentColumn()
+            self.setCurrentCell(min(row + 1, len(self._rows) - 1) if column else row, column or FIRST_PRICE)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         row, column = self.currentRow(), self.currentColumn()
@@ -106,12 +148,17 @@ class PriceTable(QTableWidget):
             self.enter(row, column, [line.split("\t") for line in QGuiApplication.clipboard().text().splitlines()])
         elif is_price and event.key() in {Qt.Key.Key_Delete, Qt.Key.Key_Backspace}:
             self.enter(row, column, [[""]])
+        elif column == 0 and event.key() == Qt.Key.Key_Delete:
+            self.delete_cost()
         else:
             super().keyPressEvent(event)
 
+    @property
+    def _currency(self) -> str:
+        return cost_terms(self._project.designs[0], self._project.prices)[0]
+
     def _edit(self, row: int, column: int, cells: Sequence[Sequence[str]]) -> SetPrices:
-        currency, _ = cost_terms(self._project.designs[0], self._project.prices)
-        return price_edit(self._rows[row:], column - FIRST_PRICE, cells, currency)
+        return price_edit(self._rows[row:], column - FIRST_PRICE, cells, self._currency)
 
     def _show_headings(self, variants: Sequence[str]) -> None:
         titles = [self._context.text(title) for title in (msg("Item"), msg("Unit price"), msg("Cost per year"))]
@@ -132,7 +179,9 @@ class PriceTable(QTableWidget):
     def _show_row(self, at: int, row: PriceRow) -> None:
         hint = msg("Delete this sum to price the licences by unit.") if row.is_licence_sum else row.title
         title = "\n".join(map(self._context.text, filter(None, (row.title, row.to_check))))
-        self._put(at, 0, title, Role.PENDING if row.to_check else Role.TEXT, hint=hint)
+        item = self._put(at, 0, title, Role.PENDING if row.to_check else Role.TEXT, hint=hint)
+        if self.cost_place(at):
+            item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
         for column, field in enumerate(FIELDS, start=FIRST_PRICE):
             text, role, tooltip = self._price_cell(row, field)
             item = self._put(at, column, text, role, hint=tooltip)
@@ -155,12 +204,16 @@ class PriceTable(QTableWidget):
     def _show_totals(self, project: Project) -> None:
         if not project.designs:
             return
-        at, (_, years) = len(self._rows), cost_terms(project.designs[0], project.prices)
+        at, (_, years) = self.rowCount() - 1, cost_terms(project.designs[0], project.prices)
         title = msg_n("Total over {n} year", "Total over {n} years", years)
         items = [self._put(at, 0, marked_as_example(title) if project.prices.is_example else title, Role.TEXT)]
         items += [self._put(at, column, "", Role.TEXT) for column in range(FIRST_PRICE, FIRST_VARIANT)]
-        for column, design in enumerate(project.designs, start=FIRST_VARIANT):
-            figure = billed_costs(design, project.prices)
+        figures = [billed_costs(design, project.prices) for design in project.designs]
+        for row, name, field in ((at - 2, PURCHASE, "purchase"), (at - 1, EACH_YEAR, "yearly")):
+            sums = (money_text(getattr(figure, field), figure.currency) if figure else "–" for figure in figures)
+            texts: tuple[Message | str, ...] = (name, "", "", *sums)
+            items += [self._put(row, column, text, Role.DIM) for column, text in enumerate(texts)]
+        for column, (design, figure) in enumerate(zip(project.designs, figures, strict=True), start=FIRST_VARIANT):
             lines: list[Message | str] = ["–" if figure is None else money_text(figure.total, figure.currency)]
             is_partial = figure is not None and not figure.is_complete
             if is_partial:
@@ -194,6 +247,8 @@ class _PriceEditor(CommittingDelegate):
         self._table = table
 
     def createEditor(self, parent: QWidget, _option: QStyleOptionViewItem, index: _Index) -> QWidget:
+        if index.column() == 0:
+            return QLineEdit(index.data(), parent, maxLength=MOST_COST_NAME_LENGTH)
         editor = QLineEdit(self._table.amount_text(index.row(), index.column()), parent)
         editor.setAlignment(Qt.AlignmentFlag.AlignRight)
         editor.textEdited.connect(partial(self._table.preview, index.row(), index.column()))
@@ -203,5 +258,7 @@ class _PriceEditor(CommittingDelegate):
         """Keep the editor's text, which a refresh of the table would otherwise overwrite."""
 
     def setModelData(self, editor: QWidget, _model: QAbstractItemModel, index: _Index) -> None:
-        if isinstance(editor, QLineEdit) and editor.isModified():
+        if isinstance(editor, QLineEdit) and index.column() == 0:
+            self._table.rename_cost(index.row(), editor.text())
+        elif isinstance(editor, QLineEdit) and editor.isModified():
             self._table.enter(index.row(), index.column(), [[editor.text()]])

@@ -7,14 +7,23 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.availability.texts import minutes_text
-from designer.analysis.bom.costs import CostFigure, money_text
+from designer.analysis.bom.costs import EACH_YEAR, PURCHASE, CostFigure, money_text, omitted_parts
 from designer.app.layouts import column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
+from designer.app.widgets.parts import (
+    PADDING,
+    EmptyState,
+    plain_area,
+    plain_label,
+    push_button,
+    section_head,
+    show_or_hide,
+)
 from designer.assessment.assess import Assessment
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.trade_off import COST, SERVERS, TradeOff, TradeOffPoint, trade_of
@@ -52,12 +61,15 @@ class CostPanel(QWidget):
         self.dominance = plain_label(context, "", points=9.5, wrap=True)
         self.dominance.setContentsMargins(PADDING, 0, PADDING, PADDING)
         self._charted = plain_area(column(head, grows(self.chart), self.dominance, spacing=0))
-        self.setLayout(column(self.table, grows(self.empty), grows(self._charted)))
+        self.omitted = plain_label(context, "", points=9.5, wrap=True)
+        self.omitted.setContentsMargins(PADDING, 0, PADDING, 0)
+        self.setLayout(column(self.table, self.omitted, grows(self.empty), grows(self._charted)))
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
         labels = [FactCell(variant.design.label, right=True, hint=variant.design.label) for variant in assessments]
         self.table.show_rows([FactCell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
+        show_or_hide(self.omitted, " ".join(map(self._context.text, _omissions(assessments))))
         is_priced = all(variant.cost is not None and variant.cost.is_complete for variant in assessments)
         self.empty.set_text(
             self._context, *(_SOME_PRICES if any(variant.cost for variant in assessments) else _NO_PRICES)
@@ -84,11 +96,21 @@ class CostPanel(QWidget):
         if priced:
             title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
             yield self._row(title, [None if figure is None else figure.text for figure in figures], bold=True)
+            yield self._row(PURCHASE, [figure and money_text(figure.purchase, figure.currency) for figure in figures])
+            yield self._row(EACH_YEAR, [figure and money_text(figure.yearly, figure.currency) for figure in figures])
 
     def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> FactRow:
         name, *texts = (self._context.text(text or "–") for text in (title, *values))
         cells = (FactCell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
         return FactRow((FactCell(name[:1].upper() + name[1:], bold=bold), *cells))
+
+
+def _omissions(variants: Sequence[Assessment]) -> Iterator[Message]:
+    priced = (variant for variant in variants if variant.cost)
+    for parts, alike in group_by(priced, lambda variant: omitted_parts(variant.design, variant.prices)).items():
+        if parts:
+            labels = tuple(variant.design.label for variant in alike)
+            yield msg("Not priced, and not in the total of {labels}: {parts}.", labels=labels, parts=parts)
 
 
 def _dominance_text(trade: TradeOff) -> Message:

@@ -1,0 +1,54 @@
+"""Reads a price as quotations write it, such as ``1 234,50 €`` or ``900/month``."""
+
+import re
+
+from designer.analysis.bom.costs import money_text
+from designer.base.texts import Message, msg
+from designer.editing.undo.command import refusal
+from designer.inventory.parsing.table import number
+from designer.model.prices import MOST_PRICE
+
+_CURRENCY = re.compile(r"[€$£¥]|(?i:k[čc]|czk|eur|usd)\b|(?<![A-Za-z])[A-Z]{3}(?![A-Za-z])|[.,][-–]")
+_PERIODS = {
+    12: r"month(?:ly)?|mo|mth|m[ěe]s(?:[íi]c|[íi][čc]n[ěeíi])?|p\.?\s?m|(?<=/)m",
+    4: r"quarter(?:ly)?|[čc]tvrtlet(?:[íi]|n[ěeíi])|kvart[áa]l(?:n[ěeíi])?",
+    1: r"year(?:ly)?|yr|annum|annual(?:ly)?|rok|ro[čc]n[ěeíi]|p\.?\s?a|(?<=/)[yr]",
+}
+
+
+def parse_amount(text: str, currency: str = "") -> float | None:
+    """Return the amount, for a year if it recurs; None for an empty cell. Raises ``EditRefused`` for other text.
+
+    A comma or point before exactly three digits separates thousands.
+    """
+    if text.strip() in {"", "-", "–"}:
+        return None
+    rest, times = _without_period(text)
+    amount = number(_CURRENCY.sub("", rest.replace(currency, "")), whole=True)
+    if amount is None or not 0 <= amount * (times or 1) <= MOST_PRICE:
+        raise refusal(
+            "price-unreadable",
+            msg("“{text}” is not a price. Enter one such as 1,234.50 or 900/month.", text=text.strip()[:40]),
+        )
+    return round(amount * times, 2) if times else amount
+
+
+def is_recurring(text: str) -> bool:
+    return bool(_without_period(text)[1])
+
+
+def yearly_reading(text: str, currency: str = "") -> Message | None:
+    """Say how a recurring price was understood."""
+    if not is_recurring(text):
+        return None
+    amount = money_text(parse_amount(text, currency) or 0, currency)
+    return msg("“{text}” counts as {amount} a year.", text=text.strip(), amount=amount)
+
+
+def _without_period(text: str) -> tuple[str, int]:
+    """Also return the payments in a year; 0 if the text names no period."""
+    for times, words in _PERIODS.items():
+        pattern = rf"(?i)(?:/\s*|\b(?:per|a|each|every|za|na)\s+)?(?<![^\W\d])(?:{words})\b\.?(?=\D*$)"
+        if (rest := re.sub(pattern, "", text, count=1)) != text:
+            return rest, times
+    return text, 0
