@@ -6,9 +6,11 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from designer.base.errors import ReportFailed
+from designer.base.errors import IntegrityBroken, ReportFailed
 from designer.base.texts import msg
-from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
+from designer.model.project_data.authoring import Template
+from designer.model.project_data.company_template import CompanyTemplate
+from designer.persistence.codec import MAX_BYTES
 from designer.persistence.files import read_bytes, reason_of, shown_name, write_atomically
 from designer.persistence.validation_errors import validation_message
 
@@ -16,10 +18,15 @@ FORMAT = "geocluster/template"
 
 
 def load_template(path: str | os.PathLike[str]) -> Template:
+    """Return the branding of :func:`load_company_template`."""
+    return load_company_template(path).branding
+
+
+def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
     """Raises a ``DesignerError`` that names the cause if the file is unreadable or no valid template."""
     place = Path(path)
     name = shown_name(place)
-    data = read_bytes(place, name, 2 * MAX_LOGO_BYTES, _not_a_template)
+    data = read_bytes(place, name, MAX_BYTES, _not_a_template)
     try:
         fields = json.loads(data)
     except (ValueError, RecursionError) as error:
@@ -27,7 +34,9 @@ def load_template(path: str | os.PathLike[str]) -> Template:
     if not isinstance(fields, dict) or fields.pop("format", None) != FORMAT:
         raise _not_a_template(name)
     try:
-        return Template.model_validate_json(json.dumps(fields))
+        return CompanyTemplate.model_validate_json(json.dumps(fields))
+    except IntegrityBroken as error:
+        raise _not_a_template(name) from error
     except ValidationError as error:
         raise ReportFailed("template-invalid", validation_message(error, fields, name)) from error
 

@@ -62,6 +62,7 @@ from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.surroundings import MoveOutOfSite, SetBoxIcon
 from designer.editing.commands.switches import RemovePort, SetPeer
+from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -98,6 +99,7 @@ from designer.model.prices import NamedCost, Price, PriceList, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, Paper, Template
 from designer.model.project_data.baseline import Baseline
+from designer.model.project_data.company_template import CompanyTemplate
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.model.project_data.priorities import Priorities, Weight
 from designer.model.project_data.register import (
@@ -391,6 +393,7 @@ PROJECT_COMMANDS = (
     "TranslateText",
     "SetChapterText",
     "ArrangeChapters",
+    "LoadTemplate",
     "ExplainRecommendation",
     "AcceptReason",
     "SetPartFigures",
@@ -539,6 +542,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "SetDocumentDetail": _details.map(lambda pair: SetDocumentDetail(*pair)),
         "SetProjectDetail": st.builds(SetProjectDetail, st.sampled_from(["title", "shows", "designs"]), words),
         "SetChapterText": st.builds(SetChapterText, st.sampled_from(["summary", "own-1", "No key"]), words),
+        "LoadTemplate": st.just(LoadTemplate(CompanyTemplate(chapters=(ChapterText(chapter="own-1", title="Terms"),)))),
         "ArrangeChapters": st.builds(
             ArrangeChapters,
             st.lists(st.just(ChapterText(chapter="own-1")), max_size=2).map(tuple),

@@ -18,6 +18,16 @@ def former_text(former: str, kind: str) -> Message:
     return msg("To be checked: the price was for {details}.", details=details or msg("another specification"))
 
 
+def kind_text(title: Message, kind: str) -> Message:
+    """Add the kind's details to the title."""
+    details: list[Message | str] = [kind]
+    with suppress(ValueError, OverflowError):
+        details = _details(kind)
+    for detail in filter(None, details):
+        title = msg("{first}, {second}", first=title, second=detail)
+    return title
+
+
 def _details(kind: str) -> list[Message | str]:
     details: list[Message | str] = []
     match kind.split("/"):

@@ -65,7 +65,7 @@ class FileHandlers(WindowPart):
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
         dialog = NewClusterDialog(self._context, self._window)
-        dialog.accepted.connect(lambda: self._files.open_made(dialog.project()))
+        dialog.accepted.connect(lambda: self._files.new_from(dialog.project()))
         dialog.open()
 
     def show_runbook(self) -> None:

@@ -114,7 +114,7 @@ class ImportHandlers(WindowPart):
         if command is None:
             return
         if dialog.as_project.isChecked() and not dialog.updating.isChecked():
-            self._files.open_made(command.apply(new_project(dialog.project_title, self._context.wording)))
+            self._files.new_from(command.apply(new_project(dialog.project_title, self._context.wording)))
             return
         before = self._controller.project
         if not self._controller.run(command):

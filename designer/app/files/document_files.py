@@ -52,9 +52,9 @@ class DocumentFiles(QObject):
         self._open(LoadRequest(Wanted.BLANK))
 
     def new_from(self, wanted: Project | Blueprint | None) -> None:
-        """Start the wizard's project, a project with the blueprint's design, or an empty one for None."""
+        """Start a wizard's project, a project with the blueprint's design, or an empty one for None."""
         if isinstance(wanted, Project):
-            self.open_made(wanted)
+            self._open(LoadRequest(Wanted.NEW, project=wanted))
         else:
             self._open(LoadRequest(Wanted.BLUEPRINT, blueprint=wanted) if wanted else LoadRequest(Wanted.BLANK))
 
@@ -63,7 +63,7 @@ class DocumentFiles(QObject):
         self._open(LoadRequest(Wanted.SAMPLE, name=name))
 
     def open_made(self, project: Project) -> None:
-        """Open an imported or salvaged project as unsaved."""
+        """Open a salvaged or recovered project as unsaved."""
         self._open(LoadRequest(Wanted.MADE, project=project))
 
     def open_recovered(self, work: Recoverable) -> None:

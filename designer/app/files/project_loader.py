@@ -22,12 +22,14 @@ from designer.assets.samples import SAMPLES
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.model.design_platform import Platform
 from designer.model.project import Project, new_project
 from designer.persistence.codec import decode
 from designer.persistence.files import DAMAGED, backup_paths, load
 from designer.persistence.journal import Recoverable
+from designer.persistence.template_file import load_company_template
 from designer.planning.blueprint import Blueprint, build
 
 
@@ -37,6 +39,7 @@ class Wanted(Enum):
     BLANK = "blank"
     BLUEPRINT = "blueprint"
     SAMPLE = "sample"
+    NEW = "new"
     MADE = "made"
     RECOVERED = "recovered"
     PATH = "path"
@@ -77,7 +80,9 @@ class ProjectLoader(WindowPart):
     def load(self, request: LoadRequest) -> None:
         match request.what:
             case Wanted.BLANK:
-                self._controller.adopt(AddEmptyDesign(platform=Platform()).apply(Project()), None)
+                self._start(AddEmptyDesign(platform=Platform()).apply(Project()), is_clean=True)
+            case Wanted.NEW if request.project is not None:
+                self._start(request.project)
             case Wanted.BLUEPRINT if request.blueprint is not None:
                 self._load_blueprint(request.blueprint)
             case Wanted.MADE if request.project is not None:
@@ -115,7 +120,23 @@ class ProjectLoader(WindowPart):
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        self._controller.adopt(new_project(design.label, self._context.wording, (design,)), None, is_clean=False)
+        self._start(new_project(design.label, self._context.wording, (design,)))
+
+    def _start(self, project: Project, *, is_clean: bool = False) -> None:
+        """Open a new project, with the remembered template if it can be read."""
+        notice = None
+        if path := self._context.preferences.start_template:
+            try:
+                project = LoadTemplate(load_company_template(path)).apply(project)
+                text = msg("The project starts from the template {name}.", name=Path(path).name)
+                notice = Notice(text, NoticeSeverity.DONE)
+            except DesignerError as refusal:
+                notice = Notice(
+                    msg("The project starts without your template."), NoticeSeverity.WARNING, refusal.message
+                )
+        self._controller.adopt(project, None, is_clean=is_clean)
+        if notice is not None:
+            self._controller.notify(notice)
 
     def _load_sample(self, name: str) -> None:
         try:

@@ -21,6 +21,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.files.start_template import FOR_NEW_PROJECTS, StartTemplateChoice
 from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
 from designer.app.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
 from designer.app.search.command_palette import folded
@@ -30,6 +31,7 @@ from designer.app.widgets.parts import (
     PADDING,
     Panel,
     filter_field,
+    label_for,
     named,
     page_style,
     plain_label,
@@ -223,7 +225,9 @@ class WelcomePage(QWidget):
         buttons = row(self.empty, self.generate, self.inventory, self.open, STRETCH, drop, spacing=8)
         cards = row(*map(grows, self.cards), spacing=PADDING)
         head = section_head(self._context, msg_in("welcome", "New project"))
-        return column(head, buttons, cards, STRETCH, spacing=PADDING)
+        self.template = StartTemplateChoice(self._context)
+        name = label_for(self.template, plain_label(self._context, FOR_NEW_PROJECTS, role=Role.DIM))
+        return column(row(head, STRETCH, name, self.template, spacing=8), buttons, cards, STRETCH, spacing=PADDING)
 
     def _build_recent(self) -> QVBoxLayout:
         panel = Panel()

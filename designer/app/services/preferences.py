@@ -72,7 +72,9 @@ class Preferences(QObject):
     paper = TextSetting("print/paper")
     """The paper size last used to print a diagram."""
     word_template = TextSetting("document/word_template")
-    """The path of the company's Word file whose styles a Word export takes."""
+    """The path of a Word file chosen in an earlier release, for the projects that hold no Word styles."""
+    start_template = TextSetting("document/start_template")
+    """The path of the template that new projects start from."""
 
     recent = Names("files/recent")
     """Paths of recently opened or saved projects, newest first; they may no longer exist."""

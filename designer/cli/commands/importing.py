@@ -20,6 +20,7 @@ from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs
 from designer.comparison.proposal.imported import proposed_draft
 from designer.editing.commands.importing import ImportDesign
+from designer.editing.commands.templates import LoadTemplate
 from designer.help.role_texts import role_counts
 from designer.inventory.diagrams.reading import DrawnReading
 from designer.inventory.diagrams.recognition import NOT_TAKEN
@@ -36,6 +37,7 @@ from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
 from designer.persistence.files import read_bytes, shortened_name
+from designer.persistence.template_file import load_company_template
 
 FORMAT = "geocluster/import/1"
 _AUTO = "auto"
@@ -59,6 +61,7 @@ def add_options(options: Options) -> None:
     add_target_options(options)
     script = msg("only write the PowerShell script that collects the inventory of Hyper-V hosts and their cluster")
     options.option("--collector", metavar="OUT.ps1", about=script)
+    options.option("--template", metavar="FILE", about=msg("saved template (.json) to start from"))
     options.json_flag()
 
 
@@ -95,6 +98,9 @@ def run(arguments: Namespace, console: Console) -> int:
     draft = proposed_draft(reading, options)
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = _project(draft, file_format, title, console)
+    if arguments.template is not None:
+        refuse_onto_input(arguments.output, arguments.template)
+        project = LoadTemplate(load_company_template(arguments.template)).apply(project)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     if arguments.json:
         document = _document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading))

@@ -8,8 +8,9 @@ from itertools import cycle
 
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
-from designer.cli.projects import PreparedOutput, refuse_existing
+from designer.cli.projects import PreparedOutput, refuse_existing, refuse_onto_input
 from designer.cli.usage import Options, UsageError, one_of, shortened
+from designer.editing.commands.templates import LoadTemplate
 from designer.model.defaults.names import DefaultNames, default_names_in
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -23,6 +24,7 @@ from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
+from designer.persistence.template_file import load_company_template
 from designer.planning.advice import advised, check_fit, usual_choice, usual_era, usual_witness_of
 from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import (
@@ -104,6 +106,7 @@ def add_options(options: Options) -> None:
     options.flag("--spread", about=msg("start the VMs at both sites"))
     options.flag("--unconfigured", about=msg("leave the Cluster Enabler to be installed and configured"))
     options.flag("--force", about=msg("overwrite an existing file"))
+    options.option("--template", metavar="FILE", about=msg("saved template (.json) to start from"))
     options.json_flag()
 
 
@@ -138,6 +141,9 @@ def run(arguments: Namespace, console: Console) -> int:
         designs = tuple(map(unconfigured, designs))
     labels = joined_labels(designs)
     project = new_project(f"Cluster {labels}", words, designs)
+    if arguments.template is not None:
+        refuse_onto_input(arguments.out, arguments.template)
+        project = LoadTemplate(load_company_template(arguments.template)).apply(project)
     console.put_after_answer(PreparedOutput(encode(project), arguments.out, keep_backup=True))
     if arguments.json:
         variants = {"variants": [_facts(design) for design in designs]} if len(designs) > 1 else {}

@@ -124,7 +124,9 @@ def _with_template(project: Project, name: str, kind: DocumentKind) -> tuple[Pro
     """Return the project with a saved template applied, or unchanged with the content of a Word template."""
     suffix = PurePath(name).suffix.lower()
     if suffix == ".json":
-        return project.evolve(document=project.document.evolve(template=load_template(Path(name)))), None
+        template = load_template(Path(name))
+        template = template.evolve(word_styles=template.word_styles or project.document.template.word_styles)
+        return project.evolve(document=project.document.evolve(template=template)), None
     if suffix not in _WORD_TEMPLATES:
         raise UsageError("template-suffix", msg("The template {name} must be a .json, .docx or .dotx file.", name=name))
     if kind != "docx":

@@ -16,7 +16,6 @@ from designer.app.modes.document.file_choice import FileChoice
 from designer.app.modes.document.final_dialog import FinalDialog
 from designer.app.modes.document.registers_dialog import RegistersDialog
 from designer.app.modes.document.statements import Statements
-from designer.app.modes.document.template_dialog import TemplateDialog
 from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
@@ -107,6 +106,8 @@ class DocumentSettings(QWidget):
         self._show_order()
 
     def open_template(self) -> None:
+        from designer.app.modes.document.template_dialog import TemplateDialog  # noqa: PLC0415 - loads python-docx
+
         TemplateDialog(self._controller, self._context, self).open_once()
 
     def open_registers(self) -> None:
@@ -151,13 +152,7 @@ class DocumentSettings(QWidget):
         )
         self.collected.chosen.connect(self._choose_collected)
         self._add(form, msg("Collected"), self.collected)
-        self.word_template = FileChoice(
-            self._context, msg("Take the Word export's styles from a file"), msg("Word files (*.docx *.dotx)")
-        )
-        self.word_template.show_name(Path(self._context.preferences.word_template).name)
-        self.word_template.chosen.connect(self._choose_word_template)
-        self._add(form, msg("Word styles"), self.word_template)
-        tip = msg("Logo, colours, company, footer and paper size")
+        tip = msg("Your company's logo, colours, Word styles, standard texts and prices")
         self.template = push_button(self._context, msg("Template…"), self.open_template, icon="palette", tip=tip)
         column.addWidget(self.template)
         self._order_form = form
@@ -246,10 +241,6 @@ class DocumentSettings(QWidget):
             return
         self.collected.show_name("" if path is None else path.name)
         self.order_changed.emit()
-
-    def _choose_word_template(self, path: Path | None) -> None:
-        self._context.preferences.word_template = "" if path is None else str(path)
-        self.word_template.show_name("" if path is None else path.name)
 
     def _show_number(self) -> None:
         """Show the document number that this profile prints, if it differs from the entered text."""

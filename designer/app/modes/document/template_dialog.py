@@ -1,6 +1,8 @@
-"""The editor of the document's template: logo, colours, company, footer and paper."""
+"""The editor of the document's template: its look, and loading and saving it with texts and prices."""
 
 import base64
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from PySide6.QtCore import QRegularExpression, Qt
@@ -8,22 +10,29 @@ from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
 from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.files.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
 from designer.app.layouts import container, form
 from designer.app.modes.document.file_choice import FileChoice, ask_file
+from designer.app.modes.document.template_ticks import TemplateTicks
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import hint_label, push_button, show_or_hide
-from designer.base.errors import DesignerError
+from designer.app.widgets.parts import hint_label, push_button, separator, show_or_hide
+from designer.base.errors import DesignerError, ReportFailed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.editing.commands.properties import SetDocumentDetail
+from designer.editing.commands.templates import LoadTemplate
+from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
+from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
+from designer.persistence.codec import MAX_BYTES
 from designer.persistence.files import read_bytes, shown_name
-from designer.persistence.template_file import load_template, save_template
+from designer.persistence.template_file import load_company_template, save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo
+from designer.report.office.word.stored_styles import stored_styles
+from designer.report.templates.contents import template_conflicts, template_entries, template_of
 
-_TEMPLATES = msg("Document templates (*.json)")
 _LOGO_BOX = (240, 56)
 
 
@@ -65,10 +74,12 @@ class TemplateDialog(Dialog):
         super().__init__(parent, "template", context.text(msg("Document template")))
         self._controller = controller
         self._context = context
-        self._logo = ""
+        self._logo = self._word_styles = ""
+        self._loads: tuple[LoadTemplate, ...] = ()
         self.setMinimumWidth(520)
         self._refusal = hint_label(context, role=Role.FAILED)
         hint = msg("A pale colour is darkened where it is used for text, so that the text stays legible.")
+        self._state = hint_label(context, msg("A template file also holds your standard texts and the price list."))
         self.load = push_button(context, msg("Load…"), self._load)
         self.save = push_button(context, msg("Save…"), self._save)
         self.ok = push_button(context, msg("OK"), self._apply, accent=True)
@@ -76,6 +87,9 @@ class TemplateDialog(Dialog):
         self.lay_out(
             self._build_form(),
             hint_label(context, hint),
+            separator(context),
+            container(form((context.text(FOR_NEW_PROJECTS), StartTemplateChoice(context)))),
+            self._state,
             self._refusal,
             acting=(self.load, self.save),
             ending=(self.ok, cancel),
@@ -83,19 +97,26 @@ class TemplateDialog(Dialog):
         self.ok.setDefault(True)
         controller.document_opened.connect(self.reject)
         self._show(controller.project.document.template)
+        if (earlier := context.preferences.word_template) and not self._word_styles:
+            self._choose_word_styles(Path(earlier))
+            self.word_styles.show_name(Path(earlier).name)
 
     def _build_form(self) -> QWidget:
         context = self._context
         self.company, self.footer = QLineEdit(maxLength=MAX_COMPANY), QLineEdit(maxLength=MAX_FOOTER)
         self.logo = FileChoice(context, msg("Choose a logo"), msg("Images (*.png *.jpg *.jpeg)"))
         self.logo.chosen.connect(self._choose_logo)
+        self.word_styles = FileChoice(
+            context, msg("Take the Word export's styles from a file"), msg("Word files (*.docx *.dotx)")
+        )
+        self.word_styles.chosen.connect(self._choose_word_styles)
         self._picture = QLabel()
         self._picture.setStyleSheet("background: white; padding: 6px;")
         self.heading_colour, self.accent_colour = ColourField(context, Role.TEXT), ColourField(context, Role.PRIMARY)
         self.paper = QComboBox()
         self.paper.addItem("A4", Paper.A4.value)
         self.paper.addItem("Letter", Paper.LETTER.value)
-        names = ("company", "footer", "heading_colour", "accent_colour", "paper", "logo")
+        names = ("company", "footer", "heading_colour", "accent_colour", "paper", "word_styles", "logo")
         fields = form(*((context.text(field_label(name)), getattr(self, name)) for name in names))
         holder = container(fields)  # before the check box is inserted, which comes last in the tab order
         fields.addRow("", self._picture)
@@ -114,6 +135,7 @@ class TemplateDialog(Dialog):
             company=self.company.text().strip(),
             footer=self.footer.text().strip(),
             logo=self._logo,
+            word_styles=self._word_styles,
             heading_colour=self.heading_colour.value(),
             accent_colour=self.accent_colour.value(),
             paper=Paper(self.paper.currentData()),
@@ -123,6 +145,7 @@ class TemplateDialog(Dialog):
     def _show(self, template: Template) -> None:
         for name in ("company", "footer", "heading_colour", "accent_colour"):
             getattr(self, name).setText(getattr(template, name))
+        self._show_word_styles(template.word_styles)
         self.names_program.setChecked(template.names_program)
         self.paper.setCurrentIndex(self.paper.findData(template.paper.value))
         try:
@@ -150,35 +173,86 @@ class TemplateDialog(Dialog):
         if path is None:
             self._show_logo(b"")
             return
-        try:
+        with self._showing_refusal():
             data = read_bytes(path, shown_name(path), MAX_LOGO_BYTES, lambda _name: logo_too_large())
             self._show_logo(read_logo(data).data)
+
+    def _show_word_styles(self, styles: str) -> None:
+        self._word_styles = styles
+        self.word_styles.show_name(self._context.text(msg("Replace…")) if styles else "")
+        self._refuse("")
+
+    def _choose_word_styles(self, path: Path | None) -> None:
+        if path is None:
+            self._context.preferences.word_template = ""
+        with self._showing_refusal():
+            self._show_word_styles(
+                stored_styles(read_bytes(path, shown_name(path), MAX_BYTES, _too_large)) if path else ""
+            )
+
+    @contextmanager
+    def _showing_refusal(self) -> Iterator[None]:
+        try:
+            yield
         except DesignerError as refusal:
             self._refuse(refusal.message)
 
+    def _command(self, *last: SetDocumentDetail | LoadTemplate) -> MacroCommand:
+        return MacroCommand((*self._loads, *last), msg("Change the template"))
+
     def _load(self) -> None:
-        path = ask_file(self, self._context, msg("Load template"), _TEMPLATES)
-        if path is not None:
-            try:
-                self._show(load_template(path))
-            except DesignerError as refusal:
-                self._refuse(refusal.message)
+        if (path := ask_file(self, self._context, msg("Load template"), TEMPLATES)) is None:
+            return
+        with self._showing_refusal():
+            template = load_company_template(path)
+            if conflicts := [*template_conflicts(self._command().apply(self._controller.project), template)]:
+                lead = msg("These differ from the project. Tick those that the template should replace.")
+                ticks = TemplateTicks(self, self._context, msg("Load template"), lead, entries=conflicts)
+                ticks.accepted.connect(lambda: self._take(LoadTemplate(template, frozenset(ticks.ticked))))
+                ticks.open_once()
+            else:
+                self._take(LoadTemplate(template))
+
+    def _take(self, load: LoadTemplate) -> None:
+        with self._showing_refusal():
+            project = self._command(load).apply(self._controller.project)
+            self._loads += (load,)
+            self._show(project.document.template)
+            self._state.setText(self._context.text(msg("OK applies the template to the project.")))
+            if load.template.prices and load.has_other_currency(project):
+                text = msg(
+                    "The template's prices are left out: they are in {currency}, and the project has another currency.",
+                    currency=load.template.currency,
+                )
+                self._refuse(text)
 
     def _save(self) -> None:
-        template = self._template()
-        if template is None:
+        if (template := self._template()) is None:
             return
-        path = ask_file(self, self._context, msg("Save template"), _TEMPLATES, save_as="template.json")
-        if path is not None:
-            try:
-                save_template(template, path)
+        lead = msg(
+            "The template will hold the logo, the colours, the order of chapters and what you tick. "
+            "Read the texts: only the names that this project knows are detected, and none in pictures."
+        )
+        with self._showing_refusal():
+            project = self._command(SetDocumentDetail("template", template)).apply(self._controller.project)
+            ticks = TemplateTicks(self, self._context, msg("Save template"), lead, entries=[*template_entries(project)])
+            ticks.accepted.connect(lambda: self._write(project, ticks.ticked))
+            ticks.open_once()
+
+    def _write(self, project: Project, ticked: set[str]) -> None:
+        if path := ask_file(self, self._context, msg("Save template"), TEMPLATES, save_as="template.json"):
+            with self._showing_refusal():
+                save_template(template_of(project, ticked), path)
+                self._context.preferences.start_template = self._context.preferences.start_template or str(path)
+                self._state.setText(self._context.text(msg("The template was saved as {name}.", name=path.name)))
                 self._refuse("")
-            except DesignerError as refusal:
-                self._refuse(refusal.message)
 
     def _apply(self) -> None:
-        template = self._template()
-        if template is not None:
-            self._controller.run(SetDocumentDetail("template", template))
-            self._controller.break_merging()
+        if (template := self._template()) is not None:
+            self._controller.run(self._command(SetDocumentDetail("template", template)))
             self.accept()
+
+
+def _too_large(name: str) -> ReportFailed:
+    text = msg("The Word template {name} is larger than {most}\u00a0MiB.", name=name, most=MAX_BYTES >> 20)
+    return ReportFailed("template-unreadable", text)

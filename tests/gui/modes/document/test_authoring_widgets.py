@@ -12,6 +12,7 @@ from designer.app.modes.document.document_page import DocumentPage
 from designer.app.modes.document.final_dialog import FinalDialog
 from designer.app.modes.document.reason_dialog import ReasonDialog
 from designer.app.modes.document.template_dialog import TemplateDialog
+from designer.app.modes.document.template_ticks import TemplateTicks
 from designer.editing.commands.authoring import SetChapterText
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.model.project import Project
@@ -183,6 +184,7 @@ def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path
     assert "six hexadecimal" in dialog._refusal.text()
     qtbot.keyClicks(dialog.accent_colour, "00")
     qtbot.mouseClick(dialog.save, _LEFT)
+    dialog.findChild(TemplateTicks).accept()
     qtbot.keyClicks(dialog.company, " changed")
 
     qtbot.mouseClick(dialog.load, _LEFT)

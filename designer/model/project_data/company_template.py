@@ -1,0 +1,34 @@
+"""A company's own material, which a template file carries from one project to the next."""
+
+import re
+from typing import Self
+
+from pydantic import model_validator
+
+from designer.model.prices import ListedPrice, PriceList
+from designer.model.project_data.authoring import ChapterText, Outline, StoredImage, Template
+from designer.model.project_data.register import DocumentDetails, Translation
+
+IMAGE_NAME = re.compile(r"[\w.-]+")
+
+
+class CompanyTemplate(Template):
+    """The branding, the standard texts and the unit prices. Files of earlier releases hold the branding alone."""
+
+    chapters: tuple[ChapterText, ...] = ()
+    outlines: tuple[Outline, ...] = ()
+    images: tuple[StoredImage, ...] = ()
+    translations: tuple[Translation, ...] = ()
+    prices: tuple[ListedPrice, ...] = ()
+    currency: str = ""
+    has_example_prices: bool = False
+
+    @model_validator(mode="after")
+    def _check_fits_a_project(self) -> Self:
+        DocumentDetails(chapters=self.chapters, outlines=self.outlines, images=self.images)
+        PriceList(currency=self.currency)
+        return self
+
+    @property
+    def branding(self) -> Template:
+        return Template(**{name: getattr(self, name) for name in Template.model_fields})

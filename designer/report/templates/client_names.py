@@ -1,0 +1,81 @@
+"""Find a client's names in a text, whatever their case, accents and punctuation."""
+
+import re
+import unicodedata
+from collections.abc import Iterator
+
+from designer.assets.translations import translator
+from designer.base.texts import LANGUAGES, Message, msg
+from designer.model.defaults.names import default_names_in
+from designer.model.project import Project
+from designer.model.site import SiteRole
+
+_COMMON = re.compile(
+    r"the|and|for|pro|ltd|inc|llc|plc|gmbh|spol|group|company|limited|services|systems|data|(data)?cent(er|re|rum)"
+    r"|datove|main|hlavni|backup|zalozni|primar(y|ni)|secondary|sekundarni|site|lokalita|rack|room|server|office"
+    r"|client|customer|klient|zakaznik"
+)
+"""Words of a customer's or a site's name that do not identify it."""
+
+
+class ClientNames:
+    """The names in a project, its snapshots and its inventory, except the default ones."""
+
+    def __init__(self, project: Project) -> None:
+        defaults = {
+            name
+            for words in map(default_names_in, map(translator, LANGUAGES))
+            for role in SiteRole
+            for name in (words.site(role), words.rack(role), words.document_title)
+        }
+        self._whole: dict[str, Message] = {}
+        self._stems: dict[str, Message] = {}
+        for name, reason in _proper_names(project):
+            words = [] if name in defaults else re.findall(r"[^\W\d]{3,}", _plain(name))
+            self._stems |= {_inflected(word): reason for word in words if not _COMMON.fullmatch(word)}
+        for name, reason in (*_identifiers(project), *_proper_names(project)):
+            if name not in defaults and len(name) > 1 and any(map(str.isalpha, name)):
+                self._whole[_plain(name)] = reason
+
+    def found_in(self, *texts: str) -> Message | None:
+        """Say which name one of the texts holds."""
+        text = _plain(" ".join(texts))
+        inflected = (reason for stem, reason in self._stems.items() if re.search(stem, text))
+        return next(inflected, None) or next((reason for name, reason in self._whole.items() if name in text), None)
+
+
+def _proper_names(project: Project) -> Iterator[tuple[str, Message]]:
+    customers = [project.document.customer, *(kept.issued.customer for kept in project.kept_baselines if kept.issued)]
+    for name in (*customers, *(entry.said for entry in project.document.translations if entry.text in customers)):
+        yield name, msg("Names the customer {name}", name=name)
+    for design in (*project.designs, *(design for kept in project.kept_baselines for design in kept.designs)):
+        for name in (name for site in design.sites for name in (site.name, site.place)):
+            yield name, msg("Names the site {name}", name=name)
+
+
+def _identifiers(project: Project) -> Iterator[tuple[str, Message]]:
+    others = [project.document.title, *project.document.document_id.split(",")]
+    hosts = [host.name for host in project.estate.hosts] if project.estate else []
+    vms = [vm.name for vm in project.estate.last_import.vms] if project.estate and project.estate.last_import else []
+    for design in (*project.designs, *(design for kept in project.kept_baselines for design in kept.designs)):
+        hosts += (node.name for node in design.nodes)
+        vms += (vm.name for vm in design.vms)
+        others += (design.cluster.name, design.cluster.requirements.domain)
+    yield from ((name, msg("Names {name}", name=name)) for name in others)
+    yield from ((name.partition(".")[0], msg("Names the host {name}", name=name)) for name in hosts)
+    yield from ((name.partition(".")[0], msg("Names the VM {name}", name=name)) for name in dict.fromkeys(vms))
+
+
+def _plain(text: str) -> str:
+    """Return the words in lower case without accents, each between spaces."""
+    bare = re.sub(r"[\u0300-\u036f\u00ad]", "", unicodedata.normalize("NFKD", text.casefold()))
+    return re.sub(r"[\W_]+", " ", f" {bare} ")
+
+
+def _inflected(word: str) -> str:
+    """Return a pattern that also matches the Czech cases: Brno in "v Brně", Praha in "v Praze", Plzeň in "v Plzni"."""
+    if len(word) < 4:
+        return rf" {word}\d* "
+    stem = re.sub(r"e(?=.$)", "e?", re.sub(r"[aeiouy]$", "", word))
+    last = {"h": "[hz]", "k": "[kc]"}.get(stem[-1], stem[-1])
+    return rf" {stem[:-1]}{last}([aeiouy]?s?|ou|[eiy](m|ch)|eho|ovi)\d* "

@@ -1,0 +1,149 @@
+"""Build a template from the ticked parts of a project, and list what loading one would replace."""
+
+from collections.abc import Collection, Iterator
+
+from designer.analysis.bom.costs import cost_terms, money_text
+from designer.analysis.bom.kind_texts import kind_text
+from designer.analysis.bom.parts import SURVIVORS
+from designer.analysis.bom.price_rows import price_rows
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.commands.templates import LoadTemplate
+from designer.help.field_labels import field_label
+from designer.model.prices import ListedPrice, Price
+from designer.model.project import Project
+from designer.model.project_data.authoring import OWN_PREFIX
+from designer.model.project_data.company_template import IMAGE_NAME, CompanyTemplate
+from designer.report.chapter import Chapter
+from designer.report.office.word.stored_styles import stored_styles, word_texts
+from designer.report.outline import listed_title
+from designer.report.profile import Profile
+from designer.report.templates.client_names import ClientNames
+
+_PRODUCTS = {
+    "server": msg("Server"),
+    "array": msg("Array"),
+    "own-disks": msg("Local disks"),
+    "switch": msg("Switch"),
+    "fabric": msg("Storage fabric"),
+    "licence": msg("Licences"),
+    "replication-product": msg("Licences"),
+    "mediator": msg("Mediator"),
+    "witness": msg("Witness"),
+    "replication-link": msg("Replication link"),
+    "network-link": msg("Inter-site network link"),
+    "third-site-link": msg("Network link to the third site"),
+    "inter-switch-link": msg("Inter-switch link for host paths"),
+    "witness-link": msg("Link to the witness"),
+}
+"""The kinds of prices that a template can hold. All others are a client's."""
+_LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
+
+
+@record
+class TemplateEntry:
+    """A text or a price that can be ticked, with a key as in ``LoadTemplate``. With a ``doubt`` it starts unticked."""
+
+    key: str
+    title: Message | str
+    content: Message | str
+    doubt: Message | None = None
+
+
+def template_entries(project: Project) -> Iterator[TemplateEntry]:
+    """Yield all that a template can take from the project, each text followed by its translations."""
+    details, names = project.document, ClientNames(project)
+
+    def entry(key: str, title: Message | str, *texts: str) -> TemplateEntry:
+        texts += tuple(known.said for known in details.translations if known.text in texts)
+        return TemplateEntry(key, title, "\n\n".join(filter(None, texts)), names.found_in(*texts))
+
+    for name in ("company", "footer"):
+        if line := getattr(details.template, name):
+            yield entry(name, field_label(name), line)
+    if file := details.template.word_file:
+        styles, headers = word_texts(file)
+        yield entry("word_styles", field_label("word_styles"), styles)
+        yield entry("word_headers", msg("Word header and footer"), headers)
+    for text in details.chapters:
+        if text.is_own or text.chapter in tuple(Chapter):
+            title = listed_title(project, Profile.HLD, text.chapter)
+            yield entry(f"text:{text.chapter}", title, text.title, text.markdown)
+    for kind, price in _unit_prices(project).items():
+        product, _, specification = kind.partition("/")
+        title = kind_text(_PRODUCTS[product], kind)
+        doubt = names.found_in(specification) or _price_doubt(project, kind)
+        yield TemplateEntry(f"price:{kind}", title, _price_text(price, _currency(project)), doubt)
+
+
+def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
+    """Return the look, the order of chapters and the ticked entries. Nothing else of the project is read."""
+    details, own = project.document, project.document.template
+    chapters = tuple(text for text in details.chapters if f"text:{text.chapter}" in ticked)
+    lines = {name: getattr(own, name) for name in ("company", "footer") if name in ticked}
+    texts = {*lines.values(), *(part for text in chapters for part in (text.title, text.markdown))}
+    words, keys = set(IMAGE_NAME.findall(" ".join(texts))), {text.chapter for text in chapters}
+    file = own.word_file if "word_styles" in ticked else None
+    prices = {kind: price for kind, price in _unit_prices(project).items() if f"price:{kind}" in ticked}
+
+    def held(order: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(key for key in order if key in keys or not key.startswith(OWN_PREFIX))
+
+    return CompanyTemplate(
+        **lines | {name: getattr(own, name) for name in _LOOK},
+        word_styles=stored_styles(file, with_headers="word_headers" in ticked) if file else "",
+        chapters=chapters,
+        outlines=tuple(old.evolve(order=held(old.order), omitted=held(old.omitted)) for old in details.outlines),
+        images=tuple(image for image in details.images if image.name in words),
+        translations=tuple(known for known in details.translations if known.text in texts),
+        prices=tuple(_listed(kind, price) for kind, price in prices.items()),
+        currency=_currency(project),
+        has_example_prices=bool(prices) and project.prices.is_example,
+    )
+
+
+def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[TemplateEntry]:
+    """Yield the template's version of whatever the project has differently."""
+    own = {entry.key: entry for entry in template_entries(project)}
+    kept = LoadTemplate(template).apply(project)
+    replaced = LoadTemplate(template, frozenset({*own, "outlines"})).apply(project)
+    staying = {entry.key: entry.content for entry in template_entries(kept)}
+    for new in template_entries(replaced):
+        if new.key in own and new.content != staying[new.key]:
+            now = msg("The project has: {text}", text=own[new.key].content)
+            yield TemplateEntry(new.key, new.title, new.content, now)
+    if kept.document.outlines != replaced.document.outlines:
+        yield TemplateEntry("outlines", msg("Order and choice of chapters"), "", msg("The project has its own"))
+
+
+def _unit_prices(project: Project) -> dict[str, Price]:
+    """Files before format 8 store their prices on the elements."""
+    prices = {row.kind: row.price for row in price_rows(project) if row.price.is_entered}
+    prices |= {item.kind: item.price for item in project.prices.items if item.kind not in prices}
+    return {kind: price for kind, price in prices.items() if kind.partition("/")[0] in _PRODUCTS and price.is_entered}
+
+
+def _listed(kind: str, price: Price) -> ListedPrice:
+    """An array without an entered capacity was priced for one client's volumes, so the next project must check it."""
+    is_unsized = kind.startswith("array/") and kind.endswith(("/", SURVIVORS))
+    return ListedPrice(kind=kind, price=price, carried_from=kind if is_unsized else None)
+
+
+def _price_doubt(project: Project, kind: str) -> Message | None:
+    if project.prices.is_example:
+        return msg("An example price")
+    if project.prices.carried_from(kind) not in {None, kind}:
+        return msg("Entered for another part, and not confirmed")
+    return msg("Priced for this client's VMs") if kind.startswith("replication-product/") else None
+
+
+def _currency(project: Project) -> str:
+    design = project.main_design()
+    return cost_terms(design, project.prices)[0] if design else project.prices.currency or ""
+
+
+def _price_text(price: Price, currency: str) -> Message:
+    once, yearly = (
+        money_text(amount, currency, 2 if amount % 1 else 0) for amount in (price.once or 0, price.yearly or 0)
+    )
+    return msg("{once} + {yearly} a year", once=once, yearly=yearly) if price.yearly else once

@@ -1,0 +1,74 @@
+"""Saving and loading a company's template in the window, and starting projects from it."""
+
+import pytest
+from PySide6.QtCore import Qt
+
+from designer.app.modes.document import template_dialog
+from designer.app.modes.document.template_dialog import TemplateDialog
+from designer.app.modes.document.template_ticks import TemplateTicks
+from designer.editing.commands.authoring import SetChapterText
+from designer.editing.commands.properties import SetDocumentDetail
+from designer.model.project import Project
+from designer.model.project_data.authoring import ChapterText
+from designer.model.project_data.company_template import CompanyTemplate
+from designer.persistence.template_file import load_company_template, save_template
+from designer.planning.blueprint import Blueprint
+
+
+@pytest.fixture
+def path(tmp_path):
+    chapters = tuple(ChapterText(chapter=key, markdown="Standard") for key in ("summary", "capacity"))
+    save_template(CompanyTemplate(company="Acme", chapters=chapters), tmp_path / "acme.json")
+    return tmp_path / "acme.json"
+
+
+@pytest.fixture
+def dialog(qtbot, controller, context, path, monkeypatch):
+    monkeypatch.setattr(template_dialog, "ask_file", lambda *_, **__: path)
+    controller.run(SetDocumentDetail("customer", "Umbrella"))
+    controller.run(SetChapterText("summary", "Umbrella grows."))
+    controller.run(SetChapterText("capacity", "We keep a reserve."))
+    qtbot.addWidget(dialog := TemplateDialog(controller, context))
+    return dialog
+
+
+def test_saving_leaves_out_the_clients_text_and_is_remembered(dialog, path, preferences):
+    dialog.save.click()
+    ticks = dialog.findChild(TemplateTicks)
+    assert ticks.list.topLevelItem(0).text(2) == "Names the customer Umbrella"
+
+    ticks.accept()
+
+    assert [text.markdown for text in load_company_template(path).chapters] == ["We keep a reserve."]
+    assert preferences.start_template == str(path)
+
+
+def test_loading_replaces_only_what_is_ticked_in_one_step(dialog, controller):
+    before = controller.project
+    dialog.load.click()
+    ticks = dialog.findChild(TemplateTicks)
+    ticks.list.topLevelItem(1).setCheckState(0, Qt.CheckState.Checked)
+    ticks.accept()
+
+    dialog.ok.click()
+
+    assert [text.markdown for text in controller.project.document.chapters] == ["Umbrella grows.", "Standard"]
+    controller.undo()
+    assert controller.project == before
+
+
+@pytest.mark.parametrize("wanted", [None, Blueprint(1, 1, vms=1), Project(title="From a wizard")])
+def test_a_new_project_starts_from_the_remembered_template(workspace, preferences, path, wanted):
+    preferences.start_template = str(path)
+
+    workspace.window.files.new_from(wanted)
+
+    assert workspace.controller.project.document.template.company == "Acme"
+
+
+def test_a_missing_template_does_not_stop_a_new_project(workspace, preferences, tmp_path):
+    preferences.start_template = str(tmp_path / "gone.json")
+
+    workspace.window.files.new_blank()
+
+    assert workspace.controller.project.designs
