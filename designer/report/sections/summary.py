@@ -216,7 +216,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     is_safe = not any(effect.rpo_s or effect.planned_off_count for effect in chosen.singles.of())
     note = sentences(
         writer_of(chosen.design).phrases(chosen.design).times_note,
-        msg("The prices are examples.") if cost is not None and cost.is_example else None,
+        msg("{title}.", title=msg("Example prices")) if cost is not None and cost.is_example else None,
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
         *_ranking_caveats(evidence),
         errors_note(chosen),

@@ -129,6 +129,8 @@ def test_the_total_follows_from_counts_unit_prices_and_years():
     assert [cells for cells in bill.values() if cells[-1] != "–"] == [
         ["4", "10,000", "–", "40,000 EUR"],
         ["1", "500", "1,000", "3,500 EUR"],
+        ["", "", "", "40,500 EUR"],
+        ["", "", "1,000", "3,000 EUR"],
         ["", "", "", "43,500 EUR"],
     ]
     assert "Total of the priced items" in bill
