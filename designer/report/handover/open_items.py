@@ -52,7 +52,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
     yield from (OpenItem(text, CheckPlace.DOCUMENT) for text in text_warnings(project, subject.design))
     own = {baseline.id for baseline in history(project)}
-    if names := tuple(baseline.name for baseline in project.baselines if baseline.id not in own):
+    if names := tuple(baseline.name for baseline in project.kept_baselines if baseline.id not in own):
         text = msg(
             "The project file holds versions of another design or customer, which are not printed: {names}.",
             names=names,

@@ -1,0 +1,150 @@
+"""One export: the files of the separate commands, from one assessment, all or nothing."""
+
+import errno
+import os
+import shutil
+from concurrent.futures import CancelledError, ProcessPoolExecutor
+from dataclasses import replace
+from multiprocessing import get_context
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+
+from designer.analysis.bom.price_rows import price_rows
+from designer.base.errors import DesignerError
+from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.project import Project
+from designer.persistence.files import load, save
+from designer.planning.blueprint import Blueprint, build
+from designer.report import document, subject
+from designer.report.handover.export import export_handover
+from designer.report.handover.open_items import CheckPlace, open_items
+from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
+from tests.performance.commands import SEPARATE
+from tests.support.builders import project_of, two_plus_one
+from tests.support.commands import in_process
+
+PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
+"""Without a witness, only 2+1 keeps quorum when a node fails."""
+RUNBOOK = {Deliverable.RUNBOOK: ("md", "ps1")}
+
+
+def held(folder: Path) -> dict[str, bytes]:
+    return {path.name: path.read_bytes() if path.is_file() else b"" for path in folder.rglob("*")}
+
+
+def places(project: Project, design_id: str | None = None) -> set[CheckPlace]:
+    return {item.place for item in open_items(subject.find_subject(project, design_id, with_comparison=False))}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("shared", "own", "design"),
+    [((), ("--issue", "1.0"), "two-plus-one"), (("--design", "one-plus-one", "--language", "cs"), (), "one-plus-one")],
+)
+def test_the_files_equal_those_of_the_separate_commands(tmp_path, shared, own, design):
+    file, apart = tmp_path / "p.geocluster", tmp_path / "apart"
+    save(PROJECT, file)
+    apart.mkdir()
+    done = in_process("export", file, "-o", tmp_path / "all", "--reproducible", *shared, *own)
+    for command, *options in SEPARATE:
+        extra = {"report": ("--reproducible",), "draw": () if shared else ("--design", design)}.get(command, ())
+        assert in_process(command, file, *options, *shared, *extra, cwd=apart).returncode == 0
+
+    assert (done.returncode, done.stdout) == (0, b"")
+    assert ("Zbývá vyřešit: " if shared else "Version 1.0 is recorded") in done.stderr.decode()
+    assert {name for name, _ in held(tmp_path / "all").items() ^ held(apart).items()} == set()
+
+
+@pytest.mark.slow
+def test_each_variant_is_assessed_and_each_document_assembled_once(tmp_path, monkeypatch):
+    spies, shares = [], []
+    for module, name in ((subject, "assess"), (document, "evidence_for"), (document, "assemble")):
+        spies.append(Mock(wraps=getattr(module, name)))
+        monkeypatch.setattr(module, name, spies[-1])
+    ticks = {item: offered_formats(item).keys() - {"mp4"} for item in Deliverable}
+    export_handover(PROJECT, HandoverOrder(tmp_path / "out", ticks, version="1.0"), shares.append)
+
+    assert [spy.call_count for spy in spies] == [2, 1, 2]
+    assert shares == sorted(shares)
+    assert shares[-1] == 1
+    assert {"network.png", "storage.svg", "overview.drawio", "failover.html", "variants.html"} < held(tmp_path).keys()
+
+
+def test_mp4_needs_ffmpeg(monkeypatch):
+    monkeypatch.setattr(shutil, "which", lambda _name: None)
+    assert list(offered_formats(Deliverable.ANIMATIONS)) == ["html"]
+
+
+def test_a_film_without_vms_is_left_out_with_a_warning(tmp_path):
+    order = HandoverOrder(tmp_path, {Deliverable.ANIMATIONS: ("html",)})
+    handover = export_handover(project_of(two_plus_one(vms=0)), order)
+    assert (handover.files, len(handover.warnings)) == ((), 1)
+
+
+@pytest.mark.parametrize("at", [0.5, 1.0])
+def test_a_cancel_leaves_nothing(tmp_path, at):
+    def progress(share):
+        if share >= at:
+            raise CancelledError
+
+    with pytest.raises(CancelledError):
+        export_handover(project_of(), HandoverOrder(tmp_path / "out", RUNBOOK), progress)
+    assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.slow
+def test_a_worker_process_saves_a_version_with_its_files_and_only_once(tmp_path):
+    file, order = tmp_path / "p.geocluster", HandoverOrder(tmp_path / "out", RUNBOOK, version="1.0")
+    with ProcessPoolExecutor(1, get_context("spawn")) as pool:
+        handover = pool.submit(export_handover, project_of(), order, project_file=file).result()
+    assert handover.command.apply(project_of()) == load(file)
+    before = held(tmp_path)
+    with pytest.raises(DesignerError, match=r"1\.0"):
+        export_handover(load(file), replace(order, language="cs"), project_file=file)
+    assert held(tmp_path) == before
+
+
+def test_a_project_that_cannot_be_saved_takes_the_files_back(tmp_path, monkeypatch):
+    file, real = tmp_path / "p.geocluster", os.replace
+    save(project_of(), file)
+    (tmp_path / "runbook.md").write_bytes(b"earlier")
+    before = held(tmp_path)
+
+    def locked(old, new):
+        if Path(new).name == file.name:
+            raise OSError(errno.EACCES, "in use")
+        real(old, new)
+
+    monkeypatch.setattr(os, "replace", locked)
+    with pytest.raises(DesignerError, match=r"p\.geocluster is open in another program"):
+        export_handover(project_of(), HandoverOrder(tmp_path, RUNBOOK, version="1.0"), project_file=file)
+    assert held(tmp_path) == before
+
+
+def test_the_project_is_never_overwritten_by_a_document(tmp_path):
+    with pytest.raises(DesignerError, match="is the input file"):
+        export_handover(project_of(), HandoverOrder(tmp_path, RUNBOOK), project_file=tmp_path / "runbook.md")
+
+
+def test_errors_and_an_unexplained_choice_are_open():
+    assert places(project_of()) == set()
+    assert places(PROJECT.evolve(recommended="one-plus-one")) == {CheckPlace.PROBLEMS, CheckPlace.COMPARE}
+
+
+def test_a_difference_is_open_only_where_both_variants_are_printed():
+    project = project_of(two_plus_one(), two_plus_one(vms=3).evolve(id="other", label="Other"))
+    assert (places(project), places(project, "other")) == ({CheckPlace.REQUIREMENTS}, set())
+
+
+def test_a_price_for_another_part_is_open():
+    price = ListedPrice(kind=price_rows(project_of())[0].kind, price=Price(once=9000.0), carried_from="other")
+    assert places(project_of().evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
+
+
+def test_the_history_of_another_customer_is_open(tmp_path):
+    project = project_of().evolve(document=PROJECT.document.evolve(customer="Northwind"))
+    issued = export_handover(project, HandoverOrder(tmp_path, {}, version="1.0")).command.apply(project)
+    assert places(issued) == set()
+    assert places(issued.evolve(document=issued.document.evolve(customer="Fabrikam"))) == {CheckPlace.VERSIONS}
