@@ -289,7 +289,10 @@ def inventory(user: User) -> None:
     user.type("Title", "Production cluster")
     user.type("Customer", "Example Ltd")
     user.shoot("inventory-document")
-    user.with_file("plan.docx", user.click, "Export Word…")
+    user.click("Export")
+    user.click("Low-level design")
+    user.type("Folder", str(user.folder / "plan"))
+    user.with_file("plan/hld.docx", user.click, "Export")
 
 
 def readme(user: User) -> None:

@@ -266,6 +266,17 @@ def test_work_that_nobody_waits_for_any_more_makes_way(qtbot: QtBot) -> None:
     runner.shutdown()
 
 
+def test_an_interrupted_job_reports_that_it_has_stopped(qtbot: QtBot) -> None:
+    taker, runner = Taker(), TaskRunner()
+    runner.submit("export", partial(deque, map(report_progress, repeat(0.5)), maxlen=0), taker.take, heavy=True)
+
+    runner.interrupt("export")
+
+    qtbot.waitUntil(lambda: bool(taker.outcomes), timeout=60_000)
+    assert taker.outcomes[0].is_cancelled
+    runner.shutdown()
+
+
 def test_a_window_that_closes_waits_for_no_preview(qtbot: QtBot) -> None:
     runner = TaskRunner()
     runner.submit("report", partial(deque, map(report_progress, repeat(0.5)), maxlen=0), Taker().take, heavy=True)

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QComboBox, QDialogButtonBox, QFileDialog, QLineEdit, QPushButton
+from PySide6.QtWidgets import QComboBox, QDialogButtonBox, QFileDialog, QLineEdit, QMenu
 
 from designer.app.services.notices import Notice
 from designer.app.window.main_window import MainWindow
@@ -19,8 +19,9 @@ Show = Callable[[Project], MainWindow]
 
 
 def _click_entry(window: MainWindow) -> QFileDialog:
-    """Click the entry in the toolbar's Export menu; the dialog that comes of it."""
-    menu, action = window.findChild(QPushButton, "export").menu(), window.actions_set.action("file.export_picture")
+    """Click the entry in the File menu; the dialog that comes of it."""
+    action = window.actions_set.action("file.export_picture")
+    menu = next(menu for menu in window.findChildren(QMenu) if action in menu.actions())
     menu.popup(window.geometry().center())
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(action).center())
     dialog = window.findChild(QFileDialog)

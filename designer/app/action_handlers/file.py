@@ -51,8 +51,6 @@ class FileHandlers(WindowPart):
         actions.bind("file.save_as", files.ask_save)
         actions.bind("file.save_copy", files.ask_copy)
         actions.bind("file.export_pdf", lambda: self._document().export("pdf"))
-        actions.bind("file.export_word", lambda: self._document().export("docx"))
-        actions.bind("file.export_excel", lambda: self._document().export("xlsx"))
         actions.bind("file.export_picture", self._exports.ask_picture)
         actions.bind("file.runbook", self.show_runbook)
         actions.bind("file.print", self.ask_print)

@@ -19,13 +19,6 @@ _Groups = tuple[str, ...]
 """The groups of a menu. Each lists action ids and names of submenus, separated by spaces."""
 _PANELS = tuple(" ".join(f"panel.{name}" for name in titles) for titles in PANELS.values())
 _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
-    "export": (
-        msg_in("action", "Export"),
-        (
-            "file.export_pdf file.export_word file.export_excel file.runbook",
-            "file.export_picture file.export_animation",
-        ),
-    ),
     "diagram": (msg("Diagram view"), ("view.overview view.network view.storage",)),
     "zoom": (msg("Zoom"), ("view.zoom_in view.zoom_out view.actual_size view.fit",)),
     "canvas": (msg("Canvas tools"), ("tool.select tool.pan", "view.grid view.snap view.minimap")),
@@ -73,7 +66,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "file.open recent samples",
             "file.import file.update file.collector",
             "file.save file.save_as file.save_copy file.recovered",
-            "file.export_picture file.print",
+            "file.export file.export_picture file.print",
             "file.close file.quit",
         ),
     ),
@@ -118,7 +111,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         msg_in("menu", "Document"),
         (
             "variant.document document.registers file.runbook",
-            "file.export_pdf file.export_word file.export_excel",
+            "file.export_pdf",
         ),
     ),
     (
@@ -161,7 +154,7 @@ class Menus(QWidget):
         with_mnemonics(bar.actions())
 
     def build_tool_bar(self, search: QPushButton) -> ToolBar:
-        return ToolBar(self._context, self._actions, export=self._submenu("export"), search=search)
+        return ToolBar(self._context, self._actions, search=search)
 
     def element_menu(self) -> QMenu:
         """Build the context menu of the selection, without the actions that do not apply to it."""

@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QAction, QResizeEvent
-from PySide6.QtWidgets import QMenu, QPushButton, QSizePolicy, QToolBar, QToolButton, QWidget
+from PySide6.QtWidgets import QPushButton, QSizePolicy, QToolBar, QToolButton, QWidget
 
 from designer.app.bars.mode_switch import ModeSwitch
 from designer.app.canvas.rendering.fonts import interface_font
@@ -10,7 +10,6 @@ from designer.app.commands.actions import ActionSet
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import push_button
 from designer.app.widgets.theme import PADDING, TOOL_BAR
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Face
@@ -20,7 +19,7 @@ _BUTTON = 32
 
 
 class ToolBar(QToolBar):
-    def __init__(self, context: AppContext, actions: ActionSet, *, export: QMenu, search: QPushButton) -> None:
+    def __init__(self, context: AppContext, actions: ActionSet, *, search: QPushButton) -> None:
         super().__init__(context.text(msg("Toolbar")))
         self.setObjectName("tool-bar")
         self.setMovable(False)
@@ -41,12 +40,10 @@ class ToolBar(QToolBar):
         self._modes = ModeSwitch(context, actions)
         self.addWidget(self.title)
         self.present = action_button(actions.action("view.present"))
-        self.export = push_button(context, msg_in("action", "Export"), accent=True)
+        self.export = action_button(actions.action("file.export"))
         self.export.setObjectName("export")
-        self.export.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self.export.setMenu(export)
-        self.export.setEnabled(self.present.isEnabled())
-        actions.action("view.present").enabledChanged.connect(self.export.setEnabled)
+        self.export.setText(context.text(msg_in("action", "Export")))
+        self.export.setProperty("kind", "primary")
         for widget in (self._modes, _spacer(), search, self.present, self.export):
             self.addWidget(widget)
 

@@ -171,6 +171,7 @@ _BOXES = msg("firewall, backup server, router, users, clients, cloud, internet, 
 _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
 _TEXT_SIZE = msg("text size, font size, scale")
+_EXPORT_KINDS = msg("export Word, Excel, DOCX, XLSX, tables, issue a version, hand over")
 _PICTURE_KINDS = msg("export image, picture, PNG, SVG, draw.io, yEd, GraphML")
 _RECOVERY = msg("crash, restore, autosave, discarded work, backup, version history")
 _MINIMAP = msg("minimap, bird's eye view")
@@ -187,9 +188,8 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("file.save", msg_in("action", "Save"), ("Ctrl+S",), "device-floppy", needs_project),
     ActionSpec("file.save_as", msg("Save as…"), ("Ctrl+Shift+S",), None, needs_project),
     ActionSpec("file.save_copy", msg("Save a copy…"), (), None, needs_project),
+    ActionSpec("file.export", msg("Export…"), ("Ctrl+Shift+H",), "file-text", needs_design, also=_EXPORT_KINDS),
     ActionSpec("file.export_pdf", msg("Export PDF document…"), ("Ctrl+E",), "file-type-pdf", needs_design),
-    ActionSpec("file.export_word", msg("Export Word document…"), (), "file-text", needs_design, also=msg("DOCX")),
-    ActionSpec("file.export_excel", msg("Export Excel workbook…"), (), "table", needs_design, also=msg("XLSX, tables")),
     ActionSpec(
         "file.export_picture", msg("Export diagram…"), ("Ctrl+Shift+E",), "photo", needs_design, also=_PICTURE_KINDS
     ),

@@ -261,6 +261,11 @@ class TaskRunner(QObject):
         self._cancel(channel)
         self._mark_idle(channel)
 
+    def interrupt(self, channel: str) -> None:
+        """Ask the channel's heavy job to stop. Its outcome is still delivered, as it may finish first."""
+        if channel in self._numbers:
+            self._executors.request_cancel(self._numbers[channel])
+
     def cancel_shown(self) -> None:
         """Cancel the job that the status bar names, even a lasting one; its callback receives a refusal."""
         channel = next(reversed(self._names), None)
@@ -272,7 +277,7 @@ class TaskRunner(QObject):
         self._lasting.discard(channel)
         self.forget(channel)
         if done is not None and not _is_receiver_deleted(done):
-            done(JobOutcome(refusal=DesignerError(_CANCELLED, msg("The task was cancelled."))))
+            done(_cancellation())
 
     def shown_progress(self) -> float | None:
         """Return the progress of the job that the status bar names, if it reports any."""
@@ -418,11 +423,15 @@ class _Callback:
             self._emit(_Delivery(self._runner, self._channel, self._ticket, outcome, broken))
 
 
+def _cancellation() -> JobOutcome[Any]:
+    return JobOutcome(refusal=DesignerError(_CANCELLED, msg("The task was cancelled.")))
+
+
 def _outcome(future: "Future[Any]") -> JobOutcome[Any] | None:
     try:
         return JobOutcome(value=future.result())
     except CancelledError:
-        return None
+        return None if future.cancelled() else _cancellation()
     except DesignerError as refusal:
         return JobOutcome(refusal=refusal)
     except Exception:  # noqa: BLE001 - exceptions travel in the outcome; the runner reports them

@@ -75,6 +75,8 @@ class Preferences(QObject):
     """The path of a Word file chosen in an earlier release, for the projects that hold no Word styles."""
     start_template = TextSetting("document/start_template")
     """The path of the template that new projects start from."""
+    export_ticks = Names("document/export_ticks")
+    """What the export dialog has ticked, such as ``hld`` and ``hld.pdf``."""
 
     recent = Names("files/recent")
     """Paths of recently opened or saved projects, newest first; they may no longer exist."""

@@ -81,7 +81,7 @@ STEPS: tuple[TourStep, ...] = (
     TourStep(
         msg("Hand it over"),
         msg(
-            "Export writes the design document or this animation, and Compare weighs variants against each other. "
+            "Export writes the documents, diagrams and animations, and Compare weighs variants against each other. "
             "Ctrl+K finds every command."
         ),
         msg("Finish"),

@@ -40,7 +40,9 @@ def export_handover(
         command = issue_command(subject, order.version, max(today, project.document.date), changes)
         subject = replace(subject, project=command.apply(project))
         saved = {project_file: encode(subject.project)} if project_file else {}
-    documents = DocumentWriter(subject, words, reproducible=order.reproducible, word_template=order.word_template)
+    documents = DocumentWriter(
+        subject, words, reproducible=order.reproducible, word_template=order.word_template, without=order.without
+    )
     planned = {order.folder / name: generate for name, generate in planned_files(order, documents, words)}
     if project_file and realpath(project_file) in map(realpath, planned):
         text = msg(

@@ -10,6 +10,7 @@ from designer.base.record import record
 from designer.base.texts import Language, Message, msg
 from designer.drawing.views.view import View
 from designer.editing.undo.command import Command
+from designer.report.chapter import Chapter
 
 if TYPE_CHECKING:
     from designer.report.handover.open_items import OpenItem
@@ -56,6 +57,7 @@ class HandoverOrder:
     reproducible: bool = False
     word_template: bytes | None = None
     views: tuple[View, ...] = tuple(View)
+    without: frozenset[Chapter] = frozenset()
 
 
 @record

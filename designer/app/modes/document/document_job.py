@@ -66,7 +66,7 @@ def generate(
 
     styles = None
     if word_template is not None:
-        styles = read_bytes(word_template, shown_name(word_template), _MAX_TEMPLATE_MIB << 20, _template_too_large)
+        styles = read_word_template(word_template)
     warnings: list[Message] = []
     data = report(
         project,
@@ -82,6 +82,10 @@ def generate(
         collected=order.collected,
     )
     return Generated(data, tuple(warnings))
+
+
+def read_word_template(path: Path) -> bytes:
+    return read_bytes(path, shown_name(path), _MAX_TEMPLATE_MIB << 20, _template_too_large)
 
 
 def generate_pdf(project: Project, order: DocumentOrder) -> bytes:

@@ -55,7 +55,6 @@ _POLL_MS = 150
 _FILE_DIALOGS = {
     "pdf": (msg("Export PDF document"), msg("PDF documents (*.pdf)")),
     "docx": (msg("Export Word document"), msg("Word documents (*.docx)")),
-    "xlsx": (msg("Export the tables to Excel"), msg("Excel workbooks (*.xlsx)")),
 }
 
 
@@ -165,7 +164,6 @@ class DocumentPage(QWidget):
         self.settings.status_decided.connect(self._on_status_decided)
         self.settings.export.clicked.connect(self.export_pdf)
         self.settings.export_word.clicked.connect(partial(self.export, "docx"))
-        self.settings.export_excel.clicked.connect(partial(self.export, "xlsx"))
         self.chapters.picked.connect(self._go_to_chapter)
         across = splitter(outline, centre, self.settings)
         across.setHandleWidth(1)
@@ -243,7 +241,7 @@ class DocumentPage(QWidget):
             self.export_to(path, kind)
 
     def _enable_export(self, *, enabled: bool) -> None:
-        for button in (self.settings.export, self.settings.export_word, self.settings.export_excel):
+        for button in (self.settings.export, self.settings.export_word):
             button.setEnabled(enabled)
 
     def _go_to_chapter(self, key: str) -> None:

@@ -8,7 +8,7 @@ from PySide6.QtCore import QDate, Qt, Signal
 from PySide6.QtWidgets import QComboBox, QFormLayout, QLabel, QLineEdit, QTabWidget, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import FROM_STYLE, column, container, extend, form, grows, row, scroll_area
+from designer.app.layouts import FROM_STYLE, column, container, extend, form, grows, scroll_area
 from designer.app.modes.document.chapter_editor import ChapterEditor
 from designer.app.modes.document.chapter_list import ChapterList
 from designer.app.modes.document.document_job import DocumentOrder
@@ -70,6 +70,7 @@ class DocumentSettings(QWidget):
         self.is_deciding_status = False
         """Whether Final is chosen and awaits the check or the user's answer."""
         self.chapters = chapters
+        foot = container(self._build_foot())
         inner = column(margins=PADDING, spacing=6)
         inside = container(inner, "scrolled")  # first, as rows are shown and hidden while it is filled
         self._build_order(inner)
@@ -84,7 +85,7 @@ class DocumentSettings(QWidget):
         self._build_texts(inner)
         inner.addStretch(1)
         scroll = scroll_area(inside)
-        self.setLayout(column(grows(self._build_tabs(scroll)), separator(context), self._build_foot(), spacing=0))
+        self.setLayout(column(grows(self._build_tabs(scroll)), separator(context), foot, spacing=0))
         controller.document_changed.connect(self._load_details)
         controller.document_opened.connect(self._on_document_opened)
         self._load_details()
@@ -186,18 +187,16 @@ class DocumentSettings(QWidget):
         extend(column, self.registers, self.translations)
 
     def _build_foot(self) -> QVBoxLayout:
-        self.export = push_button(self._context, msg("Export PDF…"), icon="file-type-pdf", accent=True)
+        self.export = push_button(self._context, msg("Export PDF…"), icon="file-type-pdf")
         self.export.setObjectName("exportDocument")
         self.export_word = push_button(self._context, msg("Export Word…"), icon="file-text")
-        self.export_excel = push_button(self._context, msg("Export Excel…"), icon="table")
-        others = row(self.export_word, self.export_excel)
         self._written = hint_label(self._context)
         self._written.hide()
         self._exported = Path()
         self.open_exported = push_button(self._context, msg_in("file", "Open"), icon="external-link")
         self.open_exported.clicked.connect(lambda: open_file(self._exported))
         self.open_exported.hide()
-        return column(self.export, others, self._written, self.open_exported, margins=PADDING, spacing=6)
+        return column(self.export, self.export_word, self._written, self.open_exported, margins=PADDING, spacing=6)
 
     def _form(self, column: QVBoxLayout) -> QFormLayout:
         fields = form(spacing=(FROM_STYLE, 6))
@@ -230,6 +229,7 @@ class DocumentSettings(QWidget):
         profile = Profile(self.profile.currentData())
         self.chapters.show_profile(profile)
         self._order_form.setRowVisible(self.collected, profile is Profile.AS_BUILT)
+        self.export_word.setVisible(profile is Profile.AS_BUILT)  # the export dialog has the other profiles
 
     def _choose_collected(self, path: Path | None) -> None:
         from designer.report.collected import read_collected  # noqa: PLC0415 - loads the inventory readers

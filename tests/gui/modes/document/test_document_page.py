@@ -135,16 +135,16 @@ def test_the_preview_scrolls_to_a_new_chapter_once_it_has_text(qtbot, page):
     assert any("Call Zebra at night." in page.preview._pages.text(shown) for shown, _ in page.preview._visible())
 
 
-@pytest.mark.parametrize(
-    ("button", "part"), [("export_word", "word/document.xml"), ("export_excel", "xl/workbook.xml")]
-)
-def test_word_and_excel_are_exported(qtbot, page, tmp_path, monkeypatch, button, part):
+def test_the_as_built_document_is_exported_for_word(qtbot, page, tmp_path, monkeypatch):
+    assert not page.settings.export_word.isVisible()
+    page.settings.profile.setCurrentIndex(page.settings.profile.findData("as-built"))
+    assert page.settings.export_word.isVisible()
     monkeypatch.setattr(document_page, "ask_file", lambda *_, save_as: tmp_path / save_as)
 
-    qtbot.mouseClick(getattr(page.settings, button), Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(page.settings.export_word, Qt.MouseButton.LeftButton)
 
-    with zipfile.ZipFile(next(tmp_path.glob("*-hld-en.*x"))) as archive:
-        assert part in archive.namelist()
+    with zipfile.ZipFile(next(tmp_path.glob("*-as-built-en.docx"))) as archive:
+        assert "word/document.xml" in archive.namelist()
 
 
 def test_an_export_names_the_characters_that_no_font_has(page, controller, tmp_path):

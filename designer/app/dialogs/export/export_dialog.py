@@ -1,0 +1,216 @@
+"""The dialog that writes the ticked files into one folder, and can issue them as a version."""
+
+from functools import partial
+from glob import glob
+from os.path import expanduser
+from pathlib import Path
+
+from PySide6.QtCore import QDate, Qt, QTimer, Signal
+from PySide6.QtWidgets import QCheckBox, QFileDialog, QLabel, QLineEdit, QProgressBar, QWidget
+
+from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks
+from designer.app.dialogs.export.export_jobs import ExportReview, review_export, write_export
+from designer.app.document.document_controller import DocumentController
+from designer.app.document.file_names import plain_stem, stem_of_variant
+from designer.app.layouts import STRETCH, column, container, grows, row, scroll_area
+from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.runtime.background import JobOutcome
+from designer.app.services.context import AppContext
+from designer.app.services.notices import export_notice
+from designer.app.widgets import parts
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.message_box import Answer, QuestionBox
+from designer.assets.translations import translator
+from designer.base.errors import DesignerError
+from designer.base.texts import msg, msg_in
+from designer.drawing.graphics.ink import Face, Role
+from designer.report.handover.open_items import OpenItem
+from designer.report.handover.order import Handover, HandoverOrder
+from designer.report.versions.history import next_version
+
+_CHANNEL = "handover"
+_WIDTH, _MARGIN, _LIST_HEIGHT = 680, 24, 120
+
+
+class ExportDialog(Dialog):
+    """Is hidden when closed, so that what was typed is still there after a Check."""
+
+    check_asked = Signal(object, str)
+    """The :class:`OpenItem`, and the id of the exported variant."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
+        super().__init__(parent, "exportDialog", context.text(msg_in("action", "Export")), (_WIDTH, 0))
+        self._controller, self._context = controller, context
+        self._document = DocumentOrder()
+        self._review: ExportReview | None = None
+        self._subfolder = ""
+        self._draft_folder: Path | None = None
+        """Where this dialog last wrote a draft, which may be replaced without a question."""
+        self._poll = QTimer(self, interval=150)
+        self._poll.timeout.connect(self._show_progress)
+        self._build()
+        for signal in (self.ticks.changed, self.issue.toggled, self.version.textChanged, self.folder.textEdited):
+            signal.connect(self._refresh)
+
+    def ask(self, document: DocumentOrder) -> None:
+        """Open the dialog for the language and variants of Document mode."""
+        self._document, self._review, project = document, None, self._controller.project
+        if not self.version.isModified():
+            self.version.setText(next_version(project))
+        self.heading.setText(self.windowTitle())
+        self.status.setText(self._context.text(msg("Checking what is still open…")))
+        self.error.hide()
+        self.open_list.hide()
+        self._refresh()
+        self.ticks.buttons["hld"].setFocus()
+        self.open()
+        job = partial(review_export, project, document.design_id, QDate.currentDate().toString(Qt.DateFormat.ISODate))
+        self._context.tasks.submit(_CHANNEL, job, self._on_reviewed, name=msg("Checking the document"), heavy=True)
+
+    def reject(self) -> None:
+        """During an export, stop it and await the outcome: its files may be in place already."""
+        if self._poll.isActive():
+            self._context.tasks.interrupt(_CHANNEL)
+        else:
+            self._context.tasks.forget(_CHANNEL)
+            super().reject()
+
+    def _build(self) -> None:
+        context = self._context
+        self.heading = parts.plain_label(context, "", points=15.0, face=Face.SEMIBOLD, wrap=True)
+        self.status, self.error = parts.compact_label(context, Role.DIM), parts.compact_label(context, Role.FAILED)
+        self.ticks = DeliverableTicks(context)
+        self.issue = QCheckBox(context.text(msg("Issue as version")))
+        self.version = parts.named(QLineEdit(), "version", context.text(msg("Version")))
+        self.version.setFixedWidth(72)
+        self.changes = parts.named(ChangesField(), "changes", context.text(msg("Changes")))
+        self.changes.setPlaceholderText(context.text(msg("What has changed, one line each")))
+        self.changes.setFixedHeight(_LIST_HEIGHT)
+        self._open_rows = column(margins=(12, 8), spacing=6)
+        self.open_list = scroll_area(container(self._open_rows, "openItems"), framed=False)
+        self.open_list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.folder = QLineEdit()
+        browse = parts.icon_button(context, "folder-open", msg("Choose…"), self._browse)
+        place = row(parts.label_for(self.folder, QLabel(context.text(msg("Folder")))), self.folder, browse)
+        issuing = (parts.separator(context), row(self.issue, self.version, STRETCH, spacing=4), self.changes)
+        self._fields = container(column(self.ticks, *issuing, self.open_list, place, spacing=12))
+        self.progress = QProgressBar(textVisible=False)
+        self.buttons = ButtonBox(self, context, msg_in("action", "Export"), self._confirm)
+        head, foot = column(self.heading, self.status, spacing=4), row(grows(self.progress), self.buttons)
+        self.setLayout(column(head, self._fields, self.error, foot, margins=_MARGIN, spacing=16))
+
+    def _on_reviewed(self, outcome: JobOutcome[ExportReview]) -> None:
+        context, review = self._context, outcome.value
+        self.status.setText(context.text(review.status if review else ""))
+        if review is None:
+            self._show_error(outcome.refusal)
+            return
+        self._review, label = review, self._controller.project.design(review.design_id).label
+        self.heading.setText(context.text(msg("Export {label}", label=label)))
+        self.changes.offer(review.changes, translator(self._document.language))
+        parts.clear(self._open_rows)
+        previous: QWidget = self.changes
+        for item in review.open_items:
+            icon, text = QLabel(), parts.plain_label(context, item.text, wrap=True)
+            icon.setPixmap(context.icons.pixmap("alert-triangle", Role.PENDING, parts.ICON))
+            link = parts.secondary_button(context, msg_in("action", "Check"), partial(self._check, item, review))
+            link.setProperty("kind", "link")
+            link.setAccessibleDescription(text.text())
+            self._open_rows.addLayout(row(icon, grows(text), link, spacing=8))
+            self.setTabOrder(previous, link)
+            previous = link
+        self.open_list.setVisible(bool(review.open_items))
+        self.open_list.setFixedHeight(min(_LIST_HEIGHT, max(0, self._open_rows.heightForWidth(self._fields.width()))))
+        self._refresh()
+
+    def _check(self, item: OpenItem, review: ExportReview) -> None:
+        self.reject()
+        self.check_asked.emit(item, review.design_id)
+
+    def _refresh(self) -> None:
+        """Name the folder after the version, unless another name was typed, and enable what applies."""
+        order, is_writing = self._order(), self._poll.isActive()
+        version = order.version or (self._review.issued_as if self._review else "")
+        name = ".".join(map(plain_stem, filter(None, version.split(".")))) or self._context.text(msg("Draft"))
+        if not self._subfolder:
+            self.folder.setText(str(self._home() / stem_of_variant(self._controller, of_all=True) / name))
+        elif order.folder.name == self._subfolder != name:
+            self.folder.setText(str(order.folder.with_name(name)))
+        self._subfolder = name
+        self.version.setEnabled(self.issue.isChecked())
+        self.changes.setVisible(self.issue.isChecked())
+        self._fields.setEnabled(not is_writing)
+        self.progress.setVisible(is_writing)
+        is_complete = any(order.ticks.values()) and order.version != "" and bool(self.folder.text().strip())
+        self.buttons.main.setEnabled(is_complete and self._review is not None and not is_writing)
+        QTimer.singleShot(0, self, self._fit_height)
+
+    def _fit_height(self) -> None:
+        self.setFixedHeight(self.heightForWidth(self.width()))
+
+    def _home(self) -> Path:
+        path = self._controller.path
+        return path.absolute().parent if path else Path(self._context.preferences.last_folder or Path.home())
+
+    def _browse(self) -> None:
+        if chosen := QFileDialog.getExistingDirectory(self, self.folder.accessibleName(), str(self._home())):
+            self.folder.setText(str(Path(chosen)))
+            self._refresh()
+
+    def _order(self) -> HandoverOrder:
+        return HandoverOrder(
+            self._home() / expanduser(self.folder.text().strip()),  # noqa: PTH111 - Path raises for an unknown user
+            self.ticks.ticked(),
+            self._document.language,
+            self._document.design_id,
+            self.version.text().strip() if self.issue.isChecked() else None,
+            self.changes.lines(),
+            without=self._document.without,
+        )
+
+    def _confirm(self) -> None:
+        folder = self._order().folder
+        if folder == self._draft_folder or not glob("*.*", root_dir=folder):  # noqa: PTH207 - ignores a bad path
+            self._write()
+            return
+        box = QuestionBox(self, self._context, "replaceExport", msg_in("action", "Export"))
+        detail = msg("Files of the same name will be replaced, even those of an issued version.")
+        box.set_texts(msg("The folder {name} is not empty.", name=folder.name), detail)
+        box.ask({Answer.Yes: (msg("Replace"), self._write)}, self.folder.setFocus)
+
+    def _write(self) -> None:
+        self.error.hide()
+        self.progress.setRange(0, 0)
+        self._poll.start()
+        self._refresh()
+        job = partial(write_export, self._controller.project, self._order(), self._context.preferences.word_template)
+        self._context.tasks.submit(_CHANNEL, job, self._on_written, heavy=True)
+
+    def _show_progress(self) -> None:
+        if share := self._context.tasks.job_progress(_CHANNEL):
+            self.progress.setRange(0, 100)
+            self.progress.setValue(round(100 * share))
+
+    def _on_written(self, outcome: JobOutcome[Handover]) -> None:
+        self._poll.stop()
+        handover, order = outcome.value, self._order()
+        if handover is None:
+            self._show_error(outcome.refusal)
+            self.folder.setFocus()
+            return
+        self.accept()
+        self._draft_folder = None if handover.command or (self._review and self._review.issued_as) else order.folder
+        done = msg("Exported to the folder {name}.", name=order.folder.name)
+        if handover.command is not None:
+            if not self._controller.run(handover.command):
+                return
+            done = msg("Version {version} was issued. Save the project to keep it.", version=order.version or "")
+            self.issue.setChecked(False)
+            self.version.setModified(False)
+            self.changes.reset()
+        self._controller.notify(export_notice(done, handover.warnings, order.folder))
+
+    def _show_error(self, refusal: DesignerError | None) -> None:
+        texts = (refusal.message, refusal.hint) if refusal else (msg("The computation ended unexpectedly."),)
+        parts.show_or_hide(self.error, " ".join(self._context.text(text) for text in texts if text))
+        self._refresh()

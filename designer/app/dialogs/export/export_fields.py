@@ -1,0 +1,75 @@
+"""The export dialog's ticks, and its editable lines of Changes."""
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QAbstractButton, QCheckBox, QToolButton, QWidget
+
+from designer.app.layouts import STRETCH, container, grid, row
+from designer.app.modes.document.text_area import TextArea
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import named
+from designer.base.texts import Message, Translator
+from designer.report.handover.order import Deliverable, offered_formats
+
+_OFF_AT_FIRST = {"runbook", "diagrams", "animations", "animations.mp4"}
+
+
+class DeliverableTicks(QWidget):
+    """A check box for each deliverable and a toggle for each of its formats, kept in the preferences."""
+
+    changed = Signal()
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._preferences = context.preferences
+        self.buttons: dict[str, QAbstractButton] = {}
+        rows = []
+        for item in Deliverable:
+            box, formats = QCheckBox(context.text(item.label)), {}
+            for suffix, name in offered_formats(item).items():
+                formats[f"{item}.{suffix}"] = button = named(QToolButton(), "format", f"{box.text()}: {name}")
+                button.setText(name)
+                button.setCheckable(True)
+            cell = container(row(*formats.values(), STRETCH, spacing=4))
+            cell.setEnabled(False)
+            box.toggled.connect(cell.setEnabled)
+            rows.append((box, cell))
+            self.buttons |= {item.value: box, **formats}
+        self.setLayout(grid(*rows, spacing=(48, 6), shares=(0, 1)))
+        stored = self._preferences.export_ticks
+        for key, tick in self.buttons.items():
+            tick.setChecked(key in stored if stored else key not in _OFF_AT_FIRST)
+            tick.toggled.connect(self._store)
+
+    def ticked(self) -> dict[Deliverable, list[str]]:
+        items = (item for item in Deliverable if self.buttons[item].isChecked())
+        return {item: [it for it in offered_formats(item) if f"{item}.{it}" in self._checked()] for item in items}
+
+    def _checked(self) -> tuple[str, ...]:
+        return tuple(key for key, button in self.buttons.items() if button.isChecked())
+
+    def _store(self) -> None:
+        self._preferences.export_ticks = self._checked()
+        self.changed.emit()
+
+
+class ChangesField(TextArea):
+    """A line that is left as generated stays a message, so that the version has it in every language."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._generated: dict[str, Message] = {}
+
+    def lines(self) -> tuple[Message | str, ...]:
+        return tuple(self._generated.get(line, line) for line in map(str.strip, self.text().split("\n")) if line)
+
+    def offer(self, generated: tuple[Message, ...], words: Translator) -> None:
+        """Bring the generated lines up to date. Typed lines stay, and deleted ones do not return."""
+        before, lines = tuple(self._generated.values()), self.lines()
+        kept = [line for line in lines if isinstance(line, str) or line in generated]
+        lines = generated if lines == before else (*kept, *(line for line in generated if line not in before))
+        self._generated = {words.render(line): line for line in generated}
+        self.show_text("\n".join(map(words.render, lines)))
+
+    def reset(self) -> None:
+        self._generated = {}
+        self.clear()

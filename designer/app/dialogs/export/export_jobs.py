@@ -1,0 +1,48 @@
+"""The export dialog's background jobs."""
+
+from dataclasses import replace
+from pathlib import Path
+
+from designer.app.modes.document.document_job import read_word_template
+from designer.app.runtime.worker import report_progress
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.comparison.ranking.wording import status_sentence
+from designer.model.project import Project
+from designer.report.handover.open_items import OpenItem, open_items
+from designer.report.handover.order import Handover, HandoverOrder
+from designer.report.subject import find_subject
+from designer.report.versions.change_lines import change_lines
+from designer.report.versions.history import current_version
+
+
+@record
+class ExportReview:
+    """What the dialog shows before an export. ``issued_as`` is empty for a draft."""
+
+    design_id: str
+    status: Message
+    open_items: tuple[OpenItem, ...]
+    changes: tuple[Message, ...]
+    issued_as: str
+
+
+def review_export(project: Project, design_id: str | None, today: str) -> ExportReview:
+    subject = find_subject(project, design_id, with_comparison=False)
+    status = [status_sentence(variant) for variant in subject.variants if variant.design.id == subject.design.id]
+    if len(subject.variants) > 1:
+        status.insert(0, msg("The recommended variant."))
+    if issued := current_version(subject):
+        status.append(msg("Unchanged since version {version}.", version=issued.name))
+    items, name = open_items(subject, today), issued.name if issued else ""
+    return ExportReview(subject.design.id, sentences(*status), items, change_lines(subject), name)
+
+
+def write_export(project: Project, order: HandoverOrder, word_template: str) -> Handover:
+    """``word_template`` is the path in the preferences, for a project without Word styles."""
+    from designer.report.handover.export import export_handover  # noqa: PLC0415 - loads every writer
+
+    has_word = any("docx" in formats for formats in order.ticks.values())
+    if word_template and has_word and not project.document.template.word_styles:
+        order = replace(order, word_template=read_word_template(Path(word_template)))
+    return export_handover(project, order, report_progress)

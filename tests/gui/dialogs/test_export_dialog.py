@@ -1,0 +1,114 @@
+"""The export dialog writes the ticked files, and records a version only when they are written."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
+
+from designer.app.dialogs.export import export_jobs
+from designer.app.dialogs.export.export_dialog import ExportDialog
+from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks
+from designer.app.document.document_controller import Mode
+from designer.app.widgets.message_box import Answer, QuestionBox
+from designer.assets.translations import translator
+from designer.base.texts import msg
+from designer.editing.commands.properties import SetDocumentDetail
+from designer.report.handover.open_items import CheckPlace, OpenItem
+
+pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+
+
+@pytest.fixture
+def ask(open_window, project, preferences, tmp_path):
+    preferences.export_ticks, preferences.last_folder = ("runbook", "runbook.md"), str(tmp_path)
+    window = open_window(project)
+
+    def opened() -> ExportDialog:
+        window.findChild(QPushButton, "export").click()
+        return window.findChild(ExportDialog)
+
+    yield opened
+    window.findChild(ExportDialog).reject()
+
+
+def _issuing(dialog: ExportDialog) -> ExportDialog:
+    dialog.issue.click()
+    dialog.version.selectAll()
+    QTest.keyClicks(dialog.version, "2.0")
+    dialog.changes.setPlainText("A zebra moved in.")
+    return dialog
+
+
+@pytest.mark.quick
+def test_enter_issues_the_version_as_one_undo_step(ask, workspace, project, tmp_path):
+    QTest.keyClick(_issuing(ask()).version, Qt.Key.Key_Return)
+
+    assert [path.name for path in (tmp_path / "Two and one/2.0").iterdir()] == ["runbook.md"]
+    (version,) = workspace.controller.project.baselines
+    assert version.name == "2.0"
+    assert "A zebra moved in." in repr(version.issued)
+    assert "Unchanged since version 2.0." in ask().status.text()
+    workspace.controller.undo()
+    assert workspace.controller.project == project
+
+
+def test_a_failed_export_records_nothing_and_keeps_what_was_typed(ask, workspace, project, tmp_path):
+    (tmp_path / "Two and one").write_text("a file in the folder's place")
+    dialog = _issuing(ask())
+
+    dialog.buttons.main.click()
+
+    assert dialog.error.isVisible()
+    assert dialog.buttons.main.isEnabled()
+    assert (dialog.changes.text(), workspace.controller.project) == ("A zebra moved in.", project)
+
+
+def test_a_draft_replaces_an_issued_version_only_after_a_question(ask, workspace, tmp_path):
+    _issuing(ask()).buttons.main.click()
+    sent = tmp_path / "Two and one/2.0/runbook.md"
+    sent.write_text("as sent")
+    workspace.controller.run(SetDocumentDetail("author", "Eva"))
+    ask().buttons.main.click()
+    assert (tmp_path / "Two and one/Draft/runbook.md").exists()
+    dialog = ask()
+    dialog.folder.setText(str(sent.parent))
+
+    dialog.buttons.main.click()
+
+    assert sent.read_text() == "as sent"
+    dialog.findChild(QuestionBox).button(Answer.Yes).click()
+    assert sent.read_bytes() != b"as sent"
+
+
+@pytest.mark.parametrize("place", CheckPlace)
+def test_check_leads_to_the_place_and_keeps_what_was_typed(ask, workspace, monkeypatch, place):
+    monkeypatch.setattr(export_jobs, "open_items", lambda *_: (OpenItem(msg("Changes"), place),))
+    dialog = _issuing(ask())
+
+    dialog.open_list.findChild(QPushButton).click()
+
+    assert not dialog.isVisible()
+    mode = {"PROBLEMS": "DESIGN", "PRICES": "DESIGN", "VERSIONS": "COMPARE"}.get(place.name, place.name)
+    assert workspace.controller.mode is Mode[mode]
+    assert (ask().version.text(), dialog.changes.text()) == ("2.0", "A zebra moved in.")
+
+
+@pytest.mark.quick
+def test_the_ticks_are_remembered(qapp, context):
+    ticks = DeliverableTicks(context)
+    for key in ("lld", "hld.docx", "runbook"):
+        ticks.buttons[key].click()
+
+    assert DeliverableTicks(context).ticked() == {"hld": ["pdf"], "tables": ["xlsx"], "runbook": ["md", "ps1"]}
+
+
+@pytest.mark.quick
+def test_generated_lines_follow_the_project_around_the_typed_ones(qapp):
+    field = ChangesField()
+    kept, reworded, outdated, new = (msg("Export {label}", label=label) for label in "ABCD")
+    field.offer((kept, reworded, outdated), translator("en"))
+    field.setPlainText(field.text().replace("Export B", "My words"))
+
+    field.offer((kept, reworded, new), translator("cs"))
+
+    assert field.lines() == (kept, "My words", new)
