@@ -30,6 +30,14 @@ def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
     try:
         fields = json.loads(data)
     except (ValueError, RecursionError) as error:
+        if isinstance(error, json.JSONDecodeError) and FORMAT in error.doc:
+            text = msg(
+                "The file {name} is damaged at line {line}, column {column}. Correct it or choose another file.",
+                name=name,
+                line=str(error.lineno),
+                column=str(error.colno),
+            )
+            raise ReportFailed("not-a-template", text) from error
         raise _not_a_template(name) from error
     if not isinstance(fields, dict) or fields.pop("format", None) != FORMAT:
         raise _not_a_template(name)

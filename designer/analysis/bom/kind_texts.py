@@ -23,7 +23,7 @@ def kind_text(title: Message, kind: str) -> Message:
     details: list[Message | str] = [kind]
     with suppress(ValueError, OverflowError):
         details = _details(kind)
-    for detail in filter(None, details):
+    for detail in (detail for detail in details if detail):
         title = msg("{first}, {second}", first=title, second=detail)
     return title
 

@@ -21,9 +21,9 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.app.files.start_template import FOR_NEW_PROJECTS, StartTemplateChoice
 from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
 from designer.app.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
+from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, StartTemplateChoice
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.design_card import DesignCard

@@ -56,7 +56,8 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
 
     def entry(key: str, title: Message | str, *texts: str) -> TemplateEntry:
         texts += tuple(known.said for known in details.translations if known.text in texts)
-        return TemplateEntry(key, title, "\n\n".join(filter(None, texts)), names.found_in(*texts))
+        content = "\n\n".join(text for text in texts if text and text != title)
+        return TemplateEntry(key, title, content, names.found_in(*texts))
 
     for name in ("company", "footer"):
         if line := getattr(details.template, name):
@@ -107,10 +108,10 @@ def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[
     own = {entry.key: entry for entry in template_entries(project)}
     kept = LoadTemplate(template).apply(project)
     replaced = LoadTemplate(template, frozenset({*own, "outlines"})).apply(project)
-    staying = {entry.key: entry.content for entry in template_entries(kept)}
+    staying = {entry.key: (entry.title, entry.content) for entry in template_entries(kept)}
     for new in template_entries(replaced):
-        if new.key in own and new.content != staying[new.key]:
-            now = msg("The project has: {text}", text=own[new.key].content)
+        if new.key in own and (new.title, new.content) != staying[new.key]:
+            now = msg("The project has: {text}", text=own[new.key].content or own[new.key].title)
             yield TemplateEntry(new.key, new.title, new.content, now)
     if kept.document.outlines != replaced.document.outlines:
         yield TemplateEntry("outlines", msg("Order and choice of chapters"), "", msg("The project has its own"))

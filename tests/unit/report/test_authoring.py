@@ -150,6 +150,7 @@ def test_a_template_survives_its_file(tmp_path):
 @pytest.mark.parametrize(
     ("text", "told"),
     [
+        ('{"format": "geocluster/template",}', "damaged at line 1"),
         ("[]", "not a document template"),
         ("{", "not a document template"),
         ('{"format": "geocluster/template", "accent_colour": "red"}', "Accent colour"),

@@ -10,9 +10,9 @@ from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
 from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.files.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
 from designer.app.layouts import container, form
 from designer.app.modes.document.file_choice import FileChoice, ask_file
+from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
 from designer.app.modes.document.template_ticks import TemplateTicks
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
@@ -217,7 +217,7 @@ class TemplateDialog(Dialog):
         with self._showing_refusal():
             project = self._command(load).apply(self._controller.project)
             self._loads += (load,)
-            self._show(project.document.template)
+            self._show(project.document.template.evolve(word_styles=load.template.word_styles or self._word_styles))
             self._state.setText(self._context.text(msg("OK applies the template to the project.")))
             if load.template.prices and load.has_other_currency(project):
                 text = msg(

@@ -24,7 +24,9 @@ class TemplateTicks(Dialog):
         self.ticked = {entry.key for entry in entries if entry.doubt is None}
         texts = [[*map(context.text, (entry.title, entry.content, entry.doubt or ""))] for entry in entries]
         rows = [
-            FactRow(key=entry.key, cells=tuple(FactCell(" ".join(text[:200].split())) for text in cells))
+            FactRow(
+                key=entry.key, cells=tuple(FactCell(" ".join(text[:200].split()), hint=text[:200]) for text in cells)
+            )
             for entry, cells in zip(entries, texts, strict=True)
         ]
         self.list = CheckList(context, title, ((msg("Item"), 0), (msg("In the template"), 0), (msg("Note"), 0)))
