@@ -13,21 +13,27 @@ import pytest
 
 from designer.analysis.bom.price_rows import price_rows
 from designer.base.errors import DesignerError
+from designer.model.design import Design
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
 from designer.persistence.files import load, save
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report import document, subject
 from designer.report.handover.export import export_handover
 from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from tests.performance.commands import SEPARATE
-from tests.support.builders import project_of, two_plus_one
+from tests.support.blueprints import built
+from tests.support.builders import project_of
 from tests.support.commands import in_process
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
 RUNBOOK = {Deliverable.RUNBOOK: ("md", "ps1")}
+
+
+def sound(vms: int = 2) -> Design:
+    return built(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=vms))
 
 
 def held(folder: Path) -> dict[str, bytes]:
@@ -79,7 +85,7 @@ def test_mp4_needs_ffmpeg(monkeypatch):
 
 def test_a_film_without_vms_is_left_out_with_a_warning(tmp_path):
     order = HandoverOrder(tmp_path, {Deliverable.ANIMATIONS: ("html",)})
-    handover = export_handover(project_of(two_plus_one(vms=0)), order)
+    handover = export_handover(project_of(sound(vms=0)), order)
     assert (handover.files, len(handover.warnings)) == ((), 1)
 
 
@@ -90,7 +96,7 @@ def test_a_cancel_leaves_nothing(tmp_path, at):
             raise CancelledError
 
     with pytest.raises(CancelledError):
-        export_handover(project_of(), HandoverOrder(tmp_path / "out", RUNBOOK), progress)
+        export_handover(project_of(sound()), HandoverOrder(tmp_path / "out", RUNBOOK), progress)
     assert not (tmp_path / "out").exists()
 
 
@@ -98,8 +104,8 @@ def test_a_cancel_leaves_nothing(tmp_path, at):
 def test_a_worker_process_saves_a_version_with_its_files_and_only_once(tmp_path):
     file, order = tmp_path / "p.geocluster", HandoverOrder(tmp_path / "out", RUNBOOK, version="1.0")
     with ProcessPoolExecutor(1, get_context("spawn")) as pool:
-        handover = pool.submit(export_handover, project_of(), order, project_file=file).result()
-    assert handover.command.apply(project_of()) == load(file)
+        handover = pool.submit(export_handover, project_of(sound()), order, project_file=file).result()
+    assert handover.command.apply(project_of(sound())) == load(file)
     before = held(tmp_path)
     with pytest.raises(DesignerError, match=r"1\.0"):
         export_handover(load(file), replace(order, language="cs"), project_file=file)
@@ -108,7 +114,7 @@ def test_a_worker_process_saves_a_version_with_its_files_and_only_once(tmp_path)
 
 def test_a_project_that_cannot_be_saved_takes_the_files_back(tmp_path, monkeypatch):
     file, real = tmp_path / "p.geocluster", os.replace
-    save(project_of(), file)
+    save(project_of(sound()), file)
     (tmp_path / "runbook.md").write_bytes(b"earlier")
     before = held(tmp_path)
 
@@ -119,32 +125,32 @@ def test_a_project_that_cannot_be_saved_takes_the_files_back(tmp_path, monkeypat
 
     monkeypatch.setattr(os, "replace", locked)
     with pytest.raises(DesignerError, match=r"p\.geocluster is open in another program"):
-        export_handover(project_of(), HandoverOrder(tmp_path, RUNBOOK, version="1.0"), project_file=file)
+        export_handover(project_of(sound()), HandoverOrder(tmp_path, RUNBOOK, version="1.0"), project_file=file)
     assert held(tmp_path) == before
 
 
 def test_the_project_is_never_overwritten_by_a_document(tmp_path):
     with pytest.raises(DesignerError, match="is the input file"):
-        export_handover(project_of(), HandoverOrder(tmp_path, RUNBOOK), project_file=tmp_path / "runbook.md")
+        export_handover(project_of(sound()), HandoverOrder(tmp_path, RUNBOOK), project_file=tmp_path / "runbook.md")
 
 
 def test_errors_and_an_unexplained_choice_are_open():
-    assert places(project_of()) == set()
+    assert places(project_of(sound())) == set()
     assert places(PROJECT.evolve(recommended="one-plus-one")) == {CheckPlace.PROBLEMS, CheckPlace.COMPARE}
 
 
 def test_a_difference_is_open_only_where_both_variants_are_printed():
-    project = project_of(two_plus_one(), two_plus_one(vms=3).evolve(id="other", label="Other"))
+    project = project_of(sound(), sound(vms=3).evolve(id="other", label="Other"))
     assert (places(project), places(project, "other")) == ({CheckPlace.REQUIREMENTS}, set())
 
 
 def test_a_price_for_another_part_is_open():
-    price = ListedPrice(kind=price_rows(project_of())[0].kind, price=Price(once=9000.0), carried_from="other")
-    assert places(project_of().evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
+    price = ListedPrice(kind=price_rows(project_of(sound()))[0].kind, price=Price(once=9000.0), carried_from="other")
+    assert places(project_of(sound()).evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
 
 
 def test_the_history_of_another_customer_is_open(tmp_path):
-    project = project_of().evolve(document=PROJECT.document.evolve(customer="Northwind"))
+    project = project_of(sound()).evolve(document=PROJECT.document.evolve(customer="Northwind"))
     issued = export_handover(project, HandoverOrder(tmp_path, {}, version="1.0")).command.apply(project)
     assert places(issued) == set()
     assert places(issued.evolve(document=issued.document.evolve(customer="Fabrikam"))) == {CheckPlace.VERSIONS}
