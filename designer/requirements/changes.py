@@ -25,7 +25,7 @@ _Values = tuple[_Text, ...]
 
 def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
-    old, new = _equipment(before), _equipment(after)
+    old, new = equipment_of(before), equipment_of(after)
     equipment = (_line(what, old[what], new[what]) for what in new if old[what] != new[what])
     sizes = (line for part in SizedPart for line in part_changes(part, before, after))
     return (*equipment, *_renaming(before, after), *sizes)
@@ -39,7 +39,7 @@ def _line(what: _Text, before: _Values, after: _Values) -> Message:
     return msg("{what}: {before} → {after}", what=what, before=before or msg("none"), after=after or msg("none"))
 
 
-def _equipment(design: Design) -> dict[_Text, _Values]:
+def equipment_of(design: Design) -> dict[_Text, _Values]:
     choice = storage_choice_of(design)
     products = products_of(design) or (() if choice is None else (choice.product,))
     interval = (duration_text(microseconds(choice.interval_s)),) if choice and replicated_vms(design) else ()

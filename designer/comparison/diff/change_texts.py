@@ -2,6 +2,7 @@
 
 from enum import Enum
 
+from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
@@ -11,16 +12,24 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.prices import Price
 from designer.model.surroundings import Arrow
+from designer.resilience.evaluation.name_lists import abbreviated_list
+
+_LABELLING_NUMBERS = {"vlan", "cpu_year", "open_ports", "port"}
+_OF_IDS = {"preset", "confirmed"}
+_OF_PLACEMENT = {"preferred_owners", "possible_owners", "node", "luns"}
+_MOST_PLACEMENTS = 6
+_MOST_NAMES = 40
 
 
 def altered_texts(found: Difference, before: Design, after: Design) -> tuple[Message, ...]:
-    """Return one text per changed element, then one for the cluster settings."""
-    by_element: dict[str, list[Message]] = {}
-    for change in found.altered:
-        by_element.setdefault(change.element, []).append(_change_text(change, before, after))
+    """Return one text for the elements that changed alike, and last one for the cluster settings."""
+    is_reshuffled = sum(change.field in _OF_PLACEMENT for change in found.altered) > _MOST_PLACEMENTS
+    unvalued = _OF_IDS | _OF_PLACEMENT if is_reshuffled else _OF_IDS
+    alike = group_by(found.altered, lambda change: _change_text(change, before, after, unvalued))
+    by_elements = group_by(alike, lambda text: tuple(dict.fromkeys(change.element for change in alike[text])))
     return tuple(
-        msg("{name}: {changes}", name=_name(element, after), changes=tuple(steps))
-        for element, steps in sorted(by_element.items(), key=lambda entry: entry[0] == CLUSTER)
+        msg("{name}: {changes}", name=_names(keys, after), changes=tuple(texts))
+        for keys, texts in sorted(by_elements.items(), key=lambda entry: CLUSTER in entry[0])
     )
 
 
@@ -35,6 +44,8 @@ def element_text(design: Design, element_id: str) -> Message | str:
 
 def value_text(design: Design, field: str, value: object) -> Message | str:
     """The value of a field with its unit; ids as the names they have in the design, a dash for none."""
+    if field == "tiers" and isinstance(value, tuple):
+        field, value = "name", tuple(tier.name for tier in value)
     match value:
         case None | () | "":
             return "–"
@@ -44,9 +55,9 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
             return name_of_choice(value)
         case int() | float():
             number = Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value)
-            return msg("{value}", value=number)
+            return str(value) if field in _LABELLING_NUMBERS else msg("{value}", value=number)
         case str():
-            return design.name_of(value)
+            return value if field in {"name", "tier"} else element_text(design, value)
         case tuple() if all(isinstance(item, str | Enum | int) for item in value):
             return msg("{values}", values=tuple(value_text(design, field, item) for item in value))
         case tuple():
@@ -54,14 +65,13 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
     return msg_in("value", "set")
 
 
-def _name(element: str, design: Design) -> Message | str:
-    return msg("Cluster") if element == CLUSTER else element_text(design, element)
+def _names(elements: tuple[str, ...], design: Design) -> tuple[Message | str, ...]:
+    names = tuple(msg("Cluster") if key == CLUSTER else element_text(design, key) for key in elements)
+    return names if len(names) <= _MOST_NAMES else abbreviated_list(names)
 
 
-def _change_text(change: Altered, before: Design, after: Design) -> Message:
-    return msg(
-        "{property} {old} → {new}",
-        property=field_label(change.field),
-        old=value_text(before, change.field, change.old),
-        new=value_text(after, change.field, change.new),
-    )
+def _change_text(change: Altered, before: Design, after: Design, unvalued: set[str]) -> Message:
+    old, new = value_text(before, change.field, change.old), value_text(after, change.field, change.new)
+    if change.field in unvalued or old == new:
+        return msg("{property} changed", property=field_label(change.field))
+    return msg("{property} {old} → {new}", property=field_label(change.field), old=old, new=new)

@@ -7,6 +7,7 @@ from designer.base.record import record
 from designer.editing.changes import diff_designs
 from designer.model.design import Design
 from designer.model.layout import Layout
+from designer.topology.carriers import as_carried
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""
@@ -59,6 +60,9 @@ def difference(before: Design, after: Design) -> Difference:
 
 
 def _as_shown(design: Design) -> Design:
+    links = tuple(link.evolve(rate_mbit=as_carried(design, link).rate_mbit) for link in design.replication_links)
+    if links != design.replication_links:
+        design = design.evolve(replication_links=links)
     shown = design.shown_boxes, design.shown_arrows
     is_whole = shown == (design.boxes, design.arrows)
     return design if is_whole else design.evolve(boxes=shown[0], arrows=shown[1], layout=Layout())

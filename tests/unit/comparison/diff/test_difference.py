@@ -79,3 +79,20 @@ def test_boxes_and_arrows_differ_as_they_are_shown_and_are_named_in_words():
         "arrow Backup server → Backup copy (nightly)",
     ]
     assert list(map(str, altered_texts(found, before, after))) == ["Backup server: Purchase price 9,000 → 800"]
+
+
+def test_a_vlan_has_no_thousands_separator(design):
+    assert value_text(design, "vlan", 1210) == "1210"
+
+
+def test_elements_that_changed_alike_share_a_line():
+    before = build(Blueprint(1, 1, vms=3))
+    after = before.evolve(vms=tuple(vm.evolve(tier="ERP") for vm in before.vms))
+
+    (line,) = altered_texts(difference(before, after), before, after)
+
+    assert str(line) == "VM-01, VM-02, and VM-03: Tier – → ERP"
+
+
+def test_a_link_without_a_name_is_told_by_its_ends(design):
+    assert str(value_text(design, "carried_by", design.san_links[0].id)).startswith("P1 – ")

@@ -1,0 +1,95 @@
+"""The changes since the latest version in a dozen lines: requirements, recommendation, design, results and cost."""
+
+from collections.abc import Iterator, Sequence
+
+from designer.report.versions.history import current_version, history, printed_cost, printed_results
+
+from designer.analysis.bom.costs import money_text
+from designer.assessment.assess import Assessment
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.model.design import Design
+from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
+from designer.report.subject import DocumentSubject
+from designer.report.versions.changed_design import design_topics, minor_changes
+from designer.report.versions.changed_requirements import Topic, requirement_topics
+
+MOST_LINES = 12
+
+
+def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
+    """Return a line for each decision; none without an earlier version, or if nothing that it keeps has changed."""
+    if not (earlier := history(subject.project)):
+        return ()
+    after, issued = subject.design, earlier[-1].issued
+    before = earlier_design(earlier[-1], after)
+    topics = (*requirement_topics(before, after), (_variant(subject, before, issued),), *design_topics(before, after))
+    lines = _joined(topics, MOST_LINES - 2) or [*minor_changes(before, after)]
+    if issued is None:
+        return tuple(lines)
+    assessment = next(variant for variant in subject.variants if variant.design.id == after.id)
+    lines += _joined(((_results(issued, assessment), _cost(issued.cost, printed_cost(assessment))),), 2)
+    if not lines and current_version(subject) is None:
+        return (msg("Texts or other details were revised; the design, its main results and its cost are the same."),)
+    return tuple(lines)
+
+
+def earlier_design(baseline: Baseline, design: Design) -> Design:
+    """Return the variant that was issued. A plain baseline names none: take the same one, or else its first."""
+    key = baseline.issued.design if baseline.issued else design.id
+    return next((old for old in baseline.designs if old.id == key), baseline.designs[0])
+
+
+def _joined(topics: Sequence[Topic], most: int) -> list[Message]:
+    """Join the decisions of the shortest topics until the lines fit, so that none is dropped."""
+    told = [[sentences(*parts) for decision in topic if (parts := tuple(decision))] for topic in topics]
+    for lines in sorted(filter(None, told), key=lambda lines: len(str(sentences(*lines)))):
+        if sum(map(len, told)) > most:
+            lines[:] = [sentences(*lines)]
+    return [line for lines in told for line in lines]
+
+
+def _variant(subject: DocumentSubject, before: Design, issued: IssuedDocument | None) -> Iterator[Message]:
+    """A variant that is documented alone, among several, need not be the recommended one."""
+    project, after = subject.project, subject.design
+    if before.id == after.id:
+        return
+    if issued is None:
+        yield msg("“{new}” is a new variant, compared here with “{old}”.", old=before.label, new=after.label)
+    elif len(subject.variants) == len(project.designs) or project.recommended == after.id:
+        yield msg("The recommendation is now “{new}” instead of “{old}”.", old=before.label, new=after.label)
+    else:
+        yield msg("This document describes “{new}” instead of “{old}”.", old=before.label, new=after.label)
+
+
+def _results(issued: IssuedDocument, assessment: Assessment) -> Iterator[Message]:
+    old = {result.key: result.text for result in issued.results if result.language == "en"}
+    return (result for key, result in printed_results(assessment).items() if old.get(key) != str(result))
+
+
+def _cost(old: PrintedCost | None, new: PrintedCost | None) -> Iterator[Message]:
+    """Totals rise or fall only in one currency, over one period, and with no price missing."""
+    if new is None:
+        yield from (msg("No cost is given now; it was {old}.", old=_total(old)),) if old else ()
+    elif old is None:
+        yield msg("The cost is {new}; none was given before.", new=_total(new))
+    elif (old.currency, old.years) != (new.currency, new.years) or not (old.is_complete and new.is_complete):
+        if _total(old) != _total(new):
+            yield msg("The cost is {new}; it was {old}.", old=_total(old), new=_total(new))
+    elif rise := round(new.total) - round(old.total):
+        period, was, now = _period(new), Decimal(old.total, 0), money_text(new.total, new.currency)
+        if rise > 0:
+            yield msg("The cost {period} rose from {old} to {new}.", period=period, old=was, new=now)
+        else:
+            yield msg("The cost {period} fell from {old} to {new}.", period=period, old=was, new=now)
+    elif round(new.once) != round(old.once):
+        paid, due = (money_text(cost.once, cost.currency) for cost in (old, new))
+        yield msg("The total is the same, but the purchase costs {new} instead of {old}.", old=paid, new=due)
+
+
+def _total(cost: PrintedCost) -> Message:
+    total = sentences(money_text(round(cost.total), cost.currency), _period(cost))
+    return total if cost.is_complete else msg("{total} (some prices missing)", total=total)
+
+
+def _period(cost: PrintedCost) -> Message:
+    return msg_n("over {n} year", "over {n} years", cost.years)

@@ -1,0 +1,119 @@
+"""What the architect decided differently than in an earlier version, without what follows from it."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import memory_text, rate_text
+from designer.comparison.diff.change_texts import element_text
+from designer.comparison.diff.difference import difference
+from designer.editing.commands.distance import inter_site_links
+from designer.editing.commands.server_model import MODEL_FIELDS
+from designer.help.field_labels import field_label
+from designer.model.design import Design
+from designer.model.tiers import is_from_backup
+from designer.report.versions.changed_requirements import Topic, instead
+from designer.requirements.changes import equipment_of
+from designer.requirements.vms import VM_FACTS
+from designer.resilience.evaluation.name_lists import abbreviated_list
+from designer.topology.carriers import is_on_routes
+
+_PRODUCT, _ARRAYS, _UNCOPIED = msg("Storage product"), msg("Arrays"), msg("VMs without a second copy")
+_CAPACITY, _DRIVES, _LINKS = msg("Volumes"), msg("Drives per node"), msg("Links between the sites")
+_OPTIONS = (_ARRAYS, msg("Mediator"), msg("Data copies"), msg("Replication link"), field_label("interval_s"))
+_TOLD_OR_FOLLOWING = {
+    *VM_FACTS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s", "place",
+    "name_services_outside", "vlan", "subnet", "secondary_subnet", "gateway_address", "distance_km", "rtt_us",
+    "sockets", "cores_per_socket", "memory_mib", "preset", "votes", "rate_mbit", "size_gib", "usable_gib", "drives",
+    "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
+    "preferred_owners", "possible_owners", "kept_local", "replicated", "cost", "cost_per_year", "costs", "price",
+}  # fmt: skip
+"""Fields that another line tells, or that the program adjusts after a decision."""
+
+
+def design_topics(before: Design, after: Design) -> tuple[Topic, ...]:
+    old, new = _choices(before), _choices(after)
+
+    def told(*titles: Message | str) -> list[Message]:
+        return [instead(title, old[title], new[title]) for title in titles if old[title] != new[title]]
+
+    product = told(_PRODUCT)
+    storage = (product or told(*_OPTIONS)) + (told(field_label("san")) if old[_ARRAYS] and new[_ARRAYS] else [])
+    others = _other_settings(before, after, has_new_storage=bool(product)) if before.id == after.id else ()
+    return (
+        (_node_count(before, after), _server(before, after)),
+        (storage + told(_CAPACITY, _DRIVES), told(_UNCOPIED)),
+        (told(_LINKS),),
+        (told(msg("Witness"), msg("Nodes without a vote")), others),
+    )
+
+
+def minor_changes(before: Design, after: Design) -> Iterator[Message]:
+    """Name whatever differs, for when no decision explains it."""
+    found = difference(before, after)
+    names = [
+        *(element_text(after, key) for key in found.added),
+        *(element_text(before, key) for key in found.removed),
+        *(field_label(change.field) for change in found.altered),
+    ]
+    return _details(names)
+
+
+def _details(names: list[Message | str]) -> Iterator[Message]:
+    if names:
+        yield msg("Details of the design changed: {what}.", what=abbreviated_list([*dict.fromkeys(names)]))
+
+
+def _choices(design: Design) -> dict[Message | str, tuple[Message | str, ...]]:
+    carried = [link for link in design.replication_links if is_on_routes(design, link)]
+    rates = Counter(sorted(link.rate_mbit for link in inter_site_links(design) if link not in carried))
+    drives = sorted({(node.drives, node.drive_gib) for node in design.nodes if node.drives})
+    uncopied = sum((vm.kept_local or not vm.replicated) and not is_from_backup(design, vm) for vm in design.vms)
+    return equipment_of(design) | {
+        _UNCOPIED: (str(uncopied),),
+        _LINKS: tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in rates.items()),
+        _CAPACITY: (msg("{value}\u00a0GiB", value=sum(lun.r1.size_gib for lun in design.luns)),),
+        _DRIVES: tuple(msg("{n} × {facts}", n=n, facts=msg("{value}\u00a0GiB", value=size)) for n, size in drives),
+    }
+
+
+def _node_count(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (
+        "+".join(str(len(nodes)) for site in design.sites if (nodes := design.nodes_in(site.id))) or "0"
+        for design in (before, after)
+    )
+    if old != new:
+        yield msg("The number of servers is {new} instead of {old}.", old=old, new=new)
+
+
+def _server(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (
+        Counter(sorted((node.sockets, node.cores_per_socket, node.memory_mib) for node in design.nodes))
+        for design in (before, after)
+    )
+    if len(old) == len(new) == 1:
+        parts = zip(_sizes(*min(old)), _sizes(*min(new)), strict=True)
+        if changed := {was: now for was, now in parts if was != now}:
+            yield msg("Each server has {new} instead of {old}.", old=(*changed,), new=(*changed.values(),))
+    elif old != new:
+        models = (msg("{count} with {sizes}", count=count, sizes=_sizes(*size)) for size, count in new.items())
+        yield instead(msg("Servers"), "", abbreviated_list([*models]))
+
+
+def _sizes(sockets: int, cores: int, memory_mib: int) -> tuple[Message, Message]:
+    return msg("{n} × {facts}", n=sockets, facts=msg_n("{n} core", "{n} cores", cores)), memory_text(memory_mib)
+
+
+def _other_settings(before: Design, after: Design, *, has_new_storage: bool) -> Iterator[Message]:
+    """Another storage product sets most things anew, apart from the nodes and the heartbeat."""
+    told = _TOLD_OR_FOLLOWING.union(MODEL_FIELDS if any(_server(before, after)) else ())
+    names = [
+        field_label(change.field)
+        for change in difference(before, after).altered
+        if told.isdisjoint(change.path)
+        and not (has_new_storage and change.element not in after.node_ids and change.path[0] != "heartbeat")
+    ]
+    if before.network_layout != after.network_layout:
+        names.append(field_label("network_layout"))
+    boxes = {box.name for box in before.shown_boxes} ^ {box.name for box in after.shown_boxes}
+    return _details([*names, *sorted(boxes)])

@@ -1,0 +1,98 @@
+"""What the client asks for differently than in an earlier version, as sentences."""
+
+from collections.abc import Iterable, Iterator
+
+from designer.base.texts import Message, Param, capitalised, msg, msg_n
+from designer.model.design import Design
+from designer.model.tiers import tier_groups
+from designer.requirements import table
+from designer.requirements.fact import ClientFact
+from designer.requirements.update import counts_text
+from designer.requirements.vms import by_name, differs
+
+Decision = Iterable[Message]
+"""The sentences of one line; none if nothing was decided."""
+Topic = tuple[Decision, ...]
+"""Related decisions, which may share a line."""
+
+_SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK)
+_SITES = (table.SITE_NAME, table.SITE_PLACE)
+_TOLD = (*_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.CONFIRMED)
+_SENTENCES = {
+    table.GROWTH.id: msg("Growth is now {new} instead of {old}."),
+    table.SITE_NAME.id: msg("{old} is now called {new}."),
+    table.DISTANCE.id: msg("The sites are {new} apart instead of {old}."),
+}
+
+
+def requirement_topics(before: Design, after: Design) -> tuple[Topic, ...]:
+    return (
+        (_workload(before, after), _facts(_SIZING, before, after)),
+        (_facts(table.TARGETS, before, after), _tiers(before, after)),
+        (_facts(_SITES, before, after), _facts((table.DISTANCE,), before, after), _names(before, after)),
+    )
+
+
+def instead(what: Param, old: Param, new: Param) -> Message:
+    if not old:
+        return capitalised(msg("{what}: now {new}.", what=what, new=new))
+    return capitalised(msg("{what}: {new} instead of {old}.", what=what, old=old, new=new or msg("none")))
+
+
+def _changed_keys(fact: ClientFact, before: Design, after: Design) -> list[str]:
+    """A site, node or network that only one design has is a change of the design."""
+    old = fact.read(before)
+    return [key for key, value in fact.read(after).items() if old.get(key, value) != value]
+
+
+def _facts(facts: Iterable[ClientFact], before: Design, after: Design) -> Iterator[Message]:
+    for fact in facts:
+        for key in _changed_keys(fact, before, after):
+            old, new = (fact.text(fact.read(design)[key]) for design in (before, after))
+            title, unset = fact.title_of(after, key), fact.text(None)
+            if new == unset:
+                yield msg("{what}: no longer stated.", what=title)
+            elif old != unset and fact.id in _SENTENCES:
+                yield Message(_SENTENCES[fact.id].text, (("old", old), ("new", new)))
+            elif fact is table.DISTANCE:
+                yield msg("The sites are {new} apart.", new=new)
+            else:
+                yield instead(title, "" if old == unset else old, new)
+
+
+def _workload(before: Design, after: Design) -> Iterator[Message]:
+    old, new = by_name(before.vms), by_name(after.vms)
+    kept = [(old[key], vm) for key, vm in new.items() if key in old]
+    changed = sum(differs(was, vm) and differs(was.evolve(tier=vm.tier), vm) for was, vm in kept)
+    counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)
+    if len(new) > len(old):
+        yield msg("The workload grew from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
+    elif len(new) < len(old):
+        yield msg("The workload fell from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
+    elif changed or len(kept) < len(new):
+        yield msg("The list of VMs was updated ({counts}).", counts=counts)
+
+
+def _tiers(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (design.cluster.requirements.tier_by_name for design in (before, after))
+    for group in (group for group in tier_groups(after) if group.tier and group.name not in old):
+        yield msg("{name} is a new tier with {vms}.", name=group.name, vms=_vms(len(group.vms)))
+        for fact in table.TIER_TARGETS:
+            if any(value := fact.read(after)[group.name]):
+                yield msg("{title}: {values}.", title=fact.title, values=fact.text(value))
+    if old.keys() == new.keys() or old.keys() - new.keys():
+        yield from _facts((table.TIERS,), before, after)
+    yield from _facts(table.TIER_TARGETS, before, after)
+    known = by_name(before.vms)
+    moves = ({known.get(key, vm).tier, vm.tier} for key, vm in by_name(after.vms).items())
+    if moved := sum(len(move & {"", *(old.keys() & new.keys())}) > 1 for move in moves):
+        yield msg_n("{n} VM is in another tier.", "{n} VMs are in another tier.", moved)
+
+
+def _names(before: Design, after: Design) -> Iterator[Message]:
+    if titles := tuple(fact.title for fact in table.FACTS if fact not in _TOLD and _changed_keys(fact, before, after)):
+        yield msg("Names and addresses were updated: {what}.", what=titles)
+
+
+def _vms(count: int) -> Message:
+    return msg_n("{n} VM", "{n} VMs", count)
