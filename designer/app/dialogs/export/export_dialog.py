@@ -15,6 +15,7 @@ from designer.app.document.file_names import plain_stem, stem_of_variant
 from designer.app.layouts import STRETCH, column, container, grows, row, scroll_area
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.runtime.background import JobOutcome
+from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.notices import export_notice
 from designer.app.widgets import parts
@@ -29,7 +30,7 @@ from designer.report.handover.order import Handover, HandoverOrder
 from designer.report.versions.history import next_version
 
 _CHANNEL = "handover"
-_WIDTH, _MARGIN, _LIST_HEIGHT = 680, 24, 120
+_HEIGHT_WITHOUT_LISTS = 540
 
 
 class ExportDialog(Dialog):
@@ -39,7 +40,7 @@ class ExportDialog(Dialog):
     """The :class:`OpenItem`, and the id of the exported variant."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
-        super().__init__(parent, "exportDialog", context.text(msg_in("action", "Export")), (_WIDTH, 0))
+        super().__init__(parent, "exportDialog", context.text(msg_in("action", "Export")), (680, 0))
         self._controller, self._context = controller, context
         self._document = DocumentOrder()
         self._review: ExportReview | None = None
@@ -85,7 +86,6 @@ class ExportDialog(Dialog):
         self.version.setFixedWidth(72)
         self.changes = parts.named(ChangesField(), "changes", context.text(msg("Changes")))
         self.changes.setPlaceholderText(context.text(msg("What has changed, one line each")))
-        self.changes.setFixedHeight(_LIST_HEIGHT)
         self._open_rows = column(margins=(12, 8), spacing=6)
         self.open_list = scroll_area(container(self._open_rows, "openItems"), framed=False)
         self.open_list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -97,7 +97,7 @@ class ExportDialog(Dialog):
         self.progress = QProgressBar(textVisible=False)
         self.buttons = ButtonBox(self, context, msg_in("action", "Export"), self._confirm)
         head, foot = column(self.heading, self.status, spacing=4), row(grows(self.progress), self.buttons)
-        self.setLayout(column(head, self._fields, self.error, foot, margins=_MARGIN, spacing=16))
+        self.setLayout(column(head, self._fields, self.error, foot, margins=(24, 16), spacing=16))
 
     def _on_reviewed(self, outcome: JobOutcome[ExportReview]) -> None:
         context, review = self._context, outcome.value
@@ -111,7 +111,8 @@ class ExportDialog(Dialog):
         parts.clear(self._open_rows)
         previous: QWidget = self.changes
         for item in review.open_items:
-            icon, text = QLabel(), parts.plain_label(context, item.text, wrap=True)
+            icon, text = QLabel(), parts.compact_label(context)
+            text.setText(context.text(item.text))
             icon.setPixmap(context.icons.pixmap("alert-triangle", Role.PENDING, parts.ICON))
             link = parts.secondary_button(context, msg_in("action", "Check"), partial(self._check, item, review))
             link.setProperty("kind", "link")
@@ -120,7 +121,6 @@ class ExportDialog(Dialog):
             self.setTabOrder(previous, link)
             previous = link
         self.open_list.setVisible(bool(review.open_items))
-        self.open_list.setFixedHeight(min(_LIST_HEIGHT, max(0, self._open_rows.heightForWidth(self._fields.width()))))
         self._refresh()
 
     def _check(self, item: OpenItem, review: ExportReview) -> None:
@@ -146,7 +146,15 @@ class ExportDialog(Dialog):
         QTimer.singleShot(0, self, self._fit_height)
 
     def _fit_height(self) -> None:
+        """Follow the content, and stay on the screen: the two lists scroll."""
+        room = available_geometry(self)
+        most = min(160, max(48, (room.height() - _HEIGHT_WITHOUT_LISTS) // 2))
+        self.changes.setFixedHeight(most)
+        self.open_list.setFixedHeight(min(most, max(0, self._open_rows.heightForWidth(self._fields.width() - 16))))
+        self._fields.updateGeometry()
         self.setFixedHeight(self.heightForWidth(self.width()))
+        if (below := self.frameGeometry().bottom() - room.bottom()) > 0:
+            self.move(self.x(), max(room.top(), self.y() - below))
 
     def _home(self) -> Path:
         path = self._controller.path
