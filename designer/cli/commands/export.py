@@ -25,10 +25,10 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     project, design = open_design(arguments.file, arguments.design)
-    ticks = {item: tuple(offered_formats(item)) for item in Deliverable if item is not Deliverable.ANIMATIONS}
+    ticks = {item: tuple(offered_formats(item)) for item in Deliverable}
     order = HandoverOrder(
         named_place(arguments.output),
-        ticks | {Deliverable.DIAGRAMS: ("svg",)},
+        ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.ANIMATIONS: ()},
         console.translator.language,
         design_id=None if arguments.design is None else design.id,
         version=arguments.issue,
