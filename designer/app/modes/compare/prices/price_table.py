@@ -101,6 +101,7 @@ class PriceTable(QTableWidget):
         self.edited.emit(SetNamedCost(owner, position, NamedCost(name=self._context.text(msg("Other costs")))))
         for at, row in enumerate(self._rows):
             if row.kind == named_cost_kind(owner, position):
+                self.scrollToBottom()
                 self.setCurrentCell(at, 0)
                 self.edit(self.currentIndex())
 

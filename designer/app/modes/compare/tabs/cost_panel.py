@@ -96,8 +96,12 @@ class CostPanel(QWidget):
         if priced:
             title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
             yield self._row(title, [None if figure is None else figure.text for figure in figures], bold=True)
-            yield self._row(PURCHASE, [figure and money_text(figure.purchase, figure.currency) for figure in figures])
-            yield self._row(EACH_YEAR, [figure and money_text(figure.yearly, figure.currency) for figure in figures])
+            yield self._row(
+                PURCHASE, [money_text(figure.purchase, figure.currency) if figure else None for figure in figures]
+            )
+            yield self._row(
+                EACH_YEAR, [money_text(figure.yearly, figure.currency) if figure else None for figure in figures]
+            )
 
     def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> FactRow:
         name, *texts = (self._context.text(text or "–") for text in (title, *values))
