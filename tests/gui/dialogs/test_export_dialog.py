@@ -44,7 +44,7 @@ def test_enter_issues_the_version_as_one_undo_step(ask, workspace, project, tmp_
     QTest.keyClick(_issuing(ask()).version, Qt.Key.Key_Return)
 
     assert [path.name for path in (tmp_path / "Two and one/2.0").iterdir()] == ["runbook.md"]
-    (version,) = workspace.controller.project.baselines
+    (version,) = workspace.controller.project.kept_baselines
     assert version.name == "2.0"
     assert "A zebra moved in." in repr(version.issued)
     assert "Unchanged since version 2.0." in ask().status.text()
