@@ -159,20 +159,26 @@ def test_a_template_holds_the_companys_material_and_no_word_of_the_client(saved)
 
 @pytest.mark.slow
 def test_no_output_of_the_next_project_has_a_word_of_the_client(saved, tmp_path):
-    project, out = tmp_path / "next.geocluster", tmp_path / "out"
-    for words in (
-        ("new", project, "--nodes", "1+1", "--template", saved),
-        ("export", project, "-o", out),
-        ("report", project, "-o", out / "built.docx", "--profile", "as-built"),
+    for command in (
+        ("new", "next", "--nodes", "1+1", "--template", saved),
+        *(
+            ("report", "next", "-o", f"{it}.{kind}", "--profile", it.value)
+            for it in Profile
+            for kind in ("pdf", "docx")
+        ),
+        ("report", "next", "-o", "tables.xlsx"),
+        *(("runbook", "next", "-o", f"runbook.{kind}") for kind in ("md", "ps1")),
+        *(("draw", "next", "-o", f"diagram.{kind}") for kind in ("svg", "drawio")),
+        ("animate", "next", "--fail", "node:p1", "-o", "film.html"),
     ):
-        assert in_process(*words).returncode == 0
+        done = in_process(*command, cwd=tmp_path)
+        assert done.returncode == 0, done.stderr
 
-    texts = {file.name: _text(file.read_bytes()) for file in (project, *out.iterdir())}
+    texts = {file.name: _text(file.read_bytes()) for file in tmp_path.iterdir() if file.is_file()}
 
     assert not [name for name, text in texts.items() if _MARK in text.lower()]
-    assert {"tables.xlsx", "runbook.md", "overview.svg", "failover.html"} <= set(texts)
     assert "We answer in an hour" in texts["hld.pdf"]
-    assert all("House style" in texts[name] for name in ("hld.docx", "lld.docx", "built.docx"))
+    assert all("House style" in texts[name] for name in ("hld.docx", "lld.docx", "as-built.docx"))
 
 
 def test_an_import_starts_from_a_template(saved, tmp_path):

@@ -65,7 +65,7 @@ def generate(
     from designer.report.document import report  # noqa: PLC0415 - not needed at startup
 
     styles = None
-    if word_template is not None:
+    if word_template is not None and not project.document.template.word_styles:
         styles = read_word_template(word_template)
     warnings: list[Message] = []
     data = report(
