@@ -22,6 +22,7 @@ KEYS = {
     "Ctrl+S": "file.save",
     "Ctrl+Shift+S": "file.save_as",
     "Ctrl+E": "file.export_pdf",
+    "Ctrl+Shift+H": "file.export",
     "Ctrl+Shift+E": "file.export_picture",
     "Ctrl+W": "file.close",
     "Ctrl+F4": "file.close",

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QMainWindow, QWidget
 from designer.app.action_handlers.action_context import action_state_of
 from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
-from designer.app.action_handlers.export import ExportHandler
 from designer.app.action_handlers.file import FileHandlers
 from designer.app.action_handlers.help import HelpHandlers
 from designer.app.action_handlers.importing import ImportHandlers
@@ -44,6 +43,7 @@ from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.notice_strip import NoticeStrip
 from designer.app.window.empty_canvas import EmptyCanvas
+from designer.app.window.export_opener import ExportOpener
 from designer.app.window.mode_switch import ModeController
 from designer.app.window.pages import Pages
 from designer.app.window.panel_handlers import PanelHandlers
@@ -278,7 +278,7 @@ class MainWindow(QMainWindow):
         bind("window.reset", self.saved_layout.reset)
         bind("window.next_project", partial(self.project_stepped.emit, 1))
         bind("window.previous_project", partial(self.project_stepped.emit, -1))
-        bind("file.export", ExportHandler(self._controller, self._context, self.pages, self.actions_set).ask)
+        bind("file.export", ExportOpener(self._controller, self._context, self.pages, self.actions_set).ask)
         bind("file.export_animation", self.pages.export_animation)
         bind("view.present", self.presenter.toggle)
         bind("help.tour", self.ask_tour)

@@ -16,7 +16,7 @@ _CHECK_ACTIONS = {"PROBLEMS": "panel.problems", "PRICES": "variant.enter_prices"
 """By the name of a ``CheckPlace``; any other place is a mode."""
 
 
-class ExportHandler(WindowPart):
+class ExportOpener(WindowPart):
     def __init__(self, controller: DocumentController, context: AppContext, pages: Pages, actions: ActionSet) -> None:
         super().__init__(controller, context, pages.window())
         self._pages, self._actions = pages, actions
