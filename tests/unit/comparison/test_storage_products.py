@@ -28,7 +28,7 @@ def test_only_storage_replica_needs_a_storage_failover_after_a_site_failure(comp
 
 @pytest.mark.slow
 def test_every_figure_is_explained_without_srdf_words(compared):
-    cells = [cell for criterion in compared.criteria if str(criterion.title) != "Cost" for cell in criterion.cells]
+    cells = [cell for criterion in compared.criteria if not criterion.id.endswith("cost") for cell in criterion.cells]
 
     assert None not in [cell.value for cell in cells]
     assert [str(cell.reason) for cell in cells if SRDF_WORDS.search(str(cell.reason))] == []

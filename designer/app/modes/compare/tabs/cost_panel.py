@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.bom.costs import EACH_YEAR, PURCHASE, CostFigure, money_text, omitted_parts
@@ -16,6 +16,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
+    Scrolled,
     plain_area,
     plain_label,
     push_button,
@@ -39,7 +40,7 @@ _NO_PRICES = (
 _SOME_PRICES = msg("Some prices are missing"), msg("The chart needs a price for every part.")
 
 
-class CostPanel(QWidget):
+class CostPanel(QScrollArea):
     """The chart appears once the costs are complete; until then its place asks for prices."""
 
     prices_asked = Signal()
@@ -63,7 +64,9 @@ class CostPanel(QWidget):
         self._charted = plain_area(column(head, grows(self.chart), self.dominance, spacing=0))
         self.omitted = plain_label(context, "", points=9.5, wrap=True)
         self.omitted.setContentsMargins(PADDING, 0, PADDING, 0)
-        self.setLayout(column(self.table, self.omitted, grows(self.empty), grows(self._charted)))
+        self.setWidgetResizable(True)
+        self.setFrameShape(QScrollArea.Shape.NoFrame)
+        self.setWidget(Scrolled(column(self.table, self.omitted, grows(self.empty), grows(self._charted))))
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
