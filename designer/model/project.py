@@ -53,6 +53,16 @@ class Project(Frozen):
                 raise IntegrityBroken("design-unknown", msg("The project has no design “{id}”.", id=design_id))
         return self
 
+    def evolve(self, **changes: object) -> Self:
+        """Tell the baselines of new designs, so that none is taken for a deleted one with the same id."""
+        project = super().evolve(**changes)
+        if not self.kept_baselines or "kept_baselines" in changes:
+            return project
+        if not (new_ids := {it.id for it in project.designs} - {it.id for it in self.designs}):
+            return project
+        baselines = (it.after_adding(new_ids, to_empty=not self.designs) for it in self.kept_baselines)
+        return project.evolve(kept_baselines=tuple(baselines))
+
     def design(self, design_id: str) -> Design:
         """Return the design with this id; raises :class:`UnknownElement`, listing the known ids."""
         for design in self.designs:

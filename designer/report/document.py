@@ -22,6 +22,7 @@ from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import pdf
 from designer.report.user_texts import default_name_translations
+from designer.report.versions.history import current_version, printed_details
 
 if TYPE_CHECKING:
     from designer.inventory.as_built.collected import CollectedCluster
@@ -93,7 +94,10 @@ class DocumentWriter:
     collected: "CollectedCluster | None" = None
 
     def __post_init__(self) -> None:
-        own_words = self.subject.project.document.own_words(self.translator.language)
+        project = self.subject.project
+        details = printed_details(project, current_version(self.subject))
+        self.subject = replace(self.subject, project=project.evolve(document=details))
+        own_words = details.own_words(self.translator.language)
         self.translator = self.translator.knowing(default_name_translations(self.translator) | own_words)
         self.ruler = FallbackRuler()
         self._today = printed_today(reproducible=self.reproducible)
@@ -140,7 +144,7 @@ class DocumentWriter:
         from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
 
         project, design = self.subject.project, self.subject.design
-        variant = next(variant for variant in self.subject.variants if variant.design.id == design.id)
+        variant = self.subject.assessment
         on = project.document.date or self._today
         chosen = self._evidence.chosen if self._evidence else analysed(variant, self.translator, self.ruler, on=on)
         tables = worksheets(project, chosen, self.without)

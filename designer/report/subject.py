@@ -25,6 +25,10 @@ class DocumentSubject:
     comparison: Ranking | None
     warning: Message | None
 
+    @property
+    def assessment(self) -> Assessment:
+        return next(variant for variant in self.variants if variant.design.id == self.design.id)
+
 
 def find_subject(
     project: Project,

@@ -1,5 +1,7 @@
 """Baselines: named snapshots of the variants. An issued version is one that also keeps what was printed."""
 
+import re
+from collections.abc import Sequence
 from typing import Self
 
 from pydantic import Field, model_validator
@@ -11,13 +13,15 @@ from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.prices import PriceList
 
+MAX_PRINTED = 4000
+
 
 class PrintedText(Frozen):
     """A text as it was printed in one language. ``key`` names the result that it gives, if any."""
 
     key: str = Field(default="", max_length=200)
     language: str = Field(max_length=20)
-    text: str = Field(max_length=4000)
+    text: str = Field(max_length=MAX_PRINTED)
 
 
 class PrintedCost(Frozen):
@@ -46,11 +50,18 @@ class IssuedDocument(Frozen):
     results: tuple[PrintedText, ...] = ()
     changes: tuple[PrintedText, ...] = ()
 
+    def results_in(self, language: str) -> dict[str, str]:
+        return {result.key: result.text for result in self.results if result.language == language}
+
+    def changes_in(self, language: str) -> tuple[str, ...]:
+        return tuple(line.text for line in self.changes if line.language == language)
+
 
 class Baseline(Frozen):
     """A snapshot of designs with a name and a date (YYYY-MM-DD). Ids are kept, so that versions can be compared.
 
-    With ``issued``, the name is the version. Raises :class:`IntegrityBroken` for duplicate design ids.
+    With ``issued``, the name is the version. ``reused_ids`` have since gone to other designs, and it
+    ``is_closed`` once the project has started again from no variant. Raises :class:`IntegrityBroken` for duplicate ids.
     """
 
     id: IdText
@@ -59,6 +70,8 @@ class Baseline(Frozen):
     note: str = Field(default="", max_length=4000)
     designs: tuple[Design, ...] = Field(min_length=1, fail_fast=True)
     issued: IssuedDocument | None = None
+    reused_ids: tuple[IdText, ...] = ()
+    is_closed: bool = False
 
     @model_validator(mode="after")
     def _check_unique_ids(self) -> Self:
@@ -75,3 +88,31 @@ class Baseline(Frozen):
             msg("The baseline {name} has no design “{id}”.", name=self.name, id=design_id),
             subjects=(design_id,),
         )
+
+    def holds_earlier(self, design: Design) -> bool:
+        """Whether it holds an earlier state of this very design.
+
+        Files of format 9 do not record reused ids, so a plain baseline's design must also share a VM with it.
+        """
+        old = next((old for old in self.designs if old.id == design.id), None)
+        if old is None or self.is_closed or design.id in self.reused_ids:
+            return False
+        return bool(self.issued or not (old.vms and design.vms) or _vm_names((old,)) & _vm_names((design,)))
+
+    def belongs_to(self, designs: Sequence[Design], customer: str) -> bool:
+        """Whether one of its variants or most of its VMs live on, for a customer whose name at most grew or shrank."""
+        then, now = (
+            set(re.findall(r"\w+", it.casefold())) for it in (self.issued.customer if self.issued else "", customer)
+        )
+        if self.is_closed or not (then <= now or now <= then):
+            return False
+        names = _vm_names(self.designs)
+        return any(map(self.holds_earlier, designs)) or 2 * len(names & _vm_names(designs)) > len(names)
+
+    def after_adding(self, new_ids: set[str], *, to_empty: bool) -> Self:
+        reused = tuple(it.id for it in self.designs if it.id in new_ids or it.id in self.reused_ids)
+        return self.evolve(reused_ids=reused, is_closed=self.is_closed or to_empty)
+
+
+def _vm_names(designs: Sequence[Design]) -> set[str]:
+    return {vm.name.casefold() for design in designs for vm in design.vms}

@@ -1,7 +1,9 @@
 """Cover, document control and contents."""
 
+import re
+
 from designer.assets.translations import others_than
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
 from designer.model.project import Project
@@ -23,7 +25,9 @@ from designer.report.profile import Profile, number_for
 from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import STATUS, date_text
+from designer.report.versions.history import issued_versions
 
+_MOST_LINES = 2
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
 
 _COVER_PICTURE = (450.0, 250.0)
@@ -51,7 +55,6 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
 def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprint: str = "") -> Section:
     """The revision history and the approvals; the cover has the document's identity."""
     del profile  # every profile has the same
-    details = evidence.project.document
     revisions = (
         Column(msg("Version")),
         Column(msg("Date")),
@@ -70,7 +73,7 @@ def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprin
         msg("Document control"),
         (
             *_sign_off_warning(evidence),
-            Table("", revisions, _revisions(details, date)),
+            Table("", revisions, _revisions(evidence.project, date, evidence.translator.language)),
             Table(
                 "", approvals, tuple((role, _ROOM_TO_SIGN, "", "") for role in signers), origin if fingerprint else ""
             ),
@@ -136,8 +139,28 @@ def _identity(details: DocumentDetails, profile: Profile, date: Text) -> tuple[t
     )
 
 
-def _revisions(details: DocumentDetails, date: Text) -> tuple[Row, ...]:
-    listed = tuple(
-        (revision.version, date_text(revision.date), revision.author, revision.change) for revision in details.revisions
-    )
-    return listed or ((details.version, date, details.author, msg("Initial version")),)
+def _revisions(project: Project, date: Text, language: str) -> tuple[Row, ...]:
+    """List the entered revisions and the issued versions, and then this document if it is neither."""
+    details, versions = project.document, issued_versions(project)
+    entered, names = {it.version: it.change for it in details.revisions}, {it.name for it in versions}
+    rows: list[Row] = [
+        (it.version, date_text(it.date), it.author, it.change) for it in details.revisions if it.version not in names
+    ]
+    for version in versions:
+        if issued := version.issued:
+            change = entered.get(version.name) or _brief(issued.changes_in(language)) or _first(version.name, rows)
+            rows.append((version.name, date_text(version.date), issued.author, change))
+    if not rows or details.version not in {"", *names, *entered}:
+        rows.append((details.version, date, details.author, _first(details.version, rows) or STATUS[details.status]))
+    return tuple(rows)
+
+
+def _first(version: str, earlier: list[Row]) -> Text:
+    is_later = earlier or re.search(r"(?<![\d.])([1-9]\.0*[1-9]|[2-9]\b)", version)
+    return "" if is_later else msg("Initial version")
+
+
+def _brief(lines: tuple[str, ...]) -> Text:
+    if len(lines) <= _MOST_LINES:
+        return " ".join(lines)
+    return sentences(msg("{value}", value=lines[0]), msg_n("{n} more change.", "{n} more changes.", len(lines) - 1))

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.report.versions.history import current_version, history, printed_cost, printed_results
-
 from designer.analysis.bom.costs import money_text
 from designer.assessment.assess import Assessment
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
@@ -12,6 +10,7 @@ from designer.model.project_data.baseline import Baseline, IssuedDocument, Print
 from designer.report.subject import DocumentSubject
 from designer.report.versions.changed_design import design_topics, minor_changes
 from designer.report.versions.changed_requirements import Topic, requirement_topics
+from designer.report.versions.history import current_version, history, printed_cost, printed_results
 
 MOST_LINES = 12
 

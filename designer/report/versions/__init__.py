@@ -1,0 +1,1 @@
+"""Issued versions: their history, issuing one, and the changes since the last."""

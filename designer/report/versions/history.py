@@ -1,0 +1,110 @@
+"""The versions that belong to a project, and whether its document is the latest of them or a draft of the next."""
+
+import hashlib
+import re
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import FailureKind
+from designer.assessment.outcome_words import joined
+from designer.base.texts import Message, msg
+from designer.comparison.summary import answers
+from designer.model.project import Project
+from designer.model.project_data.baseline import Baseline, PrintedCost
+from designer.model.project_data.register import DocumentDetails, DocumentStatus
+from designer.report.subject import DocumentSubject
+from designer.storage.racks import SiteText, worded_for
+
+_FAILURES: dict[FailureKind, Message | SiteText] = {
+    FailureKind.NODE: msg("A node fails"),
+    FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
+    FailureKind.LINK: msg("A link or switch fails"),
+}
+
+
+def history(project: Project) -> tuple[Baseline, ...]:
+    """Return the versions and baselines that are of this design and customer, oldest first."""
+    return tuple(it for it in project.kept_baselines if it.belongs_to(project.designs, project.document.customer))
+
+
+def issued_versions(project: Project) -> tuple[Baseline, ...]:
+    return tuple(baseline for baseline in history(project) if baseline.issued)
+
+
+def next_version(project: Project) -> str:
+    """Return the entered version unless it was issued; then count on from the latest. The first is 1.0."""
+    names, version = [it.name for it in issued_versions(project)], project.document.version.strip()
+    if not names:
+        is_foreign = any(it.issued and it.name == version for it in project.kept_baselines)
+        return "1.0" if is_foreign or not version or version.startswith("0.") else version
+    version = names[-1] if version in {"", *names} else version
+    while version in names:
+        version, found = re.subn(r"[0-9]+$", lambda last: str(int(last[0]) + 1).zfill(len(last[0])), version)
+        version += "" if found else ".1"
+    return version
+
+
+def content_fingerprint(project: Project) -> str:
+    """Hash what the documents say. Defaults are left out, so that a later format's new fields change nothing."""
+    content = project.model_dump_json(
+        exclude_defaults=True,
+        exclude={
+            "kept_baselines": True,
+            "document": {"version": True, "status": True, "date": True, "template": {"paper"}},
+        },
+    )
+    return hashlib.sha256(content.encode()).hexdigest()
+
+
+def unedited_version(project: Project) -> Baseline | None:
+    """Return the latest version if the project has not been edited since."""
+    for latest in issued_versions(project)[-1:]:
+        is_named = latest.name == project.document.version
+        if is_named and latest.issued and latest.issued.fingerprint == content_fingerprint(project):
+            return latest
+    return None
+
+
+def current_version(subject: DocumentSubject) -> Baseline | None:
+    """Return the version that the document is. It is a draft if this program now computes other results."""
+    latest = unedited_version(subject.project)
+    if latest is None or latest.issued is None or latest.issued.design != subject.design.id:
+        return None
+    results = {key: str(text) for key, text in printed_results(subject.assessment).items()}
+    is_same = results == latest.issued.results_in("en") and printed_cost(subject.assessment) == latest.issued.cost
+    return latest if is_same else None
+
+
+def printed_details(project: Project, version: Baseline | None) -> DocumentDetails:
+    """Return the details with the number, status and date of this version, or else of a draft of the next."""
+    details = project.document
+    if version is not None:
+        return details.evolve(status=DocumentStatus.FINAL, date=version.date)
+    if not any(baseline.issued for baseline in project.kept_baselines):
+        return details
+    is_outdated = any(details.date <= it.date for it in issued_versions(project))
+    status = DocumentStatus.DRAFT if details.status is DocumentStatus.FINAL else details.status
+    return details.evolve(version=next_version(project), status=status, date="" if is_outdated else details.date)
+
+
+def printed_results(assessment: Assessment) -> dict[str, Message]:
+    """Return the targets and the worst failures in Compare's words, a sentence each."""
+    design = assessment.design
+    if not design.vms:
+        return {}
+    cells = {"targets": (msg("Targets"), answers.targets(assessment))}
+    for kind, title in _FAILURES.items():
+        if worst := assessment.singles.worst_case(kind):
+            cells[kind.value] = worded_for(title, design), answers.failure_answer(design, kind, worst)
+    return {
+        key: msg("{title}: {values}.", title=title, values=joined(cell.text, cell.note) or "")
+        for key, (title, cell) in cells.items()
+    }
+
+
+def printed_cost(assessment: Assessment) -> PrintedCost | None:
+    if (cost := assessment.cost) is None:
+        return None
+    once, yearly, total = (round(amount, 2) for amount in (cost.purchase, cost.yearly, cost.total))
+    return PrintedCost(
+        currency=cost.currency, years=cost.years, once=once, yearly=yearly, total=total, is_complete=cost.is_complete
+    )
