@@ -12,6 +12,7 @@ from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_events
 from designer.film.joint.film import JointFilm
 from designer.film.playable import Playable
+from designer.model.project import Project
 from designer.report.animation.export import KINDS as ANIMATION_KINDS
 from designer.report.animation.export import AnimationKind, animation
 from designer.report.diagram.files import diagram
@@ -26,10 +27,10 @@ _PALETTE = PALETTES["light"]
 
 
 def planned_files(
-    order: HandoverOrder, documents: DocumentWriter, translator: Translator
+    project: Project, order: HandoverOrder, documents: DocumentWriter, translator: Translator
 ) -> Iterator[tuple[str, Callable[[Progress], bytes]]]:
     """Yield each file's name and the function that generates it."""
-    project, design = documents.subject.project, documents.subject.design
+    design = documents.subject.design
     ticks = {item: [it for it in offered_formats(item) if it in order.ticks.get(item, ())] for item in Deliverable}
 
     def procedures(kind: str, _progress: Progress) -> bytes:

@@ -43,7 +43,8 @@ def export_handover(
     documents = DocumentWriter(
         subject, words, reproducible=order.reproducible, word_template=order.word_template, without=order.without
     )
-    planned = {order.folder / name: generate for name, generate in planned_files(order, documents, words)}
+    files = planned_files(subject.project, order, documents, words)
+    planned = {order.folder / name: generate for name, generate in files}
     if project_file and realpath(project_file) in map(realpath, planned):
         text = msg(
             "{output} is the input file or its backup and would be overwritten. Choose another name.",

@@ -9,7 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject
-from designer.report.versions.history import history
+from designer.report.versions.history import current_version, history, printed_details
 from designer.requirements.differences import differences
 
 
@@ -38,7 +38,7 @@ def open_items(subject: DocumentSubject, today: str = "") -> tuple[OpenItem, ...
 
 def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     project, designs = subject.project, [variant.design for variant in subject.variants]
-    for finding in analyse(subject.design, project.document.date or today):
+    for finding in analyse(subject.design, printed_details(project, current_version(subject)).date or today):
         if finding.is_open_error:
             text = msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
             yield OpenItem(text, CheckPlace.PROBLEMS, finding.rule)
