@@ -45,7 +45,8 @@ def next_version(project: Project) -> str:
 
 def content_fingerprint(project: Project) -> str:
     """Hash what the documents say. Defaults are left out, so that a later format's new fields change nothing."""
-    content = project.model_dump_json(
+    numbered = project.evolve(document=project.document.evolve(version="-"))  # default details would be left out
+    content = numbered.model_dump_json(
         exclude_defaults=True,
         exclude={
             "kept_baselines": True,
