@@ -28,7 +28,7 @@ from designer.report.sections import acceptance, control
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
-from designer.report.sections.changes import changes_section
+from designer.report.sections.changes import all_changes_section, changes_section
 from designer.report.sections.comparison import criteria_section
 from designer.report.sections.failures import failures_section, recovery_section, single_points_section
 from designer.report.sections.findings import findings_section
@@ -258,6 +258,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
     Chapter.MONITORING: lambda evidence: operations.monitoring_section(evidence.chosen.design),
     Chapter.CHANGES: changes_section,
+    Chapter.ALL_CHANGES: all_changes_section,
     Chapter.STORAGE: storage_chapter,
     Chapter.CABLING: lambda evidence: cabling_section(evidence.chosen.design),
     Chapter.VARIANTS: lambda evidence: target_section(evidence.chosen),

@@ -41,6 +41,7 @@ class Chapter(StrEnum):
     AVAILABILITY = "availability"
     RUNBOOK = "runbook"
     ASSUMPTIONS = "assumptions"
+    ALL_CHANGES = "all-changes"
     GLOSSARY = "glossary"
     INSTALLED_STATE = "installed-state"
     INSTALLATION = "installation"
@@ -86,6 +87,7 @@ _TITLES = {
     Chapter.AVAILABILITY: msg("Availability"),
     Chapter.RUNBOOK: msg("Runbook"),
     Chapter.ASSUMPTIONS: msg("Modelling assumptions"),
+    Chapter.ALL_CHANGES: msg("Full list of changes"),
     Chapter.GLOSSARY: msg("Glossary"),
     Chapter.INSTALLED_STATE: msg("Design and installed state"),
     Chapter.INSTALLATION: msg("Installation register"),
@@ -124,6 +126,7 @@ _CHAPTERS = {
         Chapter.TESTS,
         Chapter.FINDINGS,
         Chapter.ASSUMPTIONS,
+        Chapter.ALL_CHANGES,
         Chapter.GLOSSARY,
     ),
     Profile.LLD: (
@@ -148,6 +151,7 @@ _CHAPTERS = {
         Chapter.ASSUMPTIONS,
         Chapter.RUNBOOK,
         Chapter.TESTS,
+        Chapter.ALL_CHANGES,
         Chapter.GLOSSARY,
     ),
     Profile.AS_BUILT: (
@@ -181,9 +185,17 @@ _OPTIONAL = {
         Chapter.RUNBOOK,
         Chapter.TESTS,
         Chapter.FINDINGS,
+        Chapter.ALL_CHANGES,
         Chapter.GLOSSARY,
     ),
-    Profile.LLD: (Chapter.MIGRATION, Chapter.AVAILABILITY, Chapter.CAPACITY, Chapter.ASSUMPTIONS, Chapter.GLOSSARY),
+    Profile.LLD: (
+        Chapter.MIGRATION,
+        Chapter.AVAILABILITY,
+        Chapter.CAPACITY,
+        Chapter.ASSUMPTIONS,
+        Chapter.ALL_CHANGES,
+        Chapter.GLOSSARY,
+    ),
 }
 HLD_TITLES = {
     Chapter.CAPACITY: msg("Servers and capacity"),

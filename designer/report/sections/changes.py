@@ -1,53 +1,64 @@
-"""The changes chapter: differences from the latest baseline and their impact."""
+"""The changes since the previous version: a line for each decision, and the full list."""
 
 from designer.base.texts import Message, msg
-from designer.comparison.compare import FailureLine
-from designer.comparison.criterion import Criterion
 from designer.comparison.diff.change_texts import altered_texts, element_text
-from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import Difference, difference
 from designer.model.design import Design
 from designer.model.project_data.baseline import Baseline
-from designer.report.content import Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
+from designer.report.chapter import Chapter
+from designer.report.content import Bullets, Paragraph, Section, Text
 from designer.report.evidence import Evidence
-from designer.report.sections.comparison import criterion_cell
-from designer.report.sections.failures import outcome_cell
+from designer.report.subject import DocumentSubject
+from designer.report.versions.change_lines import change_lines, earlier_design
+from designer.report.versions.history import current_version, history
 
 
 def changes_section(evidence: Evidence) -> Section | None:
-    """Compare the chosen design with the latest baseline that contains it; None if there is no such baseline."""
-    design = evidence.chosen.design
-    known = [kept for kept in evidence.project.kept_baselines if any(old.id == design.id for old in kept.designs)]
-    if not known:
+    """An issued version prints the lines that were stored with it. None for a first version."""
+    subject = _subject(evidence)
+    version, previous = _versions(subject)
+    if previous is None:
         return None
-    baseline = known[-1]
-    before = baseline.design(design.id)
-    changes = difference(before, design)
-    if changes.is_empty:
-        return Section(msg("Changes"), (Paragraph(_unchanged(baseline)),))
-    impact = consequences(evidence.project, before, design)
-    blocks: list[Block] = [Paragraph(_since(baseline)), Bullets(_changes(changes, before, design))]
-    rows = (
-        *(_figure_row(criterion) for criterion in impact.criteria),
-        *(_failure_row(line) for line in impact.failures),
-    )
-    if rows:
-        columns = (Column(msg("Item"), share=3), Column(baseline.name, share=2), Column(msg("Now"), share=2))
-        blocks.append(Table(msg("Impact of the changes"), columns, rows))
-    findings = _findings(impact)
-    if findings:
-        blocks.append(Bullets(findings))
-    return Section(msg("Changes"), tuple(blocks))
+    if version is None or version.issued is None:
+        return _section(Chapter.CHANGES, previous, change_lines(subject))
+    lines = tuple(line.text for line in version.issued.changes if line.language == evidence.translator.language)
+    return _section(Chapter.CHANGES, previous, lines) if lines else None
+
+
+def all_changes_section(evidence: Evidence) -> Section | None:
+    _, previous = _versions(_subject(evidence))
+    if previous is None:
+        return None
+    after = evidence.chosen.design
+    before = earlier_design(previous, after)
+    return _section(Chapter.ALL_CHANGES, previous, _changes(difference(before, after), before, after))
+
+
+def _subject(evidence: Evidence) -> DocumentSubject:
+    variants = tuple(variant.assessment for variant in evidence.designs)
+    return DocumentSubject(evidence.project, evidence.chosen.design, variants, None, None)
+
+
+def _versions(subject: DocumentSubject) -> tuple[Baseline | None, Baseline | None]:
+    """Return the version that the document is, unless it is a draft, and the one before."""
+    version, earlier = current_version(subject), history(subject.project)
+    earlier = earlier[: earlier.index(version)] if version else earlier
+    return version, earlier[-1] if earlier else None
+
+
+def _section(chapter: Chapter, previous: Baseline, lines: tuple[Text, ...]) -> Section:
+    if not lines:
+        same = msg("The elements and settings of the design are the same as in “{name}”.", name=previous.name)
+        return Section(chapter.heading, (Paragraph(same),))
+    return Section(chapter.heading, (Paragraph(_since(previous)), Bullets(lines)))
 
 
 def _since(baseline: Baseline) -> Message:
+    if baseline.issued:
+        return msg("Changes since version {name}:", name=baseline.name)
     if not baseline.date:
         return msg("Changes since the baseline “{name}”:", name=baseline.name)
     return msg("Changes since the baseline “{name}” of {date}:", name=baseline.name, date=baseline.date)
-
-
-def _unchanged(baseline: Baseline) -> Message:
-    return msg("Nothing has changed since the baseline “{name}”.", name=baseline.name)
 
 
 def _changes(diff: Difference, before: Design, after: Design) -> tuple[Text, ...]:
@@ -62,17 +73,3 @@ def _changes(diff: Difference, before: Design, after: Design) -> tuple[Text, ...
 def _names(design: Design, elements: tuple[str, ...]) -> tuple[Text, ...]:
     """Return distinct names; a VM, its group and its LUN often share one."""
     return tuple(dict.fromkeys(element_text(design, element_id) for element_id in elements))
-
-
-def _figure_row(criterion: Criterion) -> Row:
-    return (Cell(criterion.title), *(criterion_cell(criterion, cell) for cell in criterion.cells))
-
-
-def _failure_row(line: FailureLine) -> Row:
-    return (Cell(line.title, capital=True), *(outcome_cell(verdict) for verdict in line.verdicts))
-
-
-def _findings(impact: Consequences) -> tuple[Text, ...]:
-    new = [msg("New finding {rule}: {text}", rule=finding.rule, text=finding.message) for finding in impact.new]
-    gone = [msg("Resolved finding {rule}: {text}", rule=finding.rule, text=finding.message) for finding in impact.gone]
-    return (*new, *gone)

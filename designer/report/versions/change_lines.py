@@ -25,7 +25,7 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     lines = _joined(topics, MOST_LINES - 2) or [*minor_changes(before, after)]
     if issued is None:
         return tuple(lines)
-    assessment = next(variant for variant in subject.variants if variant.design.id == after.id)
+    assessment = subject.assessment
     lines += _joined(((_results(issued, assessment), _cost(issued.cost, printed_cost(assessment))),), 2)
     if not lines and current_version(subject) is None:
         return (msg("Texts or other details were revised; the design, its main results and its cost are the same."),)
@@ -61,8 +61,9 @@ def _variant(subject: DocumentSubject, before: Design, issued: IssuedDocument | 
 
 
 def _results(issued: IssuedDocument, assessment: Assessment) -> Iterator[Message]:
-    old = {result.key: result.text for result in issued.results if result.language == "en"}
-    return (result for key, result in printed_results(assessment).items() if old.get(key) != str(result))
+    old = issued.results_in("en")
+    if changed := [result for key, result in printed_results(assessment).items() if old.get(key) != str(result)]:
+        yield sentences(msg("These results changed."), *changed)
 
 
 def _cost(old: PrintedCost | None, new: PrintedCost | None) -> Iterator[Message]:

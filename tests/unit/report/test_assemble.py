@@ -480,9 +480,10 @@ def test_missing_addresses_are_proposed_in_the_design_and_blank_in_the_record_of
 def test_the_low_level_design_omits_some_chapters_unless_they_are_chosen_or_written_in() -> None:
     fresh = DocumentDetails()
     written = fresh.with_text(ChapterText(chapter="availability", title="Our figures"))
+    others = {"migration", "capacity", "assumptions", "all-changes", "glossary"}
 
-    assert omitted_chapters(fresh, Profile.LLD) == {"migration", "availability", "capacity", "assumptions", "glossary"}
-    assert omitted_chapters(written, Profile.LLD) == {"migration", "capacity", "assumptions", "glossary"}
+    assert omitted_chapters(fresh, Profile.LLD) == {"availability", *others}
+    assert omitted_chapters(written, Profile.LLD) == others
     assert omitted_chapters(arranged(fresh, Profile.LLD, chapters_of(Profile.LLD), ["capacity"]), Profile.LLD) == {
         "capacity"
     }

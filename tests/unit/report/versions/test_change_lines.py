@@ -1,0 +1,165 @@
+"""One line for each decision since the issued version, and none for what follows from it."""
+
+from functools import cache
+
+import pytest
+
+from designer.analysis.bom.price_rows import price_rows
+from designer.assets.translations import translator
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.commands.comparison import KeepBaseline
+from designer.editing.commands.elements import AddElement, RemoveElements
+from designer.editing.commands.network import SetNetworkLayout, SetSan
+from designer.editing.commands.prices import SetCostPeriod, SetCurrency
+from designer.editing.commands.properties import SetDocumentDetail, SetProperty, SetVote
+from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.commands.variants import DuplicateDesign, RecommendDesign
+from designer.editing.support.new_elements import ElementKind
+from designer.model.era import Era
+from designer.model.link import SanProtocol
+from designer.model.prices import Price, PriceList
+from designer.model.project import Project
+from designer.model.requirements import Tier, TierTargets
+from designer.model.storage.catalogue import ACTIVECLUSTER, POWERSTORE_METRO
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import StorageChoice
+from designer.report.evidence import evidence_for
+from designer.report.sections.changes import changes_section
+from designer.report.subject import find_subject
+from designer.report.versions.change_lines import change_lines
+from designer.report.versions.issuing import issue_command
+from designer.requirements.commands import SetFact
+from designer.requirements.revision import revise
+from designer.requirements.tier_commands import AssignTier, SetTier
+
+ID = "one-plus-one"
+DECISIONS = {
+    "The workload fell from 4 to 3 VMs (0 added, 1 removed, 0 changed).": [RemoveElements(ID, ("vm-04",))],
+    "Growth is now 30 % instead of 20 %.": [SetFact(ID, "growth", 30)],
+    "RTO for a lost site: now 15 min.": [SetFact(ID, "site-rto", 900)],
+    "ERP is a new tier with 2 VMs. Targets for a lost site: may be manual, RPO 0 s.": [
+        SetTier(ID, Tier(name="ERP", site=TierTargets(rpo_s=0))),
+        AssignTier(ID, "VM-01,VM-02", "ERP"),
+    ],
+    "Primary site is now called Praha.": [SetFact(ID, "site-name", "Praha", "primary")],
+    "The sites are 60 km apart instead of 30 km.": [SetFact(ID, "distance", 60)],
+    "Names and addresses were updated: Domain and Host name.": [
+        SetFact(ID, "domain", "corp.example"),
+        SetFact(ID, "host-name", "HV01", "p1"),
+    ],
+    "Each server has 768 GiB instead of 512 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
+    "The number of servers is 2+2 instead of 1+1.": [
+        AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")
+    ],
+    "Storage product: Dell PowerStore Metro instead of Pure ActiveCluster. "
+    "SAN protocol: iSCSI instead of Fibre Channel.": [
+        ChangeStorage(ID, StorageChoice(POWERSTORE_METRO)),
+        SetSan(ID, SanProtocol.ISCSI),
+    ],
+    "Nodes without a vote: now S1.": [SetVote(ID, "s1", 0)],
+}
+
+
+def priced(project, server):
+    """Only the servers cost something."""
+    prices = PriceList(currency="EUR", years=5)
+    for number, row in enumerate(price_rows(project)):
+        prices = prices.with_price(row.kind, Price(once=0 if number else server))
+    return project.evolve(prices=prices)
+
+
+def edited(project, *commands):
+    for command in commands:
+        project = revise(project, command).project
+    return project
+
+
+@cache
+def offer():
+    options = {"era": Era.W2025, "storage": StorageChoice(ACTIVECLUSTER), "node_memory_mib": 512 * 1024}
+    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=4, distance_km=30, **options))
+    return priced(
+        edited(
+            Project(designs=(design,)),
+            SetNetworkLayout(ID, NetworkLayout.CONVERGED),
+            SetFact(ID, "growth", 20),
+            SetDocumentDetail("title", "Offer"),
+        ),
+        10_000,
+    )
+
+
+def subject(project):
+    return find_subject(project, with_comparison=False)
+
+
+@cache
+def issued():
+    return issue_command(subject(offer()), "1.0", "2026-01-31", ()).apply(offer())
+
+
+def lines(project):
+    return [str(line).replace("\u00a0", " ") for line in change_lines(subject(project))]
+
+
+@pytest.mark.parametrize("line", DECISIONS)
+def test_a_decision_is_one_line_and_a_plain_baseline_has_no_cost(line):
+    assert lines(edited(offer(), KeepBaseline("Offer"), *DECISIONS[line])) == [line]
+
+
+def test_all_decisions_fit_a_dozen_lines_and_none_is_dropped():
+    found = lines(priced(edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits)), 10_000))
+
+    assert len(found) <= 12
+    assert [line for line in DECISIONS if line not in " ".join(found)] == []
+    assert found[-1] == "The cost over 5 years rose from 20,000 to 40,000 EUR."
+
+
+def test_a_price_alone_is_a_change():
+    assert lines(issued()) == []
+    assert lines(priced(issued(), 9000)) == ["The cost over 5 years fell from 20,000 to 18,000 EUR."]
+
+
+@pytest.mark.parametrize(("edit", "terms"), [(SetCurrency("CZK"), "CZK over 5"), (SetCostPeriod(3), "EUR over 3")])
+def test_costs_on_other_terms_neither_rise_nor_fall(edit, terms):
+    assert lines(edited(issued(), edit)) == [f"The cost is 20,000 {terms} years; it was 20,000 EUR over 5 years."]
+
+
+def test_a_moved_recommendation_is_compared_with_the_issued_variant():
+    project = edited(issued(), DuplicateDesign(ID, "Other"))
+
+    assert lines(edited(project, RecommendDesign(project.designs[1].id))) == [
+        "The recommendation is now “Other” instead of “1+1”."
+    ]
+
+
+def test_an_edited_text_is_a_change():
+    (line,) = lines(edited(issued(), SetDocumentDetail("title", "Another")))
+
+    assert line.startswith("Texts or other details were revised")
+
+
+def test_a_setting_is_named_beside_a_larger_decision():
+    found = lines(
+        edited(issued(), SetFact(ID, "growth", 30), SetProperty(ID, offer().designs[0].networks[0].id, "mtu", 4000))
+    )
+
+    assert "Details of the design changed: MTU." in found
+
+
+@pytest.mark.parametrize("language", ["en", "cs"])
+def test_an_issued_document_prints_the_architects_lines(language):
+    project = priced(issued(), 9000)
+    project = issue_command(subject(project), "1.1", "2026-02-07", ("A discount.",)).apply(project)
+
+    since, bullets = changes_section(evidence_for(subject(project), translator(language), BundledRuler())).blocks
+
+    assert (str(since.text), bullets.items) == ("Changes since version 1.0:", ("A discount.",))
+
+
+def test_a_target_that_is_now_missed_is_told():
+    """No VM restarts in one second."""
+    _, result = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
+
+    assert result.startswith("These results changed. Targets: ")
