@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.comparison.compare import FailureLine
 from designer.comparison.diff.change_texts import altered_texts, element_text
-from designer.comparison.diff.consequences import Consequences, consequences
+from designer.comparison.diff.consequences import Consequences, consequences, issued_text
 from designer.comparison.diff.difference import CLUSTER, Difference, difference
 from designer.model.design import Design
 from designer.model.project import Project
@@ -23,10 +23,10 @@ def print_changes(
 ) -> None:
     """Print the changes to designs since the baseline ``wanted`` (an id or a name); by default to all that it has."""
     baseline = _baseline(project, wanted)
-    known = {design.id for design in project.designs}
+    known = {design.id for design in project.designs if baseline.holds_earlier(design)}
     olds = baseline.designs if design_ids is None else [_kept(project, baseline, name) for name in design_ids]
     pairs = [(old, project.design(old.id)) for old in olds if old.id in known]
-    compared = [(old, new, difference(old, new), consequences(project, old, new)) for old, new in pairs]
+    compared = [(old, new, difference(old, new), consequences(project, old, new).without_costs()) for old, new in pairs]
     if as_json:
         console.json(
             {
@@ -37,8 +37,12 @@ def print_changes(
             }
         )
         return
+    for old in (old for old in olds if old.id not in known):
+        console.item(msg("removed: {name}", name=old.label))
     for old, new, changes, follows in compared:
         console.section(msg("{label} since “{baseline}”:", label=new.label, baseline=baseline.name))
+        if issued := issued_text(baseline, old.id, console.translator.language):
+            console.item(issued)
         texts = _texts(old, new, changes, follows)
         for text in texts or [msg("no changes")]:
             console.item(text)
@@ -57,7 +61,7 @@ def _kept(project: Project, baseline: Baseline, design_id: str) -> Design:
 
 
 def _baseline(project: Project, wanted: str) -> Baseline:
-    for baseline in project.kept_baselines:
+    for baseline in reversed(project.kept_baselines):
         if wanted in {baseline.id, baseline.name}:
             return baseline
     known = tuple(baseline.name for baseline in project.kept_baselines)

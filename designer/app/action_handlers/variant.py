@@ -3,7 +3,7 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QDate, Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
@@ -14,7 +14,6 @@ from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.ask_text import TextPrompt
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_n, sentences
-from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.variants import (
     AddDesign,
@@ -58,7 +57,6 @@ class VariantHandlers(WindowPart):
         actions.bind("variant.era", self.show_another_era)
         actions.bind("variant.swap_sites", self.swap_sites)
         actions.bind("variant.duplicate", self.duplicate)
-        actions.bind("variant.baseline", self.keep_baseline)
         actions.bind("variant.rename", self.ask_label)
         actions.bind("variant.recommend", self.recommend)
         actions.bind("variant.delete", self.remove)
@@ -195,19 +193,6 @@ class VariantHandlers(WindowPart):
     def duplicate(self) -> None:
         """Add a copy of the shown variant and show it."""
         self._add_and_show(DuplicateDesign(self._controller.design_id))
-
-    def keep_baseline(self) -> None:
-        """Ask for a name and save a baseline of all variants."""
-        date = QDate.currentDate().toString(Qt.DateFormat.ISODate)
-        label = msg("Name, such as “Offer” or “Review in May”")
-        dialog = TextPrompt(self._context, msg("Save baseline"), label, date, parent=self._window)
-        dialog.given.connect(partial(self._save_baseline, date))
-        dialog.open()
-
-    def _save_baseline(self, date: str, name: str) -> None:
-        if self._controller.run(KeepBaseline(name, date)):
-            text = msg("The baseline is stored in the project; Compare shows later changes against it.")
-            self._controller.notify(Notice(text, NoticeSeverity.DONE))
 
     def ask_label(self) -> None:
         """Ask for a new label for the current variant."""

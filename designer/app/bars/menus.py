@@ -45,7 +45,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         msg_in("menu", "Variant"),
         (
             "variant.empty variant.duplicate variant.rename variant.delete",
-            "variant.recommend variant.baseline",
+            "variant.recommend",
         ),
     ),
     "more": (

@@ -384,7 +384,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("variant.duplicate", msg("Duplicate variant"), (), "copy", needs_design),
     ActionSpec("variant.rename", msg("Rename variant"), (), "pencil", needs_design),
     ActionSpec("variant.recommend", msg("Set as recommended"), (), "star", needs_not_recommended),
-    ActionSpec("variant.baseline", msg("Save baseline…"), (), "flag", needs_design),
     ActionSpec(
         "variant.document",
         msg("Document this variant"),

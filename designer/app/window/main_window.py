@@ -156,7 +156,6 @@ class MainWindow(QMainWindow):
         page.play_requested.connect(self._run.play_event)
         self._variant.proposed.connect(page.include)
         page.proposal_asked.connect(self._variant.propose)
-        page.baseline_asked.connect(self._variant.keep_baseline)
         page.prices_asked.connect(self._variant.enter_prices)
         page.new_asked.connect(self._variant.ask_new)
         page.copy_asked.connect(self._variant.duplicate)

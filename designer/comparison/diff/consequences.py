@@ -1,15 +1,20 @@
 """Impact of a design change: the criteria, failure outcomes and findings that differ."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 
+from designer.analysis.bom.costs import money_text
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
 from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import FailureLine, tabulate
+from designer.comparison.criteria import PARTS_OF_COST
 from designer.comparison.criterion import Criterion
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.project_data.baseline import Baseline
 
 
 @record
@@ -27,6 +32,22 @@ class Consequences:
     @property
     def count(self) -> int:
         return len(self.criteria) + len(self.failures) + len(self.gone) + len(self.new)
+
+    def without_costs(self) -> "Consequences":
+        """Today's prices say nothing of what an earlier design cost."""
+        return replace(self, criteria=tuple(it for it in self.criteria if it.id not in {"cost", *PARTS_OF_COST}))
+
+
+def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | None:
+    """Quote the cost and the results of a design as they were issued; None if it was not the one."""
+    if (issued := baseline.issued) is None or issued.design != design_id:
+        return None
+    told = [msg("{value}", value=result) for result in issued.results_in(language).values()]
+    if cost := issued.cost:
+        total = sentences(money_text(cost.total, cost.currency), msg_n("over {n} year", "over {n} years", cost.years))
+        total = total if cost.is_complete else msg("{total} (prices missing)", total=total)
+        told.insert(0, msg("{title}: {values}.", title=msg("Cost"), values=total))
+    return sentences(msg("Issued as version {version}.", version=baseline.name), *told)
 
 
 def consequences(project: Project, before: Design, after: Design) -> Consequences:

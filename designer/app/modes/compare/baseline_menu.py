@@ -1,6 +1,6 @@
-"""The Baseline menu: save a baseline, restore a variant from one, or remove one."""
+"""The menu of an issued version or a stored baseline: restore a variant from it, or remove it."""
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -24,23 +24,19 @@ class DiffSide:
 class BaselineMenu(QToolButton):
     """A menu button whose actions apply to the baseline selected beside it."""
 
-    keep_asked = Signal()
-    """Requests a new baseline; the receiver asks for its name."""
-
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
         super().__init__(parent)
         self._controller = controller
         self._side: DiffSide | None = None
         self.setObjectName("baselineMenu")
         self.setIcon(context.icon("flag"))
-        self.setText(context.text(msg("Baseline")))
+        self.setText(context.text(msg("Version")))
         self.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)
         self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
-        self.setToolTip(context.text(msg("Saves a snapshot of all variants, to compare with later")))
+        self.setToolTip(context.text(msg("Issue a version under Export, to compare with it later")))
         menu = QMenu(self)
-        self.keep = menu.addAction(context.icon("flag"), context.text(msg("Save baseline…")), self.keep_asked.emit)
         self.restore = menu.addAction(context.icon("history"), context.text(msg("Restore this variant")), self._restore)
-        self.remove = menu.addAction(context.icon("trash"), context.text(msg("Remove this baseline")), self._remove)
+        self.remove = menu.addAction(context.icon("trash"), context.text(msg("Remove this version")), self._remove)
         self.setMenu(menu)
         self.show_side(None)
 

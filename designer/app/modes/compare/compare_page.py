@@ -60,7 +60,6 @@ class ComparePage(QWidget):
 
     proposal_asked = Signal()
 
-    baseline_asked = Signal()
     prices_asked = Signal()
 
     new_asked = Signal()
@@ -233,7 +232,6 @@ class ComparePage(QWidget):
         self.cost.prices_asked.connect(self.prices_asked)
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
-        self.differences.keep_asked.connect(self.baseline_asked)
         self.tabs = CompareTabs(
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},

@@ -19,7 +19,7 @@ from designer.app.modes.document.statements import Statements
 from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import notice_of, open_file
+from designer.app.services.notices import Notice, notice_of, open_file
 from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.parts import (
     PADDING,
@@ -36,10 +36,11 @@ from designer.base.texts import Language, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.help.field_labels import field_label
-from designer.model.project_data.register import DocumentStatus
+from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.open_points import OpenPoints, open_points
 from designer.report.profile import Profile, number_for
 from designer.report.terms import STATUS
+from designer.report.versions.history import issued_versions, printed_details, unedited_version
 
 if TYPE_CHECKING:
     from designer.inventory.as_built.collected import CollectedCluster
@@ -285,6 +286,11 @@ class DocumentSettings(QWidget):
         self._decide_status(is_final=False)
         self._controller.open_field.take()
         project, order = self._controller.project, self.order()
+        if issued_versions(project) and (wanted == DocumentStatus.FINAL or unedited_version(project)):
+            text = msg("The document is final from when you issue it under Export until the next edit.")
+            self._controller.notify(Notice(text))
+            self._load_status()
+            return
         if wanted != DocumentStatus.FINAL or project.document.status is DocumentStatus.FINAL:
             self._set("status", wanted, None)
             return
@@ -315,8 +321,11 @@ class DocumentSettings(QWidget):
         self._load_status()
         self.status_decided.emit(is_final)
 
+    def _printed(self) -> DocumentDetails:
+        return printed_details(self._controller.project, unedited_version(self._controller.project))
+
     def _load_status(self) -> None:
-        status = DocumentStatus.FINAL if self.is_deciding_status else self._controller.project.document.status
+        status = DocumentStatus.FINAL if self.is_deciding_status else self._printed().status
         self.status.setCurrentIndex(self.status.findData(status.value))
 
     def _set(self, name: str, value: str, field: QLineEdit | None) -> None:

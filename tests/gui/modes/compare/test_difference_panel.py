@@ -138,10 +138,8 @@ def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel,
     assert panel.summary_label.text() == "1 differing property."
 
 
-def test_a_baseline_is_kept_brought_back_and_removed(qtbot, panel, controller):
+def test_a_baseline_is_brought_back_and_removed(panel, controller):
     panel.show_designs(controller.project.designs)
-    with qtbot.waitSignal(panel.keep_asked):
-        panel.baselines.keep.trigger()
     controller.run(KeepBaseline("Offer"))
 
     assert panel.first.currentText() == "2+1 in “Offer”"

@@ -22,7 +22,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n
-from designer.comparison.diff.consequences import Consequences, consequences
+from designer.comparison.diff.consequences import Consequences, consequences, issued_text
 from designer.comparison.diff.difference import Difference, difference
 from designer.drawing.overlays.differences import Missing, Sign, missing_from
 from designer.model.design import Design
@@ -35,9 +35,6 @@ class DifferencePanel(QWidget):
 
     signs_changed = Signal(object, str, object)
     """The markers by design, the selected element, and by design the elements removed since a baseline."""
-
-    keep_asked = Signal()
-    """Requests a new baseline."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -72,8 +69,7 @@ class DifferencePanel(QWidget):
     def since(self, baseline_id: str) -> None:
         """Show the changes since a baseline, for the recommended variant or else the first one in the baseline."""
         project = self._controller.project
-        known = [design.id for design in project.baseline(baseline_id).designs]
-        shown = [design.id for design in self._designs if design.id in known]
+        shown = [design.id for design in self._designs if project.baseline(baseline_id).holds_earlier(design)]
         if shown:
             wanted = project.recommended if project.recommended in shown else shown[0]
             self._set(f"{baseline_id}:{wanted}", str(wanted))
@@ -104,7 +100,6 @@ class DifferencePanel(QWidget):
         self.second.activated.connect(lambda _index: self._select_counterpart(self.second, self.first))
         self.swap = icon_button(self._context, "arrows-left-right", msg("Swap variants"), self._swap)
         self.baselines = BaselineMenu(self._controller, self._context, self)
-        self.baselines.keep_asked.connect(self.keep_asked)
         return row(grows(self.first), self.swap, grows(self.second), self.baselines, margins=(PADDING, 0), spacing=8)
 
     # Selection
@@ -152,7 +147,8 @@ class DifferencePanel(QWidget):
     def _select_counterpart(self, chosen: ChoiceBox, other: ChoiceBox) -> None:
         """When a baseline's variant is selected, select its current version on the other side."""
         side, beside = self._sides[chosen.currentData()], self._sides[other.currentData()]
-        if side.baseline and not beside.baseline and side.design.id in self._sides:
+        now, project = self._sides.get(side.design.id), self._controller.project
+        if side.baseline and not beside.baseline and now and project.baseline(side.baseline).holds_earlier(now.design):
             other.setCurrentIndex(other.findData(side.design.id))
 
     def _swap(self) -> None:
@@ -187,9 +183,12 @@ class DifferencePanel(QWidget):
         text = self._context.text
         designs = pair[0].design, pair[1].design
         rows = rows_of(self._context, diff, *designs)
+        kept_ids = {baseline.id: baseline for baseline in self._controller.project.kept_baselines}
+        past = [(kept_ids[side.baseline], side.design.id) for side in pair if side.baseline in kept_ids]
         if self._impact is not None:
-            after = consequence_rows(self._context, self._impact, *designs)
-            head = msg("Impact") if after else msg("No change in figures, outcomes or findings.")
+            after = consequence_rows(self._context, self._impact.without_costs() if past else self._impact, *designs)
+            head = msg("Impact, as calculated today") if past else msg("Impact")
+            head = head if after else msg("No change in figures, outcomes or findings.")
             blank = FactCell("")
             rows += [FactRow((FactCell(text(head), bold=True, wraps=True), blank, blank, blank)), *after]
         self._stack.setCurrentIndex(int(diff.is_empty))
@@ -198,8 +197,10 @@ class DifferencePanel(QWidget):
         keys = [row.key for row in rows]
         if kept and kept in keys:
             self.table.setCurrentIndex(self.table.facts.index(keys.index(kept), 0))
-        self.summary_label.setVisible(not diff.is_empty)
-        self.summary_label.setText(text(_summary(diff)))
+        issued = (issued_text(baseline, key, self._context.translator.language) for baseline, key in past)
+        lines = [text(line) for line in (None if diff.is_empty else _summary(diff), *issued) if line]
+        self.summary_label.setVisible(bool(lines))
+        self.summary_label.setText("\n".join(lines))
         self._fit()
 
     def _fit(self) -> None:
