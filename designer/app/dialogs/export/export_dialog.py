@@ -191,7 +191,8 @@ class ExportDialog(Dialog):
         self.progress.setRange(0, 0)
         self._poll.start()
         self._refresh()
-        job = partial(write_export, self._controller.project, self._order(), self._context.preferences.word_template)
+        self._submitted = self._order()
+        job = partial(write_export, self._controller.project, self._submitted, self._context.preferences.word_template)
         self._context.tasks.submit(_CHANNEL, job, self._on_written, heavy=True)
 
     def _show_progress(self) -> None:
@@ -201,7 +202,7 @@ class ExportDialog(Dialog):
 
     def _on_written(self, outcome: JobOutcome[Handover]) -> None:
         self._poll.stop()
-        handover, order = outcome.value, self._order()
+        handover, order = outcome.value, self._submitted
         if handover is None:
             self._show_error(outcome.refusal)
             self.folder.setFocus()
