@@ -9,6 +9,7 @@ from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
 from designer.model.project import Project
+from designer.model.project_data.authoring import Paper
 from designer.model.project_data.baseline import Baseline, PrintedCost
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.subject import DocumentSubject
@@ -45,14 +46,9 @@ def next_version(project: Project) -> str:
 
 def content_fingerprint(project: Project) -> str:
     """Hash what the documents say. Defaults are left out, so that a later format's new fields change nothing."""
-    numbered = project.evolve(document=project.document.evolve(version="-"))  # default details would be left out
-    content = numbered.model_dump_json(
-        exclude_defaults=True,
-        exclude={
-            "kept_baselines": True,
-            "document": {"version": True, "status": True, "date": True, "template": {"paper"}},
-        },
-    )
+    template = project.document.template.evolve(paper=Paper.A4)
+    details = project.document.evolve(version="", status=DocumentStatus.DRAFT, date="", template=template)
+    content = project.evolve(document=details, kept_baselines=()).model_dump_json(exclude_defaults=True)
     return hashlib.sha256(content.encode()).hexdigest()
 
 

@@ -3,11 +3,12 @@
 from collections.abc import Iterable, Sequence
 
 from designer.assets.translations import others_than, translator
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, Translator, msg
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.undo.command import refusal
 from designer.model.project_data.baseline import MAX_PRINTED, IssuedDocument, PrintedText
 from designer.report.subject import DocumentSubject
+from designer.report.user_texts import default_name_translations
 from designer.report.versions.history import (
     content_fingerprint,
     issued_versions,
@@ -32,6 +33,8 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
             next=next_version(project),
         )
         raise refusal("version-issued", text)
+    plain = translator("en"), *others_than("en")
+    knowing = [it.knowing(default_name_translations(it) | project.document.own_words(it.language)) for it in plain]
     issued = IssuedDocument(
         design=subject.design.id,
         customer=project.document.customer,
@@ -39,14 +42,13 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         fingerprint=content_fingerprint(project),
         prices=project.prices,
         cost=printed_cost(subject.assessment),
-        results=_in_each_language(printed_results(subject.assessment).items()),
-        changes=_in_each_language(("", line) for line in changes),
+        results=_rendered(plain, printed_results(subject.assessment).items()),
+        changes=_rendered(knowing, (("", line) for line in changes)),
     )
     return KeepBaseline(version, date, issued=issued)
 
 
-def _in_each_language(texts: Iterable[tuple[str, Message | str]]) -> tuple[PrintedText, ...]:
-    languages = translator("en"), *others_than("en")
+def _rendered(languages: Sequence[Translator], texts: Iterable[tuple[str, Message | str]]) -> tuple[PrintedText, ...]:
     rendered = [(key, it.language, it.render(text)) for key, text in texts for it in languages]
     if any(len(text) > MAX_PRINTED for _, _, text in rendered):
         raise refusal(

@@ -16,6 +16,7 @@ from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign, DuplicateDesign, RemoveDesign
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
+from designer.model.project_data.authoring import Paper, Template
 from designer.model.project_data.register import DocumentDetails
 from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, build
@@ -116,7 +117,7 @@ def test_the_next_version_counts_on(last, following):
     assert (next_version(draft()), next_version(issued(draft(), last))) == ("1.0", following)
 
 
-@pytest.mark.parametrize("adding", [AddDesign(PLAN), ImportDesign(DESIGN)], ids=["new", "import"])
+@pytest.mark.parametrize("adding", [AddDesign(PLAN), ImportDesign(DESIGN, "next.csv")], ids=["new", "import"])
 @pytest.mark.parametrize("start", [first, lambda: KeepBaseline("Offer").apply(draft())], ids=["version", "baseline"])
 def test_a_project_that_starts_again_has_no_history(start, adding):
     project = after(start(), RemoveDesign(DESIGN.id), adding)
@@ -149,3 +150,9 @@ def test_a_restored_variant_keeps_its_history():
 @pytest.mark.parametrize(("customer", "count"), [("ALFA, a.s.", 1), ("Beta", 0)])
 def test_the_history_is_one_customers(customer, count):
     assert len(history(with_details(first(), customer=customer))) == count
+
+
+def test_neither_an_empty_cover_nor_other_paper_makes_a_draft():
+    project = with_details(issued(Project(designs=(DESIGN,)), "1.0"), template=Template(paper=Paper.LETTER))
+
+    assert current_version(subject_of(project)).name == "1.0"

@@ -356,7 +356,7 @@ class DocumentSettings(QWidget):
 
     def _load_details(self) -> None:
         """Load the details from the project; a rejected value stays for correction."""
-        details = self._controller.project.document
+        details = self._controller.project.document.evolve(version=self._printed().version)
         for name, field in self.fields.items():
             if field.text() != getattr(details, name) and not field.property("refused"):
                 field.setText(getattr(details, name))
