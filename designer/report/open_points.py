@@ -39,7 +39,7 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
         for finding in findings
         if finding.is_open_error
     )
-    unfinished = [*_missing(project), *_placeholders(project, profile), *doubts(project)]
+    unfinished = [*_missing(project), *placeholders_in(project, profile), *doubts(project)]
     if (unexplained := unexplained_choice(project, first)) is not None:
         unfinished.append(unexplained)
     return OpenPoints(errors, tuple(unfinished))
@@ -64,7 +64,7 @@ def _missing(project: Project) -> Iterator[Message]:
             yield msg("The field “{field}” is empty.", field=field_label(name))
 
 
-def _placeholders(project: Project, profile: Profile) -> Iterator[Message]:
+def placeholders_in(project: Project, profile: Profile) -> Iterator[Message]:
     details = project.document
     omitted = omitted_chapters(details, profile)
     for key in ordered_chapters(details, profile):

@@ -7,6 +7,8 @@ from designer.analysis.bom.price_rows import price_rows
 from designer.analysis.run import analyse
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.report.open_points import placeholders_in
+from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
@@ -50,7 +52,10 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         yield OpenItem(text, CheckPlace.REQUIREMENTS, difference.fact)
     if subject.warning is not None:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
-    yield from (OpenItem(text, CheckPlace.DOCUMENT) for text in text_warnings(project, subject.design))
+    yield from (
+        OpenItem(text, CheckPlace.DOCUMENT)
+        for text in (*text_warnings(project, subject.design), *placeholders_in(project, Profile.HLD))
+    )
     own = {baseline.id for baseline in history(project)}
     if names := tuple(baseline.name for baseline in project.kept_baselines if baseline.id not in own):
         text = msg(

@@ -21,6 +21,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, build
 from designer.report.document import report
+from designer.report.handover.open_items import open_items
 from designer.report.subject import find_subject
 from designer.report.versions import history as versions
 from designer.report.versions.change_lines import change_lines
@@ -156,3 +157,9 @@ def test_neither_an_empty_cover_nor_other_paper_makes_a_draft():
     project = with_details(issued(Project(designs=(DESIGN,)), "1.0"), template=Template(paper=Paper.LETTER))
 
     assert current_version(subject_of(project)).name == "1.0"
+
+
+def test_a_placeholder_is_open_before_a_version_is_issued():
+    items = open_items(subject_of(with_details(draft(), summary="Budget TBD")))
+
+    assert "Placeholder: Budget TBD" in [str(item.text) for item in items]
