@@ -261,7 +261,9 @@ class DocumentSettings(QWidget):
         field = self.sender()
         if isinstance(field, QLineEdit):
             name = field.objectName().removeprefix("document:")
-            if field.text() != getattr(self._controller.project.document, name):
+            if field.text() != getattr(
+                self._printed() if name == "version" else self._controller.project.document, name
+            ):
                 self._set(name, field.text(), field)
             else:
                 self._show_refusal(None, field)
