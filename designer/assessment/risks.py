@@ -10,10 +10,11 @@ from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.remedies import remedy
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences
 from designer.base.units import duration_text, microseconds
 from designer.model.design import Design
+from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import failing, parse_target
 from designer.storage.racks import spans_racks
@@ -37,6 +38,8 @@ class Risk:
     effect: Effect | None
     harm: float
     data_rank: int = 0
+    is_repetition: bool = False
+    """Without a stretched cluster, the loss of the site and that of its array read the same."""
 
     @property
     def statement(self) -> Message:
@@ -56,11 +59,14 @@ def remaining_risks(
         *_failed_failover(design, classes, likelihood, coverage),
         *_campus(design),
     )
-    return tuple(sorted(risks, key=lambda risk: -risk.harm))
+    ordered = sorted(risks, key=lambda risk: -risk.harm)
+    told = [] if design.is_stretched else [risk.consequence for risk in ordered]
+    return tuple(evolve(risk, is_repetition=risk.consequence in told[:at]) for at, risk in enumerate(ordered))
 
 
 def main_risks(risks: Sequence[Risk], count: int) -> tuple[Risk, ...]:
     """Return those with the most expected harm; the last gives way if that would leave out every loss of data."""
+    risks = [risk for risk in risks if not risk.is_repetition]
     lossiest = max(risks, key=lambda risk: risk.data_rank, default=None)
     if lossiest is None or not lossiest.data_rank or lossiest in risks[:count]:
         return tuple(risks[:count])
@@ -91,7 +97,7 @@ def _failed_failover(
     design: Design, classes: Sequence[FailureClass], likelihood: Likelihood, coverage: float
 ) -> Iterator[Risk]:
     """As in the annual downtime, an administrator decides and then repeats what should have been automatic."""
-    singles = (effect for failure in classes if failure.is_single for effect in failure.worst.effects)
+    singles = [effect for failure in classes if failure.is_single for effect in failure.worst.effects]
     restarts = [effect for effect in singles if effect.is_automatic and effect.stopped_count]
     if not restarts or coverage >= 1:
         return
@@ -101,7 +107,11 @@ def _failed_failover(
         rate * effect.stopped_count * (decision_s + effect.rto_s) for rate, effect in zip(rates, restarts, strict=True)
     )
     time = duration_text(microseconds(decision_s + max(effect.rto_s for effect in restarts)))
-    cause = msg("an automatic failover fails (assumed: 1 in {count})", count=round(1 / (1 - coverage)))
+    count = round(1 / (1 - coverage))
+    cause = msg("an automatic failover fails (assumed: 1 in {count})", count=count)
+    site_losses = [effect for effect in singles if effect.case is FailureCase.SITE and effect.rto_s]
+    if not all(effect.is_automatic for effect in site_losses):
+        cause = msg("an automatic restart fails (assumed: 1 in {count})", count=count)
     consequence = msg("The VMs wait for an administrator, about {time}.", time=time)
     yield Risk(cause, cause, consequence, msg("Test the failover twice a year."), None, (1 - coverage) * harm)
 

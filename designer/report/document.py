@@ -13,6 +13,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Document
 from designer.report.evidence import Evidence, analysed, evidence_for
 from designer.report.fonts.ruler import FallbackRuler
+from designer.report.languages import document_translators
 from designer.report.office.worksheets import worksheets
 from designer.report.outline import printed_chapters
 from designer.report.paper import Sheet
@@ -21,7 +22,6 @@ from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import pdf
-from designer.report.user_texts import default_name_translations
 from designer.report.versions.history import current_version, printed_details
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ def report(  # noqa: PLR0913 - the document's options
     writer = DocumentWriter(subject, translator, reproducible, word_template, paper, without, also, collected)
     data = writer.write(profile, kind, scaled_progress(progress, _SHARE_OF_SUBJECT, 1.0))
     if warn is not None and kind != "xlsx":
-        for warning in writer.ruler.warnings():
+        for warning in writer.warnings():
             warn(warning)
     return data
 
@@ -97,8 +97,8 @@ class DocumentWriter:
         project = self.subject.project
         details = printed_details(project, current_version(self.subject))
         self.subject = replace(self.subject, project=project.evolve(document=details))
-        own_words = details.own_words(self.translator.language)
-        self.translator = self.translator.knowing(default_name_translations(self.translator) | own_words)
+        self.translator = document_translators(details, self.translator)[0]
+        self._warnings: list[Message] = []
         self.ruler = FallbackRuler()
         self._today = printed_today(reproducible=self.reproducible)
         self._evidence: Evidence | None = None
@@ -126,7 +126,13 @@ class DocumentWriter:
             paper=self.paper,
             reproducible=self.reproducible,
             progress=later,
+            details=self.subject.project.document,
+            warn=self._warnings.append,
         )
+
+    def warnings(self) -> tuple[Message, ...]:
+        """Name the unprintable characters and the replaced Word fields in all that was written."""
+        return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
     def _tree(self, profile: Profile, sheet: Sheet | None, progress: Progress) -> Document:
         if self._evidence is None:

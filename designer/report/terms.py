@@ -52,8 +52,8 @@ ENABLER: dict[EnablerProduct, Message] = {
     EnablerProduct.NONE: msg("no Cluster Enabler"),
 }
 POLICY: dict[FailoverPolicy, Message] = {
-    FailoverPolicy.AUTO: msg("automatic cross-site failover"),
-    FailoverPolicy.RESTRICT: msg("restricted (manual cross-site failover)"),
+    FailoverPolicy.AUTO: msg("automatic storage failover"),
+    FailoverPolicy.RESTRICT: msg("restricted (manual storage failover)"),
 }
 EDITION: dict[Edition, Message] = {
     Edition.STANDARD: msg("Standard"),

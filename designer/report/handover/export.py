@@ -58,7 +58,7 @@ def export_handover(
         progress(done)
         start, done = done, done + step * _EFFORTS.get(path.suffix, 1)
         contents[path] = generate(scaled_progress(progress, start, done))
-    warnings = documents.ruler.warnings()
+    warnings = documents.warnings()
     if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
         warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
     handover = Handover(tuple(planned), command, subject.design.id, open_items(subject, today), warnings)

@@ -2,7 +2,8 @@
 
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
-from designer.assessment.targets import TargetCheck
+from designer.assessment.effect import Effect, worst_case
+from designer.assessment.targets import TargetCheck, rpo_text, rto_text
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.policy import FailureCase
@@ -48,6 +49,22 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
         else ""
     )
     return Table("", columns, rows, defaults) if rows else None
+
+
+def achieved_table(variant: Assessment) -> Table:
+    """The worst RTO and RPO of each case, whether or not they have targets."""
+    rows = tuple(
+        (Cell(worded_for(title, variant.design), strong=True), rto_text(worst.slowest), _rpo(worst.lossiest))
+        for case, title in _CASES.items()
+        if (worst := worst_case(variant.singles.in_case(case)))
+    )
+    titles = (msg("Failure"), msg("Achieved RTO (outage)"), msg("Achieved RPO (data loss)"))
+    return Table("", tuple(map(Column, titles)), rows, whole=True)
+
+
+def _rpo(effect: Effect) -> Message:
+    time = rpo_text(effect)
+    return msg("{value} ({origin})", value=time, origin=msg("assumed")) if effect.is_loss_assumed else time
 
 
 def tiers_table(variant: Assessment) -> Table | None:

@@ -41,6 +41,7 @@ from designer.report.content import (
     texts_in,
 )
 from designer.report.evidence import Evidence
+from designer.report.languages import cut_alike, document_translators
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.tier_texts import backup_text, tiered_need
@@ -74,45 +75,38 @@ def summary_blocks(evidence: Evidence) -> tuple[Block | None, ...]:
 
 
 def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Section | None]:
-    """Leave out what Options repeats, and then cut the architect's longest texts, until the words fit."""
-    details, render = evidence.project.document, evidence.translator.render
+    """Leave out what Options repeats, and then cut the architect's longest texts, until every language fits."""
+    details = evidence.project.document
+    languages = document_translators(details, evidence.translator)
     is_overruled = _first(evidence) is not evidence.chosen.assessment
     reason = evidence.project.recommendation_reason if is_overruled else ""
-    whole = _OwnTexts(*(render(text.strip()) for text in (details.summary, reason, details.decision_asked)))
+    written = (details.summary, reason, details.decision_asked)
+    shown = whole = [tuple(language.render(text.strip()) for language in languages) for text in written]
     page = _Page(evidence, tuple(reasons))
-    shown, blocks = whole, page.blocks(whole, is_brief=False)
-    has_tiers = bool(tier_groups(evidence.chosen.design))
-    if has_tiers and _word_count(page.blocks(whole, is_brief=True), evidence.translator) > MOST_WORDS:
+
+    def is_too_long(*, is_brief: bool) -> bool:
+        return any(
+            _word_count(page.blocks(_OwnTexts(*own), is_brief=is_brief), language) > MOST_WORDS
+            for language, own in zip(languages, zip(*shown, strict=True), strict=True)
+        )
+
+    is_brief, has_tiers = is_too_long(is_brief=False), bool(tier_groups(evidence.chosen.design))
+    if has_tiers and is_too_long(is_brief=True):
         page.brief_risk_count = max(page.brief_risk_count - 1, 1)  # makes room for the tiers
-    most = max(len(text.split()) for text in (whole.need, whole.reason, whole.decision, " ".join("x" * _LEAST_WORDS)))
-    while _word_count(blocks, evidence.translator) > MOST_WORDS and most >= _LEAST_WORDS:
-        shown = _OwnTexts(_cut(whole.need, most), _cut(whole.reason, most), _cut(whole.decision, most))
-        blocks, most = page.blocks(shown, is_brief=True), min(most, MOST_WORDS) - 4
-    fewest_risks = 1 if has_tiers else _RISKS
-    while page.brief_risk_count > fewest_risks and _word_count(blocks, evidence.translator) > MOST_WORDS:
+    most = max(len(text.split()) for versions in whole for text in versions)
+    while (most := min(most, MOST_WORDS) - 4) >= _LEAST_WORDS and is_too_long(is_brief=is_brief):
+        shown = [cut_alike(versions, lambda text: " ".join(text.split()[:most])) for versions in whole]
+    while has_tiers and page.brief_risk_count > 1 and is_too_long(is_brief=is_brief):
         page.brief_risk_count -= 1
-        blocks = page.blocks(shown, is_brief=True)
-    labelled = (
-        (msg("The need."), whole.need, shown.need),
-        (msg("Rationale:"), whole.reason, shown.reason),
-        (msg("{title}.", title=msg("Decision requested")), whole.decision, shown.decision),
-    )
-    cut = tuple(Paragraph(text, label=label) for label, text, short in labelled if text != short)
+    blocks = page.blocks(_OwnTexts(*(versions[0] for versions in shown)), is_brief=is_brief)
+    labels = (msg("The need."), msg("Rationale:"), msg("{title}.", title=msg("Decision requested")))
+    labelled = zip(labels, whole, shown, strict=True)
+    cut = tuple(Paragraph(text[0], label=label) for label, text, short in labelled if text != short)
     return Section(Chapter.SUMMARY.heading, blocks), Section(msg("Background"), cut) if cut else None
 
 
 def _word_count(blocks: tuple[Block, ...], translator: Translator) -> int:
     return sum(len(translator.render(text).split()) for text in texts_in(blocks))
-
-
-def _cut(text: str, most: int) -> str:
-    """Keep whole sentences if at least one fits."""
-    words = text.split()
-    if len(words) <= most:
-        return text
-    start = " ".join(words[:most])
-    sentence, stop, _ = f"{start} ".rpartition(". ")
-    return f"{sentence}." if stop else f"{start}…"
 
 
 def _first(evidence: Evidence) -> Assessment:
@@ -287,11 +281,7 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
 
 
 def _risks(chosen: Assessment, count: int) -> Iterator[Block]:
-    risks = chosen.risks
-    if not chosen.design.is_stretched:  # the loss of the site and that of its array read the same
-        risks = tuple(
-            risk for at, risk in enumerate(risks) if all(it.consequence != risk.consequence for it in risks[:at])
-        )
+    risks = [risk for risk in chosen.risks if not risk.is_repetition]
     shown = main_risks(risks, count)
     if not shown:
         return

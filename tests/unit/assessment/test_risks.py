@@ -24,6 +24,7 @@ from tests.support.replica import replicated
 from tests.support.shipped import sample_designs
 
 FAILED_FAILOVER = "an automatic failover fails (assumed: 1 in 20)"
+FAILED_RESTART = "an automatic restart fails (assumed: 1 in 20)"
 SOUND = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
 
 
@@ -56,7 +57,7 @@ def test_risks_are_ordered_by_their_expected_harm():
     """A site fails every five years, and two failures coincide far more rarely."""
     found = list(risks(build(Blueprint(2, 1))).values())
 
-    assert [str(risk.cause) for risk in found[:2]] == ["the primary site is lost", FAILED_FAILOVER]
+    assert [str(risk.cause) for risk in found[:2]] == ["the primary site is lost", FAILED_RESTART]
     assert [risk.harm for risk in found] == sorted((risk.harm for risk in found), reverse=True)
 
 

@@ -76,7 +76,7 @@ def test_every_loss_of_data_in_the_failure_table_is_in_the_summary():
     lossy = [failure.name for failure in assessment.failure_classes if failure.worst.rpo_s]
     causes = {risk.name: str(risk.cause) for risk in assessment.risks}
 
-    assert [row[0] for table in tables(outages_chapter(evidence)) for row in table if row[3] != "kept"] == list(
+    assert [row[0] for table in tables(outages_chapter(evidence))[1:] for row in table if row[3] != "kept"] == list(
         map(str, lossy)
     )
     assert len(lossy) > 1

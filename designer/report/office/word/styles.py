@@ -187,7 +187,8 @@ def _characters(palette: Palette) -> list[WordStyle]:
         WordStyle("Status Caution", colour=palette[Role.PENDING]),
         WordStyle("Status Bad", colour=palette[Role.FAILED]),
     )
-    return [replace(style, base="", kind="character") for style in styles]
+    strong = (replace(it, name=f"{it.name} Strong", bold=True) for it in styles if it.name.startswith("Status"))
+    return [replace(style, base="", kind="character") for style in (*styles, *strong)]
 
 
 def _tables(palette: Palette) -> list[WordStyle]:

@@ -186,8 +186,8 @@ def _line(flow: BodyWriter, value: Cell | Text, style: str) -> CellLine:
     text = flow.text(cell.text) + (ASSUMED if cell.origin is FigureOrigin.ASSUMED else "")
     if cell.capital:
         text = text[:1].upper() + text[1:]
-    letters = "Table Code" if cell.mono else _STATUS.get(cell.tone, "Strong" if cell.strong else "")
-    is_bold = letters == "Strong" or style.startswith("Table Head")
+    letters = "Table Code" if cell.mono else (_STATUS.get(cell.tone, "") + " Strong" * cell.strong).strip()
+    is_bold = letters.endswith("Strong") or style.startswith("Table Head")
     face = Face.MONO if cell.mono else Face.BOLD if is_bold else Face.REGULAR
     return CellLine(
         style, run(text, flow.styles[letters] if letters else ""), text, face, is_highlighted=cell.highlighted

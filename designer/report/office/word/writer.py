@@ -7,14 +7,16 @@ from dataclasses import replace
 
 from docx.document import Document as WordFile
 
-from designer.base.texts import Translator
+from designer.base.texts import Message, Translator
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.model.project_data.authoring import Paper
+from designer.model.project_data.register import DocumentDetails
 from designer.report.content import Document
 from designer.report.office.archive import repacked, time_stamp
 from designer.report.office.word.body import Body
 from designer.report.office.word.flow import BodyWriter
+from designer.report.office.word.margin_fields import settle_fields
 from designer.report.office.word.markup import elements
 from designer.report.office.word.package import blank, from_template, update_fields_on_opening
 from designer.report.office.word.pages import Decorator, PageSetup, page_setups
@@ -38,10 +40,13 @@ def word(  # noqa: PLR0913 - the document's options
     paper: Paper | None = None,
     reproducible: bool = False,
     progress: Callable[[float], None] | None = None,
+    details: DocumentDetails | None = None,
+    warn: Callable[[Message], None] = lambda _warning: None,
 ) -> bytes:
     """Return the Word file, in the styles and page setup of ``template`` (a .docx or .dotx file) if there is one.
 
     ``paper`` overrides the page size of the document and the template. Raises ``ReportFailed`` for a bad template.
+    ``details`` fill the fields in the template's header and footer; ``warn`` is told of each field that became text.
     """
     tell = progress or (lambda _share: None)
     file = blank() if template is None else from_template(template)
@@ -56,6 +61,12 @@ def word(  # noqa: PLR0913 - the document's options
     for index, setup in flow.section_ends.items():
         content[index].pPr.append(deepcopy(setup.properties))
     file.element.body[:] = [*content, flow.setup.properties]
+    if template is not None:
+        texts = {"title": document.cover.title, "subject": document.subject, "author": document.author}
+        if details is not None:
+            texts |= {"customer": details.customer, "client": details.customer, "version": details.version}
+        for warning in settle_fields(file, {name: xml_safe(translator.render(text)) for name, text in texts.items()}):
+            warn(warning)
     update_fields_on_opening(file)
     _describe(file, document, translator, reproducible=reproducible)
     target = io.BytesIO()

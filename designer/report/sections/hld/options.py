@@ -29,6 +29,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import Evidence
+from designer.report.languages import cut_alike, document_translators
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import JUDGEMENT
@@ -76,7 +77,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
             scene=variant_sketch(design, lettering),
             title=_title(evidence, design),
             time=msg("{name}", name=writer_of(design).product_names(design) or "–") if differ else "",
-            texts=(_description(evidence, design),),
+            texts=_description(evidence, design),
             why="",
         )
         for design in designs
@@ -91,12 +92,15 @@ def _title(evidence: Evidence, design: Design) -> Text:
     return msg("{label} (recommended)", label=design.label) if is_recommended else design.label
 
 
-def _description(evidence: Evidence, design: Design) -> Text:
+def _description(evidence: Evidence, design: Design) -> tuple[Text, ...]:
     """A description that all variants share, as after an import, says nothing about this one."""
     description = current_description(design)
     if not description or all(other.design.description == design.description for other in evidence.designs):
-        return writer_of(design).phrases(design).option
-    return shorten(evidence.translator.render(description), _LONGEST_DESCRIPTION, placeholder="…")
+        options = {writer_of(it.design).phrases(it.design).option for it in evidence.designs}
+        return (writer_of(design).phrases(design).option,) if len(options) > 1 else ()
+    languages = document_translators(evidence.project.document, evidence.translator)
+    versions = [" ".join(language.render(description).split()) for language in languages]
+    return cut_alike(versions, lambda text: shorten(text, _LONGEST_DESCRIPTION - 1, placeholder=""))[:1]
 
 
 def _overview(evidence: Evidence) -> Iterator[Table]:

@@ -16,7 +16,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.requirements import errors_note
+from designer.report.sections.requirements import achieved_table, errors_note
 from designer.report.sections.tier_texts import outage_note
 from designer.storage.failover_table import DataLoss
 
@@ -35,6 +35,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         outage_note(assessment),
     )
     tables = (
+        achieved_table(assessment),
         _table(design, msg("One failure"), [failure for failure in classes if failure.is_single]),
         _table(design, msg("Several failures"), [failure for failure in classes if not failure.is_single]),
     )

@@ -1,0 +1,82 @@
+"""Every format and language of the high-level design says the same."""
+
+import io
+import re
+
+import docx
+import pypdfium2
+import pytest
+
+from designer.assets.translations import translator
+from designer.base.texts import ENGLISH, LANGUAGES, Message
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
+from designer.report.assemble import assemble
+from designer.report.content import texts_in
+from designer.report.evidence import gather
+from designer.report.languages import cut_alike, document_translators
+from designer.report.office.word.writer import word
+from designer.report.profile import Profile
+from designer.report.sections.hld.outages import outages_chapter
+from designer.report.typesetting.pdf import pdf
+from tests.support.pool_designs import campus
+from tests.support.shipped import sample_project
+from tests.support.unstretched import replicated, single_site
+
+
+def letters(text):
+    return re.sub(r"\W", "", text).casefold()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["article", "stretch-or-replicate"])
+def test_pdf_and_word_print_the_same_messages_in_each_language(name):
+    project, ruler, messages = sample_project(name), BundledRuler(), []
+    for language in LANGUAGES:
+        words = document_translators(project.document, translator(language))[0]
+        tree = assemble(gather(project, words, ruler), Profile.HLD, "")
+        pages = pypdfium2.PdfDocument(pdf(tree, words, ruler))
+        file = docx.Document(io.BytesIO(word(tree, words, ruler)))
+        in_pdf = letters("".join(page.get_textpage().get_text_range() for page in pages))
+        in_word = letters("".join(file.element.xpath(".//w:t/text()")))
+        texts = list(map(words.render, texts_in(tree.blocks)))
+        messages.append([skeleton(text) for text in texts_in(tree.blocks)])
+
+        assert len(pages) <= 16
+        assert [text for text in texts if (letters(text) in in_pdf) != (letters(text) in in_word)] == []
+        assert file.styles["Status Good Strong"].font.bold
+        assert file.element.xpath(".//w:rStyle[@w:val='StatusGoodStrong']")
+    assert messages[0] == messages[1]
+
+
+def skeleton(value):
+    """A message with its figures, but without the user's texts, which are already translated."""
+    if isinstance(value, Message):
+        return value.text, skeleton(value.params)
+    if isinstance(value, tuple):
+        return tuple(map(skeleton, value))
+    return bool(value) if isinstance(value, str) else value
+
+
+def test_a_text_is_cut_after_the_same_sentence_in_each_language():
+    assert cut_alike(["One. Two. Three.", "Jedna. Dvě. A také tři."], lambda text: text[:16]) == (
+        "One. Two.",
+        "Jedna. Dvě.",
+    )
+
+
+@pytest.mark.parametrize(
+    ("design", "site"),
+    [
+        (lambda: build(Blueprint(2, 2, vms=2)), r"[\d.]+ (s|min)\|0"),
+        (campus, r"[\d.]+ (s|min)\|0"),
+        (lambda: replicated(2, 2, vms=2), r"\d+ min\|[\d.]+ min"),
+        (lambda: single_site(2, vms=2), r"until repair\|not guaranteed"),
+    ],
+)
+def test_the_achieved_rto_and_rpo_need_no_targets(design, site):
+    chapter = outages_chapter(gather(Project(designs=(design(),)), ENGLISH, BundledRuler()))
+    text = "|".join(map(ENGLISH.render, texts_in(chapter.blocks[1:2]))).replace("\u00a0", " ")
+
+    assert re.search(rf"Achieved RTO.*Achieved RPO.*A component fails.* is lost\|{site}", text)
