@@ -166,7 +166,7 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
     for nodes in filter(None, (design.nodes_in(site.id) for site in design.sites)):
         needed = contender_of(design).needed_mib(design, nodes)
         mib = memory_step_mib(needed + max(node.pool_reserve_mib for node in nodes))
-        short = (node for node in nodes if node.available_mib < needed)
+        short = (node for node in nodes if node.available_mib < needed and not node.owned)
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:
         nodes = tuple(node.evolve(memory_mib=grown[node.id]) if node.id in grown else node for node in design.nodes)

@@ -14,6 +14,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The element's name in the diagram, findings and documents. Names must be unique within a design.")
     ),
     **NETWORK_MEANINGS,
+    **dict.fromkeys(
+        ("owned", "Site.fabrics_owned"),
+        Meaning(msg("Listed as existing in this variant: it has no price, and Resize leaves it as it is.")),
+    ),
     "Site.place": Meaning(msg("The town or building, shown beside the site name in the diagram.")),
     "Site.fabrics": Meaning(
         msg("Independent SAN fabrics at the site. With two, storage stays accessible if one fails."),

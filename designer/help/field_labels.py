@@ -125,6 +125,8 @@ _LABELS: dict[str, Message] = {
     "estate": msg("Current state"),
     "expires": msg("Expires"),
     "fabrics": msg("Fabrics"),
+    "fabrics_owned": msg("Client owns FC switches"),
+    "owned": msg("Owned by the client"),
     "failback_end_h": msg("Failback until"),
     "failback_start_h": msg("Failback from"),
     "failover_ms": msg("Failover time per VM"),

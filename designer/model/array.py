@@ -69,6 +69,7 @@ class Array(Frozen):
     write_intent_log: bool = True
     preset: str = Field(default="", max_length=80)
     cost: float | None = Field(default=None, ge=0, le=1e12)
+    owned: Annotated[bool, INDIVIDUAL] = False
 
 
 class ReplicationMode(StrEnum):

@@ -162,6 +162,7 @@ class ReplicationLink(Frozen):
     compression: float = Field(default=1.0, ge=1, le=100)
     cost: float | None = Field(default=None, ge=0, le=1e12)
     cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
+    owned: Annotated[bool, INDIVIDUAL] = False
 
     @property
     def carrier(self) -> str | None:
@@ -190,6 +191,7 @@ class NetworkLink(Frozen):
     switches: tuple[()] | tuple[IdText, IdText] = ()
     cost: float | None = Field(default=None, ge=0, le=1e12)
     cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
+    owned: Annotated[bool, INDIVIDUAL] = False
 
 
 class SanLink(Frozen):

@@ -104,6 +104,7 @@ class Node(Frozen):
     processor_compatibility: bool = False
     preset: str = Field(default="", max_length=80)
     cost: float | None = Field(default=None, ge=0, le=1e12)
+    owned: Annotated[bool, INDIVIDUAL] = False
 
     def without_addresses(self) -> "Node":
         """Return a copy without IP addresses and WWPNs, as a template for other nodes."""

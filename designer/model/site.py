@@ -25,3 +25,4 @@ class Site(Frozen):
     role: Annotated[SiteRole, INDIVIDUAL]
     place: Annotated[str, INDIVIDUAL] = Field(default="", max_length=120)
     fabrics: int = Field(default=2, ge=1, le=8)
+    fabrics_owned: Annotated[bool, INDIVIDUAL] = False

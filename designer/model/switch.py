@@ -1,10 +1,11 @@
 """Ethernet switches, and the physical ports by which nodes are cabled to them (docs/networks.md)."""
 
 from enum import StrEnum
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 
 
@@ -40,6 +41,7 @@ class Switch(Frozen):
     pfc: bool = False
     peer: IdText | None = None
     cost: float | None = Field(default=None, ge=0, le=1e12)
+    owned: Annotated[bool, INDIVIDUAL] = False
 
 
 class Port(Frozen):

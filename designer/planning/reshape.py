@@ -251,7 +251,10 @@ def _with_fitting_lan(before: Design, design: Design) -> Design:
     """Let the bandwidth between the sites follow the node count, where it had the usual value."""
     plan, port = plan_of(design), max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
     usual, wanted = (plan.lan_mbit(max(node_counts(state)), port) for state in (before, design))
-    links = (link.evolve(rate_mbit=wanted) if link.rate_mbit == usual else link for link in design.network_links)
+    links = (
+        link.evolve(rate_mbit=wanted) if link.rate_mbit == usual and not link.owned else link
+        for link in design.network_links
+    )
     return design if usual == wanted else design.evolve(network_links=tuple(links))
 
 
@@ -296,7 +299,7 @@ def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[No
         taken.add(node_id)
         name = _next_name(model.name, names)
         names.add(name)
-        nodes.append(model.without_addresses().evolve(id=node_id, name=name))
+        nodes.append(model.without_addresses().evolve(id=node_id, name=name, owned=False))
     return tuple(node.evolve(votes=0 if index >= count - silent else 1) for index, node in enumerate(nodes))
 
 

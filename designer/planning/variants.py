@@ -64,7 +64,10 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
     examples = {other.array for other in CHOICES}
     arrays = tuple(
         array.evolve(family=product.array[0], model=product.array[1])
-        if product.array and (array.family, array.model) in examples and not array.preset and array.cost is None
+        if product.array
+        and (array.family, array.model) in examples
+        and not (array.preset or array.owned)
+        and array.cost is None
         else array
         for array in design.arrays
     )
@@ -84,6 +87,8 @@ def _resized(before: Design, design: Design, parts: frozenset[SizedPart], *, gro
     def node_of(own: Node, new: Node) -> Node:
         key = own.id if own.id in before.node_ids else (before.nodes_in(own.site) or before.nodes)[-1].id
         old, automatic, need = before.node(key), usual.node(key), needs[own.id]
+        if own.owned:
+            return own
         if new.drives and old.drives * old.drive_gib > automatic.drives * automatic.drive_gib:
             new = new.evolve(drives=old.drives, drive_gib=old.drive_gib)
         if size_of(old) == size_of(automatic) and not old.preset:

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, enlargements
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
+from designer.model.ownership import owned_ids, with_all_bought
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
@@ -100,6 +101,13 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     if enlarged:
         state = FitState.TOO_SMALL
         texts = [msg("Too small."), *(line for each in changes if each.part in enlarged for line in each.lines)]
+    elif names := _short_owned(design, short | ({SizedPart.MEMORY} if variant.idle_count else set())):
+        state = FitState.TOO_SMALL
+        texts = [
+            msg("Too small."),
+            msg("Owned by the client, so not resized: {names}.", names=names),
+            *_errors(variant),
+        ]
     elif variant.meets_targets:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
         texts = [msg("Meets every target."), *_errors(variant)]
@@ -112,6 +120,13 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     return VariantFit(
         state, tuple(filter(None, (*texts, _unconfined_text(whole), unused))), changes, variant.meets_targets
     )
+
+
+def _short_owned(design: Design, parts: set[SizedPart]) -> tuple[str, ...]:
+    """Name the owned equipment that Resize would otherwise enlarge."""
+    owned = owned_ids(design)
+    grown = enlargements(design, sized(with_all_bought(design), parts)) if owned and parts else ()
+    return tuple(dict.fromkeys(design.name_of(key) for key, _, _ in grown if key in owned))
 
 
 def _gib(design: Design) -> int:

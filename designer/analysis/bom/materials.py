@@ -1,7 +1,7 @@
 """The bill of materials: identical components grouped into lots, with entered prices only."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Container, Hashable, Iterable
 from typing import Generic, TypeVar
 
 from designer.analysis.by_architecture import analysis_of
@@ -132,12 +132,12 @@ class CableLot:
     by_site: Counter[str]
 
 
-def local_cables(design: Design, *, of_arrays: bool = False) -> tuple[CableLot, ...]:
+def local_cables(design: Design, *, of_arrays: bool = False, without: Container[str] = ()) -> tuple[CableLot, ...]:
     """Group the cables within the sites, or only those on the arrays' ports; none in a design without switches."""
     lots: defaultdict[tuple[bool, int], Counter[str]] = defaultdict(Counter)
     sites = {device.id: device.site for device in design.arrays + (() if of_arrays else design.nodes + design.switches)}
     for cable in cables_of(design) if design.switches else ():
-        if cable.use not in BETWEEN_SITES and cable.a.element in sites:
+        if cable.use not in BETWEEN_SITES and cable.a.element in sites and cable.a.element not in without:
             lots[cable.use in FIBRE_CHANNEL, cable.rate_mbit][sites[cable.a.element]] += 1
     return tuple(CableLot(*kind, lots[kind]) for kind in sorted(lots))
 
@@ -192,5 +192,5 @@ def needed_gib(design: Design, array: Array) -> int:
 def _lots(parts: Iterable[_Part], alike: Callable[[_Part], Hashable]) -> tuple[Lot[_Part], ...]:
     lots: dict[Hashable, list[_Part]] = {}
     for part in parts:
-        lots.setdefault(alike(part), []).append(part)
+        lots.setdefault((alike(part), part.owned), []).append(part)
     return tuple(Lot(tuple(parts_of_lot)) for parts_of_lot in lots.values())

@@ -66,6 +66,7 @@ class BomItem:
     subjects: tuple[str, ...] = ()
     own_price: Price = NO_PRICE
     setting: str | None = None
+    owned: bool = False
 
     @property
     def needs_price(self) -> bool:
@@ -74,6 +75,15 @@ class BomItem:
 
 
 def parts_of(design: Design) -> tuple[BomItem, ...]:
+    """Return the parts to order."""
+    return tuple(part for part in listed_parts(design) if not part.owned)
+
+
+def marked_existing(item: Message | str) -> Message:
+    return msg("Existing: {item}", item=item)
+
+
+def listed_parts(design: Design) -> tuple[BomItem, ...]:
     """Return the cluster's parts in the order of their groups."""
     groups = _servers, _arrays, _switches, _links, _licences, product_parts, _others
     return tuple(part for group in groups for part in group(design))
@@ -164,7 +174,7 @@ def _servers(design: Design) -> Iterator[BomItem]:
         if node.drives and node.id in design.pool_by_node:
             title = _listed(title, _drives_text(node))
         kind = server_kind(design, node)
-        yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
+        yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost), owned=node.owned)
 
 
 def _arrays(design: Design) -> Iterator[BomItem]:
@@ -173,7 +183,7 @@ def _arrays(design: Design) -> Iterator[BomItem]:
         kind, title = array_kind(array), _array_text(array)
         if holds_only_survivors(design, array):
             kind, title = kind + SURVIVORS, _listed(title, FOR_SURVIVORS)
-        yield BomItem(kind, PartGroup.ARRAYS, title, len(lot.parts), lot.ids, Price(once=array.cost))
+        yield BomItem(kind, PartGroup.ARRAYS, title, len(lot.parts), lot.ids, Price(once=array.cost), owned=array.owned)
     yield from own_disk_parts(design)
 
 
@@ -182,7 +192,9 @@ def own_disk_parts(design: Design) -> Iterator[BomItem]:
     for node_id, gib in local_storage(design).items():
         node = design.node(node_id)
         title = _listed(own_disks_text(gib), _drives_text(node) if node.drives else None)
-        yield BomItem(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, title, 1, (node_id,))
+        yield BomItem(
+            spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, title, 1, (node_id,), owned=node.owned and node.drives > 0
+        )
 
 
 def _drives_text(node: Node) -> Message:
@@ -209,7 +221,15 @@ def _switches(design: Design) -> Iterator[BomItem]:
     for lot in switches(design):
         switch = lot.example
         kind = switch_kind(switch)
-        yield BomItem(kind, PartGroup.SWITCHES, switch_text(switch), len(lot.parts), lot.ids, Price(once=switch.cost))
+        yield BomItem(
+            kind,
+            PartGroup.SWITCHES,
+            switch_text(switch),
+            len(lot.parts),
+            lot.ids,
+            Price(once=switch.cost),
+            owned=switch.owned,
+        )
 
 
 def _links(design: Design) -> Iterator[BomItem]:
@@ -223,6 +243,7 @@ def _links(design: Design) -> Iterator[BomItem]:
             1,
             lot.ids,
             Price(once=link.cost, yearly=link.cost_per_year),
+            owned=link.owned,
         )
     for (rate, km), circuits in host_circuits(design).items():
         title = _listed(msg("Inter-switch link for host paths"), rate_text(rate), _distance(km))
@@ -263,10 +284,12 @@ def product_parts(design: Design) -> Iterator[BomItem]:
 
 
 def _others(design: Design) -> Iterator[BomItem]:
-    if not design.switches and (fabrics := sum(site.fabrics for site in fabric_sites(design))):
-        yield BomItem(FABRIC, PartGroup.OTHER, msg("Storage fabric"), fabrics)
-    if design.switches and (named := fabric_switches(design)):
-        yield BomItem(FABRIC, PartGroup.OTHER, msg("Fibre Channel switch"), len(named))
+    if design.switches:
+        name, sites = msg("Fibre Channel switch"), [design.site(it.site) for it in fabric_switches(design)]
+    else:
+        name, sites = msg("Storage fabric"), [site for site in fabric_sites(design) for _ in range(site.fabrics)]
+    for owned, count in Counter(site.fabrics_owned for site in sites).items():
+        yield BomItem(FABRIC, PartGroup.OTHER, name, count, owned=owned)
     if design.mediator is not None:
         yield BomItem(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
     witness = design.witness

@@ -139,6 +139,7 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "place",
     "cost",
     "cost_per_year",
+    "owned",
     "dirty_mib_s",
     "hot_set_mib",
     "migration_networks",

@@ -121,7 +121,7 @@ def run(arguments: Namespace, console: Console) -> int:
             console.say(msg("{field}: {reason}", field=design.label, reason=head))
             for item in items:
                 console.item(item)
-    if any(fit.state is FitState.TOO_SMALL for _, _, fit in variants) and not arguments.resize:
+    if any(fit.state is FitState.TOO_SMALL and fit.needs_resize for _, _, fit in variants) and not arguments.resize:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0

@@ -34,6 +34,13 @@ class CountCandidate(NamedTuple):
     sizes: tuple[NodeSize, ...]
 
 
+def owned_counts(design: Design) -> tuple[int, int]:
+    """Return the fewest nodes at each site with which every owned one stays."""
+    sites = (enumerate(design.nodes_in(site.id), 1) for site in main_sites(design))
+    primary, secondary, *_ = *(max((n for n, node in nodes if node.owned), default=0) for nodes in sites), 0
+    return primary, secondary
+
+
 def count_candidates(design: Design, product: StorageProduct) -> list[CountCandidate]:
     """Return the least outlay first. Servers exceed the usual sizes only if those of the largest cluster do."""
     era, plan, margins, contender = oldest_era(design), plan_for(product), margins_of(design), contender_of(design)
@@ -46,7 +53,7 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     def server(site: int, survivors: int) -> tuple[NodeSize, int]:
         model = models[site]
         size = margins.need(loads[site], survivors).size(model.os, model.reserve_mib, model.threads_per_core)
-        return size, least_licences(design, with_size(model, size, None))
+        return size, least_licences(design, with_size(model.evolve(owned=False), size, None))
 
     def candidate(counts: tuple[int, int]) -> CountCandidate:
         survivors = contender.survivors(*counts, has_local_vms=len(loads[1]) < len(loads[0]))
@@ -58,8 +65,12 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     allowed = [count for count in plan.site_nodes(era) if count <= MAX_NODES_PER_SITE]
     pairs = ((primary, secondary) for primary in allowed for secondary in (allowed if models[1:] else (0,)))
     every = [candidate(counts) for counts in pairs if plan.allows(*counts)]
+    owned = owned_counts(design)
+    every = [it for it in every if it.counts[0] >= owned[0] and it.counts[1] >= owned[1]] or every
     largest = node_sizes(era)[-1], every[-1].sizes[0]
     cores, memory_mib = max(size.cores for size in largest), max(size.memory_mib for size in largest)
     usual = [it for it in every if all(size.cores <= cores and size.memory_mib <= memory_mib for size in it.sizes)]
-    most = max(_SMALL_SITE_NODES, usual[0].counts[0] + _EXTRA_NODES)
-    return sorted((it for it in usual if max(it.counts) <= most), key=lambda it: (it.outlay, it.counts[1]))
+    most = max(_SMALL_SITE_NODES, usual[0].counts[0] + _EXTRA_NODES, *owned)
+    present = [it for it in every if it.counts == owned]
+    others = (it for it in usual if max(it.counts) <= most and it not in present)
+    return present + sorted(others, key=lambda it: (it.outlay, it.counts[1]))

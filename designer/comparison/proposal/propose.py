@@ -14,6 +14,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import milliseconds_text
 from designer.comparison.by_architecture import contender_of, one_product_each
+from designer.comparison.proposal.candidates import owned_counts
 from designer.comparison.proposal.search import CountSearch, sound_shape
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.comparison.ranking.order import is_too_far
@@ -33,6 +34,7 @@ from designer.planning.labels import label_beside
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import storage_choice_of
+from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.inheritance import as_new_variant
@@ -129,7 +131,9 @@ def _agreeing(designs: Sequence[Design]) -> list[Design]:
 def _converted(designs: Sequence[Design], product: StorageProduct, words: DefaultNames) -> Design:
     """Start from a design with two sites if there is one, since it knows the second site and the link."""
     source = max(designs, key=lambda design: len(node_counts(design)))
-    shape = sound_shape(source, product, *contender_of(product).plain_counts)
+    plain, most = contender_of(product).plain_counts, plan_for(product).site_nodes(oldest_era(source))[-1]
+    least = min(max(owned_counts(source)), most)
+    shape = sound_shape(source, product, *(n and max(n, least) for n in plain))
     return as_new_variant(variant_of(source, shape, words=words), designs, keeps_stated=False)
 
 

@@ -40,7 +40,7 @@ class UseServerModel(BaseCommand):
         return project
 
     def _like(self, model: Node, node: Node) -> Node:
-        if self.scope is ServerScope.SITE and node.site != model.site:
+        if node.owned or (self.scope is ServerScope.SITE and node.site != model.site):
             return node
         of_hbas = ("hbas", "hba_rate_mbit") if model.hbas and node.hbas else ()
         stored_price = () if model.cost is None else ("cost",)

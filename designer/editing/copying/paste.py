@@ -43,6 +43,7 @@ from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, 
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.note import Note
+from designer.model.ownership import as_bought
 from designer.model.pool import StoragePool
 from designer.model.reference import limits
 from designer.model.site import Site
@@ -247,7 +248,7 @@ class _PasteContext:
             case _:
                 fitted = self._box_or_arrow(element) if isinstance(element, ExternalBox | Arrow) else element
         if fitted is not None:
-            yield self._named(element.id, fitted)
+            yield self._named(element.id, as_bought(fitted))
 
     def _named(self, old_id: str, element: Element) -> Element:
         taken = self.design.by_id.keys() | self.added.keys()

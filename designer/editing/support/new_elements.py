@@ -94,7 +94,7 @@ def new_node(design: Design, site: Site, name: str) -> Node:
     if like is None:
         nics = tuple(Nic(network=network.id) for network in design.networks)
         return Node(id=new_id, name=wanted, site=site.id, nics=nics)
-    return like.without_addresses().evolve(id=new_id, name=wanted, site=site.id, votes=1)
+    return like.without_addresses().evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
 
 
 def with_first_networks(design: Design) -> Design:
@@ -138,7 +138,7 @@ def new_array(design: Design, site: Site, name: str, words: DefaultNames = ENGLI
     like = next(iter(design.arrays_in(site.id)), next(iter(design.arrays), None))
     if like is None:
         return Array(id=new_id, name=wanted, site=site.id, licences=(ReplicationLicence.MIRRORVIEW_S,))
-    return like.evolve(id=new_id, name=wanted, site=site.id)
+    return like.evolve(id=new_id, name=wanted, site=site.id, owned=False)
 
 
 def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares: bool = True) -> list[Element]:

@@ -50,7 +50,7 @@ class Networking:
         port = port_rate_mbit(design.nodes[0])
         usual, wanted = (plan_of(state).lan_mbit(_largest_site(state), port) for state in (before, design))
         links = (
-            link.evolve(rate_mbit=wanted) if usual != wanted and link.rate_mbit == usual else link
+            link.evolve(rate_mbit=wanted) if usual != wanted and link.rate_mbit == usual and not link.owned else link
             for link in design.network_links
         )
         return design.evolve(network_links=tuple(links))

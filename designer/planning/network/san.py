@@ -62,4 +62,4 @@ def _with_transport(design: Design, link: ReplicationLink) -> ReplicationLink:
     speeds = next(((node.hba_rate_mbit, port_rate_mbit(node)) for node in design.nodes), (0, 0))
     old, new = speeds if design.uses_iscsi else speeds[::-1]
     is_at_port_speed = changed.protocol is not link.protocol and link.rate_mbit == old * link.paths
-    return changed.evolve(rate_mbit=new * link.paths) if is_at_port_speed else changed
+    return changed.evolve(rate_mbit=new * link.paths) if is_at_port_speed and not link.owned else changed

@@ -39,7 +39,7 @@ def with_fitting_switches(before: Design, design: Design) -> Design:
         if not isinstance(old, Switch):
             return switch.evolve(ports=max(switch.ports, _size(used[switch.id])))
         is_usual = switch.ports == old.ports == _size(was_used[switch.id])
-        return switch.evolve(ports=_size(used[switch.id])) if is_usual else switch
+        return switch.evolve(ports=_size(used[switch.id])) if is_usual and not switch.owned else switch
 
     return design.evolve(switches=tuple(map(fitted, design.switches)))
 
@@ -63,6 +63,7 @@ def with_second_route(design: Design) -> Design:
     first = only.evolve(name=f"{stem} {side}", route=only.route or side)
     second = only.evolve(
         id=_free_id(design, only.id.removesuffix("-b") if side == "B" else f"{only.id[:56]}-b"),
+        owned=False,
         name=f"{stem} {other}",
         route=side if first.route == other else other,
         switches=(),

@@ -35,13 +35,15 @@ def with_sized_volumes(design: Design) -> Design:
     for copy in (copy for cluster in each_cluster(design) for lun in cluster.luns for copy in lun.copies):
         needed[copy.array] += copy.size_gib
     arrays = tuple(
-        array if array.usable_gib is None else array.evolve(usable_gib=max(array.usable_gib, needed[array.id]))
+        array
+        if array.usable_gib is None or array.owned
+        else array.evolve(usable_gib=max(array.usable_gib, needed[array.id]))
         for array in design.arrays
     )
     with_drives = design.pool_by_node.keys() | own_disks_gib(design).keys()
     if local_vms(design):  # a standby host may have lost its last replica
         with_drives |= design.node_ids - each_cluster(design)[0].node_ids
-    nodes = tuple(node.evolve(drives=0) if node.id in with_drives else node for node in design.nodes)
+    nodes = tuple(node.evolve(drives=0) if node.id in with_drives and not node.owned else node for node in design.nodes)
     return with_enough_drives(design.evolve(arrays=arrays, nodes=nodes))
 
 

@@ -132,7 +132,10 @@ def _port_mbit(design: Design) -> int:
 
 def with_rates(design: Design, rates: Mapping[str, int]) -> Design:
     changes = {
-        name: tuple(link.evolve(rate_mbit=min(rates.get(link.id, link.rate_mbit), _MOST_MBIT)) for link in links)
+        name: tuple(
+            link if link.owned else link.evolve(rate_mbit=min(rates.get(link.id, link.rate_mbit), _MOST_MBIT))
+            for link in links
+        )
         for name, links in (("replication_links", design.replication_links), ("network_links", design.network_links))
     }
     return design.evolve(**changes)

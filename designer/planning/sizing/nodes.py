@@ -73,21 +73,37 @@ def node_needs(design: Design) -> dict[str, NodeNeed]:
         needs |= dict.fromkeys(alike, reduce(NodeNeed.joined, _needs(cluster, margins, alike, local)))
     if standby := design.node_ids - cluster.node_ids:
         needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
+    for site in {node.site for node in design.nodes if node.owned}:
+        needs |= _around_owned(design, design.nodes_in(site), needs)
     return needs
+
+
+def _around_owned(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNeed]) -> dict[str, NodeNeed]:
+    """A site's new nodes make up for what its owned ones lack, even with one down where VMs must stay at the site."""
+    owned, new = [it for it in nodes if it.owned], [it.id for it in nodes if not it.owned]
+    has_spare = design.cluster.targets.restart_on_site or each_cluster(design)[0].node_ids == {it.id for it in nodes}
+    left = max(len(new) - (has_spare), 1)
+    need = needs[owned[0].id]
+    mib = max(sum(need.memory_mib - it.available_mib for it in owned), 0) // left
+    cores = max(sum(need.shared_cores - size_of(it).cores for it in owned), 0) / left
+    return dict.fromkeys(new, NodeNeed(need.memory_mib + mib, need.shared_cores + cores, need.widest))
 
 
 def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
     needs = node_needs(design)
     nodes = [fitted_node(node, needs[node.id], memory=memory, cpu=cpu) for node in design.nodes]
-    if cpu and confined_vms(design):  # live migration needs one CPU family
-        family = max(nodes, key=lambda node: size_of(node).cores).cpu_family
+    if cpu and (confined_vms(design) or any(node.owned for node in nodes)):  # live migration needs one CPU family
+        family = max(nodes, key=lambda node: (node.owned, size_of(node).cores)).cpu_family
         nodes = [
-            it.evolve(cpu_family=family) if {family, it.cpu_family} <= {*cpu_families(it.os)} else it for it in nodes
+            it.evolve(cpu_family=family) if {family, it.cpu_family} <= {*cpu_families(it.os)} and not it.owned else it
+            for it in nodes
         ]
     return design.evolve(nodes=tuple(nodes))
 
 
 def fitted_node(node: Node, need: NodeNeed, *, memory: bool = True, cpu: bool = True) -> Node:
+    if node.owned:
+        return node
     pool_mib = node.pool_reserve_mib if node.reserve_mib is None else 0
     size = replace(need, memory_mib=need.memory_mib + pool_mib).size(node.os, node.reserve_mib, node.threads_per_core)
     node = _with_cpus(node, size) if cpu else node
@@ -100,6 +116,8 @@ def size_of(node: Node) -> NodeSize:
 
 def with_size(node: Node, size: NodeSize | None, memory_mib: int | None) -> Node:
     """Apply what the user stated, if anything."""
+    if node.owned:
+        return node
     return (_with_cpus(node, size) if size else node).evolve(memory_mib=memory_mib or (size or node).memory_mib)
 
 

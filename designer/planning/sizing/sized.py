@@ -35,17 +35,21 @@ ALL_PARTS = frozenset(SizedPart)
 def sized(design: Design, parts: Collection[SizedPart] = ALL_PARTS) -> Design:
     """Grow or shrink these parts to what the design's facts and choices need, whatever their sizes were before.
 
-    Names, ids, addresses, positions and prices stay.
+    Names, ids, addresses, positions, prices and what the client owns stay.
     """
     memory, cpu, volumes = (part in parts for part in (SizedPart.MEMORY, SizedPart.CPU, SizedPart.VOLUMES))
-    start = design
+    start, has_owned = design, any(node.owned for node in design.nodes)
+    if has_owned:  # the nodes will differ, so the VMs are placed by their sizes
+        design = with_sized_nodes(design, memory=memory, cpu=cpu)
     if SizedPart.COPIES in parts and (tier_groups(design) or local_vms(design)):
         design = structure_of(design).with_copies(
             design, partial(confinable_vms, memory=memory, cpu=cpu), separable_vms
         )
         volumes |= design.groups != start.groups or (design.vms != start.vms and clusters_of(design).copies_volumes)
     if SizedPart.PLACEMENT in parts or design.groups != start.groups:
-        design = with_balanced_vms(design, movable_volumes(design) if volumes else (), on_equal_nodes=memory)
+        design = with_balanced_vms(
+            design, movable_volumes(design) if volumes else (), on_equal_nodes=memory and not has_owned
+        )
     if volumes:
         design = with_sized_volumes(design)
     if memory or cpu:

@@ -84,11 +84,13 @@ def with_enough_drives(design: Design) -> Design:
             members = [nodes[node.id] for node in cluster.nodes]
             if any(node.drives < drives_needed(*need, node.drive_gib) for node in members):
                 drives, drive_gib = drives_for(*need)
-                for node in members:
+                owned = ((node.drives, node.drive_gib) for node in members if node.owned and node.drives)
+                drives, drive_gib = next(owned, (drives, drive_gib))  # a pool needs equal nodes
+                for node in (node for node in members if not node.owned):
                     reserve = node.pool_reserve_mib or (0 if node.drives else POOL_RESERVE_MIB)
                     nodes[node.id] = node.evolve(drives=drives, drive_gib=drive_gib, pool_reserve_mib=reserve)
     for key, needed_gib in own_disks_gib(design).items():
-        if mirrored_gib(nodes[key]) < needed_gib:
+        if mirrored_gib(nodes[key]) < needed_gib and not nodes[key].owned:
             drives, drive_gib = mirrored_drives_for(needed_gib)
             nodes[key] = nodes[key].evolve(drives=drives, drive_gib=drive_gib)
     return design if tuple(nodes.values()) == design.nodes else design.evolve(nodes=tuple(nodes.values()))
@@ -213,7 +215,8 @@ class _Change:
     def _node(self, node: Node) -> Node:
         if self._same_product:
             return node
-        return self._plan.fitted_node(self._design, node).evolve(cluster_enabler_installed=self._kind.needs_enabler)
+        fitted = self._plan.fitted_node(self._design, node).evolve(cluster_enabler_installed=self._kind.needs_enabler)
+        return fitted.evolve(drives=node.drives) if node.owned else fitted
 
     def _group(self, group: ResourceGroup) -> ResourceGroup:
         if self._same_product:

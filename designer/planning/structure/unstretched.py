@@ -126,7 +126,7 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
     home = next(site for site in design.sites if site.role is SiteRole.PRIMARY)
     site = Site(id=free("site-s"), name=words.secondary_site, role=SiteRole.SECONDARY)
     twins = tuple(
-        node.without_addresses().evolve(id=free(f"s{number}"), name=f"S{number}", site=site.id)
+        node.without_addresses().evolve(id=free(f"s{number}"), name=f"S{number}", site=site.id, owned=False)
         for number, node in enumerate(design.nodes_in(home.id), start=1)
     )
     paths = [WitnessPath(id=free("path-s"), name="Path S", site=site.id) for _ in design.witness_paths[:1]]

@@ -88,13 +88,14 @@ _DYNAMIC = frozenset(
 """Fields that apply only to Dynamic Memory."""
 
 _USUAL: dict[type, str] = {
-    Node: "name site os memory_mib available sockets cores_per_socket drives drive_gib",
+    Node: "name owned site os memory_mib available sockets cores_per_socket drives drive_gib",
     VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib tier priority replicated",
-    Array: "name site family model usable_gib address",
+    Array: "name owned site family model usable_gib address",
     LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
     ResourceGroup: "name preferred_owners possible_owners auto_failback",
-    ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths carried.rate_mbit carried.rtt_us carried.paths",
-    NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
+    ReplicationLink: "name owned protocol rate_mbit rtt_us distance_km paths "
+    "carried.rate_mbit carried.rtt_us carried.paths",
+    NetworkLink: "name owned networks switches rate_mbit rtt_us distance_km",
     ClusterSettings: "name quorum.mode quorum.preferred_site "
     "replica.standby_name replica.product_name replica.by_arrays replica.interval_s "
     "replica.authentication replica.has_recovery_rights",
@@ -161,6 +162,9 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
             sections = _with_network_fields(design, element, sections)
     if isinstance(element, Array | Witness | Mediator):
         sections = _with_identity(sections, network_fields.address_fields(design, element))
+    is_line = isinstance(element, ReplicationLink) and (element.owned or not is_on_routes(design, element))
+    if is_line or isinstance(element, Node | Array | Switch | NetworkLink):
+        sections = _with_identity(sections, (_flag("owned"),))
     return sections
 
 
@@ -553,7 +557,10 @@ def _resource_section(of: str, title: Message) -> SectionSpec:
 
 
 _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
-    Site: (SectionSpec(_IDENTITY, (_text("name"), _text("place"))), SectionSpec(_STORAGE, (_amount("fabrics"),))),
+    Site: (
+        SectionSpec(_IDENTITY, (_text("name"), _text("place"))),
+        SectionSpec(_STORAGE, (_amount("fabrics"), _flag("fabrics_owned"))),
+    ),
     Array: (
         SectionSpec(
             _IDENTITY, (_text("name"), _reference("site", _sites), _choice("family", ArrayFamily), _text("model"))

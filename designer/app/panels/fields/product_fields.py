@@ -166,7 +166,7 @@ def _has_fabric(design: Design, site_id: str) -> bool:
 def _of_place(design: Design, element: Element) -> frozenset[str]:
     """Only Fibre Channel has fabrics, and only a pool across both sites has a choice of platform."""
     if isinstance(element, Site) and not _has_fabric(design, element.id):
-        return frozenset({"fabrics"})
+        return frozenset({"fabrics", "fabrics_owned"})
     if isinstance(element, Network) and element.stretched:
         return frozenset({"secondary_subnet"})
     if isinstance(element, StoragePool) and element.site and element.platform is PoolPlatform.WINDOWS_SERVER:

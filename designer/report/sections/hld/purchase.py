@@ -16,7 +16,7 @@ from designer.analysis.bom.costs import (
 )
 from designer.analysis.bom.licences import licence_counts, unit_name
 from designer.analysis.bom.materials import local_cables, needed_gib
-from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, parts_of
+from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, listed_parts, marked_existing
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
@@ -56,9 +56,11 @@ def purchase_section(assessment: Assessment) -> Section | None:
 
 def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
     design = assessment.design
-    parts = parts_of(design)
+    parts = listed_parts(design)
     for part in parts:
-        if part.kind != OTHER:
+        if part.owned:
+            yield marked_existing(_title(design, part)), NO_PRICE, part.count
+        elif part.kind != OTHER:
             title = _title(design, part)
             title = marked_to_check(title) if is_to_check(part, assessment.prices) else title
             yield title, unit_price(part, assessment.prices), part.count

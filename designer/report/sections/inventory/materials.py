@@ -37,6 +37,7 @@ from designer.analysis.bom.parts import (
     box_parts,
     host_circuit_kind,
     licence_sum_kind,
+    marked_existing,
     model_text,
     own_disk_parts,
     product_parts,
@@ -67,6 +68,7 @@ from designer.report.terms import medium_text
 from designer.topology.carriers import is_on_routes
 
 _MIB_PER_GIB = 1024
+_EXISTING = "(existing)"
 
 
 @record
@@ -81,6 +83,9 @@ class _Item:
     where: Text
     subject: str | None = None
     share: float = 1
+
+    def existing_if(self, owned: bool) -> "_Item":  # noqa: FBT001 - reads as a condition
+        return _Item(self.count, marked_existing(self.what), self.where, _EXISTING) if owned else self
 
 
 def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) -> Section | None:
@@ -121,7 +126,7 @@ def bill_list(design: Design, prices: PriceList) -> Table:
         for item in items:
             priced, count = _priced(cost, item.subject), item.count or 1
             once, yearly, amount = _shares(item, priced)
-            each = money_text(once / count, currency) if priced else ""
+            each = money_text(once / count, currency) if priced or item.subject == _EXISTING else ""
             annual = money_text(yearly / count, currency) if yearly else ""
             split = calculated(once, Formula.PURCHASE), calculated(yearly, Formula.YEARLY)
             total = calculated(amount, Formula.OVER_YEARS)
@@ -216,7 +221,7 @@ def _priced(cost: CostFigure | None, subject: str | None) -> PricedPart | None:
 def _servers(design: Design) -> Iterator[_Item]:
     for lot in servers(design):
         text = server_with_rdma_text(design, lot.example)
-        yield _Item(len(lot.parts), text, _places(design, lot.parts), lot.example.id)
+        yield _Item(len(lot.parts), text, _places(design, lot.parts), lot.example.id).existing_if(lot.example.owned)
 
 
 def _witness(design: Design) -> Iterator[_Item]:
@@ -246,13 +251,14 @@ def _arrays(design: Design) -> Iterator[_Item]:
             processors=msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
             size=size,
         )
-        yield _Item(len(lot.parts), what, _places(design, lot.parts), array.id)
+        yield _Item(len(lot.parts), what, _places(design, lot.parts), array.id).existing_if(array.owned)
 
 
 def _array_ports(design: Design) -> Iterator[_Item]:
-    for lot in local_cables(design, of_arrays=True):
-        what = msg("Array port: {medium}", medium=medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel))
-        yield _Item(lot.by_site.total(), what, msg("in the arrays"))
+    for owned in (False, True):
+        for lot in local_cables(design, of_arrays=True, without={it.id for it in design.arrays if it.owned != owned}):
+            what = msg("Array port: {medium}", medium=medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel))
+            yield _Item(lot.by_site.total(), what, msg("in the arrays")).existing_if(owned)
 
 
 def _cables(design: Design) -> Iterator[_Item]:
@@ -263,11 +269,11 @@ def _cables(design: Design) -> Iterator[_Item]:
 
 def _drives(design: Design) -> Iterator[_Item]:
     for part in own_disk_parts(design):
-        yield _Item(part.count, part.title, design.name_of(part.subjects[0]), part.kind)
+        yield _Item(part.count, part.title, design.name_of(part.subjects[0]), part.kind).existing_if(part.owned)
     for lot in drives(design):
         yield _Item(
             lot.count, msg("Flash drive for the pool, {size}\u00a0GiB", size=lot.drive_gib), msg("in the servers")
-        )
+        ).existing_if(design.node(lot.nodes[0]).owned)
 
 
 def _mediator(design: Design) -> Iterator[_Item]:
@@ -276,9 +282,11 @@ def _mediator(design: Design) -> Iterator[_Item]:
 
 
 def _fabrics(design: Design) -> Iterator[_Item]:
-    if not design.switches and (sites := fabric_sites(design)):
+    for owned, sites in group_by(() if design.switches else fabric_sites(design), lambda it: it.fabrics_owned).items():
         where = tuple(msg("{n}\u00a0×\u00a0{site}", n=site.fabrics, site=site.place or site.name) for site in sites)
-        yield _Item(sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where), FABRIC)
+        yield _Item(
+            sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where), FABRIC
+        ).existing_if(owned)
 
 
 def _switches(design: Design) -> Iterator[_Item]:
@@ -290,12 +298,13 @@ def _switches(design: Design) -> Iterator[_Item]:
         needs = ["MLAG"] if any(ids.intersection(peers) for peers in design.peer_links) else []
         needs += ["VRRP"] if any(router_of(design, net) is Router.SWITCHES for net in design.networks) else []
         what = msg("{first}, {second}", first=switch_text(lot.example), second=(*map(rate_text, rates), *needs))
-        yield _Item(len(lot.parts), what, _places(design, lot.parts), lot.example.id)
+        yield _Item(len(lot.parts), what, _places(design, lot.parts), lot.example.id).existing_if(lot.example.owned)
 
 
 def _fabric_switches(design: Design) -> Iterator[_Item]:
     every = fabric_switches(design) if design.switches else ()
-    for (ports, rate), alike in group_by(every, lambda switch: (switch.ports, switch.rate_mbit)).items():
+    bought = [switch for switch in every if not design.site(switch.site).fabrics_owned]
+    for (ports, rate, owned), alike in group_by(every, lambda it: (it.ports, it.rate_mbit, it not in bought)).items():
         what = msg_n(
             "Fibre Channel switch with {n} port, {rate}: {names}",
             "Fibre Channel switch with {n} ports, {rate}: {names}",
@@ -305,7 +314,9 @@ def _fabric_switches(design: Design) -> Iterator[_Item]:
         )
         if any(cable.use is CableUse.ISL for cable in cables_of(design)):
             what = msg("{first}, {second}", first=what, second=msg("with long-distance buffer credits and licence"))
-        yield _Item(len(alike), what, _places(design, alike), FABRIC, len(alike) / len(every))
+        yield _Item(len(alike), what, _places(design, alike), FABRIC, len(alike) / len(bought or every)).existing_if(
+            owned
+        )
 
 
 def _witness_links(design: Design) -> Iterator[_Item]:
@@ -324,11 +335,11 @@ def _links(design: Design) -> Iterator[_Item]:
             medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=circuits[0].use is CableUse.ISL)
             what = msg("Circuit of the link “{name}”: {medium}", name=link.name, medium=medium)
             ends = _ends((names[cable.a.element], names[cable.b.element]) for cable in circuits)
-            yield _Item(len(circuits), what, ends, link.id)
+            yield _Item(len(circuits), what, ends, link.id).existing_if(link.owned)
         elif isinstance(link, ReplicationLink) and is_on_routes(design, link):
             yield _Item(0, msg("Price entered for “{name}”, which has no circuit", name=link.name), where, link.id)
         else:
-            yield _Item(1, _link_text(link), where, link.id)
+            yield _Item(1, _link_text(link), where, link.id).existing_if(link.owned)
 
 
 def _host_circuits(design: Design) -> Iterator[_Item]:

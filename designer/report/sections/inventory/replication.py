@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.model.write_load import change_text
 from designer.replica.clusters import clusters_of
+from designer.replica.links import site_links
 from designer.replica.sizing import production_vms, replica_load, replica_writes, vms_by_history, vms_by_interval
 from designer.report.content import Column, Table, Text
 from designer.report.row_grouping import rows_of_equals
@@ -92,6 +93,7 @@ def _for_vms(count: int, value: Message) -> Message:
 
 def _link_table(design: Design) -> Table:
     sizes, planned = replica_sizes(design), int(replica_load(design).link_mbit)
-    advice = msg("Measure the change rate before ordering it.")
+    is_owned = planned and all(link.owned for link in site_links(design))
+    advice = msg("Owned by the client") if is_owned else msg("Measure the change rate before ordering it.")
     provided = SizingRow(msg("Link planned"), rate_text(planned) if planned else None, advice)
     return sizing_table("", (sizes[0], provided, *sizes[1:]) if sizes else ())

@@ -1,0 +1,53 @@
+"""What the client owns is listed, but neither ordered nor sized."""
+
+from designer.analysis.bom.costs import billed_costs
+from designer.analysis.bom.parts import FABRIC, PartGroup, parts_of
+from designer.model.design import Design
+from designer.model.ownership import owned_ids
+from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.project_data.reliability import TypedReliability
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.reshape import Shape
+from designer.planning.sizing.sized import sized
+from designer.planning.variants import variant_of
+from designer.report.sections.inventory.materials import bill_list
+from designer.requirements.fit import FitState, fit_of
+
+
+def _owned() -> Design:
+    """A 2+2 whose primary site exists, with nodes of 4 GiB."""
+    design = build(Blueprint(2, 2))
+    home = design.sites[0]
+    return design.evolve(
+        sites=(home.evolve(fabrics_owned=True), *design.sites[1:]),
+        nodes=tuple(it.evolve(owned=True, memory_mib=4096) if it.site == home.id else it for it in design.nodes),
+        arrays=(design.arrays[0].evolve(owned=True, usable_gib=1), design.arrays[1]),
+        replication_links=tuple(it.evolve(owned=True, rate_mbit=123) for it in design.replication_links),
+    )
+
+
+def test_only_the_rest_is_priced() -> None:
+    design = _owned()
+    amounts = {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 1000}
+    kinds = {it.kind: amounts.get(it.group, 0) for it in parts_of(design)} | {FABRIC: 10}
+    prices = PriceList(items=tuple(ListedPrice(kind=kind, price=Price(once=n)) for kind, n in sorted(kinds.items())))
+    cost = billed_costs(design, prices)
+    assert cost is not None
+    assert (cost.total, cost.is_complete) == (2 * 100 + 1000 + 2 * 10, True)
+    assert [row[3] for row in bill_list(design, prices).rows if "Existing" in str(row[1])] == ["2", "1", "2", "1"]
+
+
+def test_resize_leaves_it_and_names_what_is_too_small() -> None:
+    design = _owned()
+    after = sized(design)
+    assert all(after.by_id[key] == design.by_id[key] for key in owned_ids(design))
+    fit = fit_of(after, TypedReliability())
+    assert fit.state is FitState.TOO_SMALL
+    assert "P1" in str(fit.lines[1])
+
+
+def test_an_added_node_is_bought_and_makes_up_for_the_owned_ones() -> None:
+    variant = variant_of(_owned(), Shape(3, 2))
+    nodes = variant.nodes[:3]
+    assert [(it.owned, it.memory_mib == 4096) for it in nodes] == [(True, True), (True, True), (False, False)]
+    assert sum(it.available_mib for it in nodes) >= sum(vm.memory.startup_mib for vm in variant.vms)
