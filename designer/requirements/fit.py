@@ -1,5 +1,6 @@
 """Whether a variant still fits the requirements, by its assessment, and what Resize would change."""
 
+from collections.abc import Collection
 from enum import Enum, auto
 
 from designer.analysis.finding import Severity
@@ -101,13 +102,8 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     if enlarged:
         state = FitState.TOO_SMALL
         texts = [msg("Too small."), *(line for each in changes if each.part in enlarged for line in each.lines)]
-    elif names := _short_owned(design, short | ({SizedPart.MEMORY} if variant.idle_count else set())):
-        state = FitState.TOO_SMALL
-        texts = [
-            msg("Too small."),
-            msg("Owned by the client, so not resized: {names}.", names=names),
-            *_errors(variant),
-        ]
+    elif owned := short_owned_text(variant, short):
+        state, texts = FitState.TOO_SMALL, [msg("Too small."), owned, *_errors(variant)]
     elif variant.meets_targets:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
         texts = [msg("Meets every target."), *_errors(variant)]
@@ -122,11 +118,16 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     )
 
 
-def _short_owned(design: Design, parts: set[SizedPart]) -> tuple[str, ...]:
-    """Name the owned equipment that Resize would otherwise enlarge."""
-    owned = owned_ids(design)
-    grown = enlargements(design, sized(with_all_bought(design), parts)) if owned and parts else ()
-    return tuple(dict.fromkeys(design.name_of(key) for key, _, _ in grown if key in owned))
+def short_owned_text(variant: Assessment, short: Collection[SizedPart] = ()) -> Message | None:
+    """Name the owned equipment that would have to grow: in the ``short`` parts, or to miss fewer targets."""
+    design, owned = variant.design, owned_ids(variant.design)
+    if not owned or (variant.meets_targets and not short):
+        return None
+    free = sized(with_all_bought(design), short or ALL_PARTS)
+    names = tuple(dict.fromkeys(design.name_of(key) for key, _, _ in enlargements(design, free) if key in owned))
+    if names and (short or _failings(Assessment(free, variant.reliability)) < _failings(variant)):
+        return msg("Owned by the client, so not resized: {names}.", names=names)
+    return None
 
 
 def _gib(design: Design) -> int:

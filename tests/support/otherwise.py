@@ -11,6 +11,7 @@ _VALUES: dict[str, object] = {
     "place": "Elsewhere",
     "cost": 1.0,
     "cost_per_year": 1.0,
+    "owned": True,
     "vcpus": 64,
     "dirty_mib_s": 9999.0,
     "hot_set_mib": 1,

@@ -11,7 +11,7 @@ from designer.assessment.target_texts import result_sentence
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text
 from designer.comparison.by_architecture import contender_of, one_product_each
 from designer.comparison.proposal.candidates import owned_counts
@@ -37,6 +37,7 @@ from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of
 from designer.requirements.differences import has_same_vms
+from designer.requirements.fit import short_owned_text
 from designer.requirements.inheritance import as_new_variant
 from designer.requirements.table import DISTANCE
 from designer.requirements.update import with_earlier_sizing
@@ -98,7 +99,9 @@ def propose(
         if is_new := design not in project.designs:
             label = free_label(project, label_beside(design, beside, words))
             design = design.evolve(label=label, description="", layout=arrange(design))
-        return ProposedVariant(product, design, _shortfall(result, design.label), is_new)
+        if (reason := _shortfall(result, design.label)) and (owned := short_owned_text(result)):
+            reason = sentences(reason, owned)
+        return ProposedVariant(product, design, reason, is_new)
 
     return tuple(map(proposed, products, results))
 

@@ -83,7 +83,7 @@ def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, contro
     more.click()
 
     shown = [row.spec.path for row in inspector.rows if row.isVisible()]
-    assert shown == ["name", "site", "os", "memory_mib", "available", "sockets", "cores_per_socket"]
+    assert shown == ["name", "site", "os", "owned", "memory_mib", "available", "sockets", "cores_per_socket"]
 
 
 @pytest.mark.slow

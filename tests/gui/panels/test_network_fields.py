@@ -86,7 +86,7 @@ def test_a_switch_is_described_like_any_element(controller, context):
 
 def test_several_switches_are_set_in_one_step(inspector, controller):
     controller.select(("switch-p-a", "switch-s-a"))
-    assert _paths(inspector) == {"model", "speed", "ports", "mtu", "pfc"}
+    assert _paths(inspector) == {"model", "owned", "speed", "ports", "mtu", "pfc"}
 
     _type(inspector, "mtu", "1500")
 
