@@ -298,7 +298,7 @@ def command_for(
         return set_switch_speed(design, element, value)
     if isinstance(element, Switch) and path == "peer":
         return SetPeer(design.id, element.id, value if isinstance(value, str) else None)
-    if isinstance(element, NetworkLink) and path in {"rate_mbit", "rtt_us", "distance_km"}:
+    if isinstance(element, NetworkLink) and path in {"rate_mbit", "rtt_us", "distance_km", "owned"}:
         return set_on_routes(design, element, path, value)
     return SetProperty(design.id, element.id, path, value)
 
