@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from PySide6.QtCore import QMimeData, QPoint, QSize, Qt, Signal
-from PySide6.QtGui import QAction, QDrag, QKeyEvent, QMouseEvent
+from PySide6.QtGui import QAction, QDrag, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
 
 from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
@@ -30,6 +30,7 @@ _RAIL = {
 _PRESETS = {ElementKind.NODE: msg("Node presets"), ElementKind.ARRAY: msg("Array presets")}
 _WIDTH = 68
 _BUTTON, _ICON = QSize(63, 54), QSize(22, 22)
+_LOWEST_NAMED, _BETWEEN = 46, 5
 
 
 class RailButton(QToolButton):
@@ -104,6 +105,17 @@ class PaletteRail(QToolBar):
         button.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         button.setMenu(self.more)
         self.addWidget(button)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Lower the buttons until all fit, in the end without their names."""
+        buttons, styles = self.findChildren(RailButton), Qt.ToolButtonStyle
+        height = max(_ICON.height(), min(_BUTTON.height(), self.height() // len(buttons) - _BETWEEN))
+        for button in buttons:
+            button.setFixedHeight(height)
+            button.setToolButtonStyle(
+                styles.ToolButtonIconOnly if height < _LOWEST_NAMED else styles.ToolButtonTextUnderIcon
+            )
+        super().resizeEvent(event)
 
     def show_design(self, design: Design | None) -> None:
         """Offer no array to a design that keeps its volumes in pools."""

@@ -240,7 +240,7 @@ class WelcomePage(QWidget):
         self.recent_filter.installEventFilter(self)
         self.recent = named(QListWidget(), "recentProjects", self._context.text(msg("Recent projects")))
         self.recent.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
-        self.recent.setMinimumHeight(3 * THUMBNAIL.height() // 2)
+        self.recent.setMinimumHeight(2 * THUMBNAIL.height())
         self.recent.installEventFilter(self)
         self.recent.setIconSize(THUMBNAIL)
         self.recent.itemActivated.connect(self._open_recent)

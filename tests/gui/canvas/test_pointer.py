@@ -158,7 +158,15 @@ def test_a_handle_pulled_to_empty_ground_offers_what_could_be_joined_there(windo
     assert isinstance(menu, QMenu)
     head, _, *offered = (action.text().replace("&", "") for action in menu.actions())
     assert head == "Connect to P1"
-    assert offered == ["Virtual machine", "File server", "SQL Server instance", "Generic service", "Array", "Note"]
+    assert offered == [
+        "Virtual machine",
+        "File server",
+        "SQL Server instance",
+        "Generic service",
+        "Array",
+        "Box",
+        "Note",
+    ]
     menu.close()
 
 
