@@ -39,7 +39,7 @@ class Risk:
     harm: float
     data_rank: int = 0
     is_repetition: bool = False
-    """Without a stretched cluster, the loss of the site and that of its array read the same."""
+    """It reads the same as the loss of a site or its array, which ranks higher."""
 
     @property
     def statement(self) -> Message:
@@ -60,7 +60,7 @@ def remaining_risks(
         *_campus(design),
     )
     ordered = sorted(risks, key=lambda risk: -risk.harm)
-    told = [] if design.is_stretched else [risk.consequence for risk in ordered]
+    told = [it.consequence if it.effect and it.effect.case is FailureCase.SITE else None for it in ordered]
     return tuple(evolve(risk, is_repetition=risk.consequence in told[:at]) for at, risk in enumerate(ordered))
 
 

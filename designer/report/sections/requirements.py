@@ -1,9 +1,11 @@
 """The compliance table: each target of the assessment beside the design's result."""
 
+from collections.abc import Iterator
+
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import Effect, worst_case
-from designer.assessment.targets import TargetCheck, rpo_text, rto_text
+from designer.assessment.effect import WorstCase, worst_case
+from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.policy import FailureCase
@@ -54,7 +56,7 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
 def achieved_table(variant: Assessment) -> Table:
     """The worst RTO and RPO of each case, whether or not they have targets."""
     rows = tuple(
-        (Cell(worded_for(title, variant.design), strong=True), rto_text(worst.slowest), _rpo(worst.lossiest))
+        (Cell(worded_for(title, variant.design), strong=True), *_achieved(variant, worst))
         for case, title in _CASES.items()
         if (worst := worst_case(variant.singles.in_case(case)))
     )
@@ -62,9 +64,13 @@ def achieved_table(variant: Assessment) -> Table:
     return Table("", tuple(map(Column, titles)), rows, whole=True)
 
 
-def _rpo(effect: Effect) -> Message:
-    time = rpo_text(effect)
-    return msg("{value} ({origin})", value=time, origin=msg("assumed")) if effect.is_loss_assumed else time
+def _achieved(variant: Assessment, worst: WorstCase) -> Iterator[Cell]:
+    loss = rpo_text(worst.lossiest)
+    if worst.lossiest.is_loss_assumed:
+        loss = msg("{value} ({origin})", value=loss, origin=msg("assumed"))
+    for time, exceeds in ((rto_text(worst.slowest), exceeds_rto), (loss, exceeds_rpo)):
+        is_missed = any(exceeds(variant.design, effect) for effect in worst.effects)
+        yield Cell(msg("{value}, target missed", value=time), Tone.BAD) if is_missed else Cell(time)
 
 
 def tiers_table(variant: Assessment) -> Table | None:

@@ -53,9 +53,10 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     table = next(
         node for node in walk((failures_section(evidence.chosen, with_codes=False),)) if isinstance(node, Table)
     )
-    classes = next(block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
+    achieved, classes, _ = (block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
 
     assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site", "Array P"]
+    assert all("target missed" in texts(row)[1] for row in achieved.rows)
     assert [texts(row)[0] for row in classes.rows if "target missed" in texts(row)[2]] == [
         "a site",
         "an array",
