@@ -54,7 +54,10 @@ class Project(Frozen):
         return self
 
     def evolve(self, **changes: object) -> Self:
-        """Tell the baselines of new designs, so that none is taken for a deleted one with the same id."""
+        """Tell the baselines of new designs, so that none is taken for a deleted one with the same id.
+
+        To put back the very same designs, pass ``kept_baselines`` too.
+        """
         project = super().evolve(**changes)
         if not self.kept_baselines or "kept_baselines" in changes:
             return project

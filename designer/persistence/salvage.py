@@ -245,7 +245,9 @@ def _project(rest: _Document, designs: list[Design], dropped: list[Message]) -> 
         try:
             bare = Project.model_validate_json(json.dumps({**rest, "recommended": None, "scenarios": []}))
             known = {design.id for design in designs}
-            return _with_scenarios(bare.evolve(designs=tuple(designs)), rest, known, dropped)
+            return _with_scenarios(
+                bare.evolve(designs=tuple(designs), kept_baselines=bare.kept_baselines), rest, known, dropped
+            )
         except ValidationError as error:
             if not _drop_invalid(rest, error, msg("the project"), dropped):
                 break
