@@ -74,6 +74,14 @@ def generation_of(vendor: CpuVendor, family: str) -> Generation | None:
     return matches[0] if len(matches) == 1 else None
 
 
+def without_model(vendor: CpuVendor, family: str) -> str:
+    """Name the generation in place of one model, whose cores are fixed. A series such as ``Xeon 5600`` stays."""
+    generation, brand = generation_of(vendor, family), re.search(r"xeon|epyc|opteron", family, re.IGNORECASE)
+    if generation is None or re.search(r"\d00\d?\b", family):
+        return family
+    return f"{brand[0]} {generation.name}" if brand else generation.name
+
+
 def cpu_order(node: Node, other: Node) -> CpuOrder:
     """Compare the node's CPU with the other's. An entered launch year overrides the table of generations."""
     if node.cpu_vendor is not other.cpu_vendor:

@@ -10,6 +10,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
+from designer.model.reference.cpu_generations import without_model
 from designer.model.requirements import USUAL_VCPUS_PER_CORE
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
@@ -122,9 +123,11 @@ def with_size(node: Node, size: NodeSize | None, memory_mib: int | None) -> Node
 
 
 def _with_cpus(node: Node, size: NodeSize) -> Node:
-    """The CPU family follows the number of cores, unless it was entered."""
+    """The CPU family follows the number of cores, unless it was entered; an entered model keeps its generation."""
     families, is_large = cpu_families(node.os), size.cores > node_sizes(node.os)[-1].cores
     family = families[is_large] if node.cpu_family in families else node.cpu_family
+    if family not in families and (size.sockets, size.cores_per_socket) != (node.sockets, node.cores_per_socket):
+        family = without_model(node.cpu_vendor, family)
     return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
 
 

@@ -1,12 +1,13 @@
 """Balance the VMs over the nodes, and order their preferred owners so that a failure keeps the balance."""
 
+import re
 from collections import Counter
 from collections.abc import Collection, Mapping
 
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.tiers import is_from_backup
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import ResourceGroup, ServiceRole, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
 from designer.planning.sizing.capacity import movable_volumes, writable_at_both_sites
@@ -14,12 +15,14 @@ from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_
 from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
 from designer.replica.clusters import each_cluster
 
+_CONTROLLER_NAME = re.compile(r"([a-z]+[-_])?(ad)?dc[-_]?\d+(\..*)?", re.IGNORECASE)
+
 
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
     """Give each VM, largest first, the emptiest possible owner that holds no VM of its anti-affinity classes.
 
     A VM changes its site only if both can write to its volumes, or these are ``movable``. With ``on_equal_nodes`` the
-    nodes' present sizes do not count.
+    nodes' present sizes do not count. Domain controllers are kept apart like a class without a name.
     """
     loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
     if (local := confined_vms(design)) and primary_outlasts_components(design):
@@ -32,6 +35,7 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     for vm in sorted(map(design.vm, loads), key=lambda vm: (len(_owners(design, vm)), vm.home_site is None)):
         group, need = design.group_of(vm.id), memory_need_mib(vm)
         classes, owners = set(group.anti_affinity if group else ()), _owners(design, vm)
+        classes |= {""} if _may_be_controller(vm) else set()
         nodes = [node for node in design.nodes if node.id in owners and sites.get(vm.id, node.site) == node.site]
         ranks = [
             (
@@ -63,6 +67,12 @@ def _fixed_sites(design: Design, sites: dict[str, str]) -> dict[str, str]:
     """Add the VMs to which the user gave owners at one site."""
     owned = {vm.id: {design.node(key).site for key in _owners(design, vm)} for vm in design.vms if not vm.kept_local}
     return sites | {key: min(at) for key, at in owned.items() if len(at) == 1}
+
+
+def _may_be_controller(vm: VirtualMachine) -> bool:
+    """An inventory gives no roles, so a name such as ``PRG-DC01`` counts too."""
+    is_stated = vm.service_role in {ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS}
+    return is_stated or bool(_CONTROLLER_NAME.fullmatch(vm.name))
 
 
 def _holds(node: Node, vm: VirtualMachine, memory_mib: int) -> bool:

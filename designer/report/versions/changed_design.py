@@ -20,6 +20,7 @@ from designer.topology.carriers import is_on_routes
 
 _PRODUCT, _ARRAYS, _UNCOPIED = msg("Storage product"), msg("Arrays"), msg("VMs without a second copy")
 _CAPACITY, _DRIVES, _LINKS = msg("Volumes"), msg("Drives per node"), msg("Links between the sites")
+_CPUS = msg("CPUs")
 _OPTIONS = (_ARRAYS, msg("Mediator"), msg("Data copies"), msg("Replication link"), field_label("interval_s"))
 _TOLD_OR_FOLLOWING = {
     *VM_FACTS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s", "place",
@@ -27,6 +28,7 @@ _TOLD_OR_FOLLOWING = {
     "sockets", "cores_per_socket", "memory_mib", "preset", "votes", "rate_mbit", "size_gib", "usable_gib", "drives",
     "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
     "preferred_owners", "possible_owners", "kept_local", "replicated", "cost", "cost_per_year", "costs", "price",
+    "cpu_family", "cpu_vendor",
 }  # fmt: skip
 """Fields that another line tells, or that the program adjusts after a decision."""
 
@@ -41,7 +43,7 @@ def design_topics(before: Design, after: Design) -> tuple[Topic, ...]:
     storage = (product or told(*_OPTIONS)) + (told(field_label("san")) if old[_ARRAYS] and new[_ARRAYS] else [])
     others = _other_settings(before, after, has_new_storage=bool(product)) if before.id == after.id else ()
     return (
-        (_node_count(before, after), _server(before, after)),
+        (_node_count(before, after), (*_server(before, after), *told(_CPUS))),
         (storage + told(_CAPACITY, _DRIVES), told(_UNCOPIED)),
         (told(_LINKS),),
         (told(msg("Witness"), msg("Nodes without a vote")), others),
@@ -70,6 +72,7 @@ def _choices(design: Design) -> dict[Message | str, tuple[Message | str, ...]]:
     drives = sorted({(node.drives, node.drive_gib) for node in design.nodes if node.drives})
     uncopied = sum((vm.kept_local or not vm.replicated) and not is_from_backup(design, vm) for vm in design.vms)
     return equipment_of(design) | {
+        _CPUS: tuple(sorted({node.cpu_family for node in design.nodes} - {""})),
         _UNCOPIED: (str(uncopied),),
         _LINKS: tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in rates.items()),
         _CAPACITY: (msg("{value}\u00a0GiB", value=sum(lun.r1.size_gib for lun in design.luns)),),

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from designer.base.texts import Message, Param, capitalised, msg, msg_n
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
+from designer.model.write_load import throughput_text, write_load
 from designer.requirements import table
 from designer.requirements.fact import ClientFact
 from designer.requirements.update import counts_text
@@ -18,6 +19,7 @@ Topic = tuple[Decision, ...]
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
 _TOLD = (*_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.CONFIRMED)
+_WRITES = {"write_mib_s": msg("Average writes"), "peak_write_mib_s": msg("Peak writes")}
 _SENTENCES = {
     table.GROWTH.id: msg("Growth is now {new} instead of {old}."),
     table.SITE_NAME.id: msg("{old} is now called {new}."),
@@ -27,7 +29,7 @@ _SENTENCES = {
 
 def requirement_topics(before: Design, after: Design) -> tuple[Topic, ...]:
     return (
-        (_workload(before, after), _facts(_SIZING, before, after)),
+        (_workload(before, after), (*_facts(_SIZING, before, after), *_writes(before, after))),
         (_facts(table.TARGETS, before, after), _tiers(before, after)),
         (_facts(_SITES, before, after), _facts((table.DISTANCE,), before, after), _names(before, after)),
     )
@@ -63,7 +65,7 @@ def _facts(facts: Iterable[ClientFact], before: Design, after: Design) -> Iterat
 def _workload(before: Design, after: Design) -> Iterator[Message]:
     old, new = by_name(before.vms), by_name(after.vms)
     kept = [(old[key], vm) for key, vm in new.items() if key in old]
-    changed = sum(differs(was, vm) and differs(was.evolve(tier=vm.tier), vm) for was, vm in kept)
+    changed = sum(differs(was, vm) and differs(was.with_fields_of(vm, ("tier", *_WRITES)), vm) for was, vm in kept)
     counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)
     if len(new) > len(old):
         yield msg("The workload grew from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
@@ -71,6 +73,16 @@ def _workload(before: Design, after: Design) -> Iterator[Message]:
         yield msg("The workload fell from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
     elif changed or len(kept) < len(new):
         yield msg("The list of VMs was updated ({counts}).", counts=counts)
+
+
+def _writes(before: Design, after: Design) -> Iterator[Message]:
+    """A rate that is stated for all VMs is stored as a share in each."""
+    known, rates = by_name(before.vms), [write_load(design).whole for design in (before, after)]
+    for (field, title), rate in zip(_WRITES.items(), ("average_mib_s", "peak_mib_s"), strict=True):
+        old, new = (throughput_text(getattr(it, rate)) for it in rates)
+        edited = (getattr(known.get(key, vm), field) != getattr(vm, field) for key, vm in by_name(after.vms).items())
+        if old != new and any(edited):
+            yield instead(title, old, new)
 
 
 def _tiers(before: Design, after: Design) -> Iterator[Message]:

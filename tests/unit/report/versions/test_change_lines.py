@@ -29,7 +29,7 @@ from designer.report.sections.changes import changes_section
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
-from designer.requirements.commands import SetFact
+from designer.requirements.commands import SetFact, SetWrites
 from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
 
@@ -163,3 +163,9 @@ def test_a_target_that_is_now_missed_is_told():
     _, result = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
 
     assert result.startswith("These results changed. Targets: ")
+
+
+def test_a_stated_write_rate_is_one_decision_and_changes_no_vm():
+    project = edited(offer(), SetWrites(ID, 50, is_peak=True), KeepBaseline("Offer"), SetWrites(ID, 150, is_peak=True))
+
+    assert lines(project) == ["Peak writes: 150 MiB/s instead of 50 MiB/s."]
