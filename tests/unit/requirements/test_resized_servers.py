@@ -24,7 +24,7 @@ def test_a_model_with_other_cores_is_named_by_its_generation(family, cores, expe
 def test_domain_controllers_get_different_nodes(stem, hosts):
     """Equal VMs alternate between two nodes, so the first and the third would meet."""
     design = build(Blueprint(2, 1, vms=4))
-    vms = (vm if at % 2 else vm.evolve(name=f"{stem}{at}") for at, vm in enumerate(design.vms))
+    vms = (vm.evolve(name=f"{stem}{at}" + "x" * (at % 2)) for at, vm in enumerate(design.vms))
 
     placed = with_balanced_vms(design.evolve(vms=tuple(vms)), (), on_equal_nodes=True)
 
