@@ -147,8 +147,12 @@ class _Page:
         label, missed, suggestion = self._chosen.design.label, len(self._chosen.missed_targets), self._suggestion
         if not self._chosen.design.vms:
             return msg("None yet. Add the VMs first.")
+        ranking = self._evidence.compared.recommendation if self._evidence.is_comparison else None
+        is_open = ranking and ranking.price_request and ranking.design == self._chosen.design.id and not missed
         return sentences(
-            msg("Approve variant {label} as the basis for the low-level design.", label=label),
+            msg("Approve variant {label}, provided that quotations confirm the ranking.", label=label)
+            if is_open
+            else msg("Approve variant {label} as the basis for the low-level design.", label=label),
             msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed)
             if missed
             else None,
