@@ -20,6 +20,7 @@ from designer.report.evidence import gather
 from designer.report.open_points import open_points
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
+from tests.support.shipped import sample_project
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
@@ -101,3 +102,11 @@ def test_variants_without_nodes_have_a_short_overview_that_can_be_set():
     empty = Project(designs=tuple(Design(id=name, label=name) for name in "ab"))
 
     assert report(empty, translator=ENGLISH).startswith(b"%PDF")
+
+
+@pytest.mark.slow
+def test_options_name_the_item_that_exceeds_the_whole_saving():
+    """The stretched variant costs less to buy, and 171,600 EUR more in all."""
+    document = assemble(gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler()), Profile.HLD, "")
+
+    assert "links: 220,000 EUR in “3+3 stretched” against 30,000 EUR" in " ".join(text_of(document.blocks).split())

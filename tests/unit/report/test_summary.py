@@ -109,7 +109,10 @@ def test_the_summary_says_that_a_price_can_change_the_ranking():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
     first = changed_all(first, "nodes", memory_mib=192 * 1024)
 
-    assert "may cost less" in text_of(summary_section(of(first, second)))
+    summary = text_of(summary_section(of(first, second)))
+
+    assert "may cost less" in summary
+    assert "provided that quotations confirm the ranking" in summary
 
 
 def test_a_document_of_2010_knows_no_end_of_support():

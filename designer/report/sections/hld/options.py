@@ -158,7 +158,8 @@ def _deciding_cost(chosen: Assessment, variants: Sequence[Assessment]) -> Iterat
         line = max(cost.lines, key=lambda line: line.amount - amounts.get(line.what, 0))
         if line.amount - (mine := amounts.get(line.what, 0)) > cost.total - own.total + 1:
             yield msg(
-                "The saving rests on one item, {what}: {theirs} in “{rival}” against {mine}. Check its size and price first.",
+                "The saving rests on one item, {what}: {theirs} in “{rival}” against {mine}. "
+                "Check its size and price first.",
                 what=line.what,
                 theirs=money_text(line.amount, cost.currency),
                 rival=label,
