@@ -54,6 +54,8 @@ def test_summary_approves_the_variant_that_ranks_first():
     document = assemble(gather(PROJECT, ENGLISH, BundledRuler()), Profile.HLD, "")
 
     assert "Approve variant 2+1" in text_of(document.blocks)
+    assert "comes closest" in text_of(document.blocks)
+    assert "(recommended)" not in text_of(document.blocks)
 
 
 def test_check_before_final_lists_the_errors_of_the_same_variant():

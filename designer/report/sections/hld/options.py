@@ -90,7 +90,9 @@ def _diagrams(evidence: Evidence) -> Storyboard:
 
 
 def _title(evidence: Evidence, design: Design) -> Text:
-    is_recommended = design.id == evidence.chosen.design.id and design.vms
+    """As in the summary, a variant that a small change would improve is recommended only by the architect."""
+    only_comes_closest = evidence.compared.suggestion is not None and evidence.project.recommended != design.id
+    is_recommended = design.id == evidence.chosen.design.id and design.vms and not only_comes_closest
     return msg("{label} (recommended)", label=design.label) if is_recommended else design.label
 
 
@@ -159,7 +161,7 @@ def _deciding_cost(chosen: Assessment, variants: Sequence[Assessment]) -> Iterat
         if line.amount - (mine := amounts.get(line.what, 0)) > cost.total - own.total + 1:
             yield msg(
                 "The saving rests on one item, {what}: {theirs} in “{rival}” against {mine}. "
-                "Check its size and price first.",
+                "Apart from it, “{rival}” costs less.",
                 what=line.what,
                 theirs=money_text(line.amount, cost.currency),
                 rival=label,
