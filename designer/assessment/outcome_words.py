@@ -129,8 +129,19 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
         verdict.outcome is Outcome.O and fails_over_in_part(design, verdict)
     ):
         label = _MANUAL_FAILOVER
-    notes = () if verdict.outcome is Outcome.O and label is words.label else _notes(design, verdict)
+    notes = (
+        _only_local(design, verdict)
+        if verdict.outcome is Outcome.O and label is words.label
+        else _notes(design, verdict)
+    )
     return Impact(label, Judgement.BAD if verdict.not_started else words.tone, notes)
+
+
+def _only_local(design: Design, verdict: Verdict) -> tuple[Message, ...]:
+    """Qualify an outage that hits only VMs which their tier keeps at one site."""
+    off = [design.vm(vm.vm) for vm in affected(verdict.vms) if vm.outcome is Outcome.O]
+    is_only_local = off and all(vm.kept_local for vm in off)
+    return (msg("only of the VMs that are kept at one site"),) if is_only_local else ()
 
 
 def fails_over_in_part(design: Design, verdict: Verdict) -> bool:

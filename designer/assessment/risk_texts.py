@@ -30,7 +30,8 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
         if is_some and failure.cause in _OF_PLACE and all(design.vm(key).kept_local for key in most_off.left_off):
             mechanism = msg("VMs that are kept at one site cannot fail over.")
         counts = _off_and_waiting(design, worst) if is_some else None
-        return _with_race(design, worst, sentences(mechanism, counts, _left_out(design, worst, most_off)))
+        others = _recoveries(design, most_off) if is_some and most_off.by_tier else ()
+        return _with_race(design, worst, sentences(*others, mechanism, counts, _left_out(design, worst, most_off)))
     most_off = max(worst.effects, key=lambda each: each.planned_off_count)
     planned = (
         _left_out(design, worst, effect if effect.stopped_count else most_off) if most_off.planned_off_count else None

@@ -16,6 +16,7 @@ from designer.model.ownership import owned_ids, with_all_bought
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
+from designer.planning.sizing.nodes import node_needs, size_of
 from designer.planning.sizing.primary_room import primary_outlasts_components
 from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.changes import part_changes
@@ -93,6 +94,8 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         keeps_servers = not lacks_copies and any(node.preset for node in design.nodes)
         needed |= ALL_PARTS - ({SizedPart.MEMORY, SizedPart.CPU} if keeps_servers else set())
         enlarged = needed - {SizedPart.PLACEMENT} if lacks_copies or enlarged else enlarged
+    if SizedPart.CPU in growing - short and _has_enough_cores(design, whole):
+        needed, enlarged = needed - {SizedPart.CPU}, enlarged - {SizedPart.CPU}
     advised = sized(basis or design, needed)
     changes = tuple(
         PartChange(part, lines, part in needed)
@@ -128,6 +131,12 @@ def short_owned_text(variant: Assessment, short: Collection[SizedPart] = ()) -> 
     if names and (short or _failings(Assessment(free, variant.reliability)) < _failings(variant)):
         return msg("Owned by the client, so not resized: {names}.", names=names)
     return None
+
+
+def _has_enough_cores(design: Design, resized: Design) -> bool:
+    """CPUs between two usual sizes can suffice although sizing would round them up."""
+    needs = node_needs(resized)
+    return all(size_of(node).cores >= needs[node.id].cores(node.threads_per_core) for node in design.nodes)
 
 
 def _gib(design: Design) -> int:

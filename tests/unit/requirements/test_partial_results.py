@@ -1,0 +1,35 @@
+"""What affects only a part is not told of the whole: neither a short server nor a tier that stays off."""
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.assessment.risk_texts import what_happens
+from designer.model.project import Project
+from designer.planning.sizing.sized import SizedPart
+from designer.requirements.fit import fit_of
+from tests.support.designs import changed_all
+from tests.support.shipped import sample_project
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize(("cores", "is_needed"), [(19, True), (20, False)])
+def test_a_server_that_lacks_memory_keeps_cpus_that_suffice(cores, is_needed):
+    """120 VMs of 2 vCPUs, at 3 to a core, need 40 cores in each of two surviving nodes."""
+    design = changed_all(sample_project("stretch-or-replicate").designs[2], "vms", vcpus=2)
+    design = changed_all(design, "nodes", sockets=2, cores_per_socket=cores, memory_mib=512 * 1024)
+    design = design.evolve(
+        cluster=design.cluster.evolve(requirements=design.cluster.requirements.evolve(vcpus_per_core=3))
+    )
+
+    needed = {change.part: change.is_needed for change in fit_of(design, Project().reliability).changes}
+
+    assert (needed[SizedPart.MEMORY], needed[SizedPart.CPU]) == (True, is_needed)
+
+
+def test_vms_that_are_kept_at_one_site_do_not_hide_the_failover_of_the_others():
+    design = sample_project("stretch-or-replicate").design("three-plus-three")
+    failure = next(it for it in Assessment(design).failure_classes if str(it.name) == "all switches of a site")
+
+    assert "VMs restart at the other site. VMs that are kept" in str(what_happens(design, failure))
+    assert str(failure.worst.gravest.impact.note) == "only of the VMs that are kept at one site"
