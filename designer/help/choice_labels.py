@@ -28,6 +28,7 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform
 from designer.model.reference.limits import PORTS
 from designer.model.replica import ReplicaAuthentication, ReplicaProduct, ReplicaSettings
+from designer.model.scenario import MovementKind
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
@@ -178,3 +179,15 @@ def short_name_of_choice(member: Enum) -> Message | str:
         return msg_in("memory of a VM", "Dynamic")
     name = name_of_choice(member)
     return name.removeprefix("Windows Server ") if isinstance(member, Era) and isinstance(name, str) else name
+
+
+def movement_kind_name(kind: MovementKind) -> Message:
+    return {
+        MovementKind.LIVE: msg("Live migration"),
+        MovementKind.QUICK: msg("Quick migration"),
+        MovementKind.MOVE: msg("Planned move"),
+        MovementKind.DRAIN: msg("Drain roles"),
+        MovementKind.FAILBACK: msg("Failback"),
+        MovementKind.MOVE_VOLUME: msg("Move volume"),
+        MovementKind.PLANNED_FAILOVER: msg("Planned failover"),
+    }[kind]

@@ -7,22 +7,14 @@ from designer.assessment.effects import FailureKind
 from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
+from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, format_target, parse_target
 
 _LONGEST_TARGET = 300
 """Leaves room in an action's target for the winner of a race."""
-_MOVEMENTS = {
-    MovementKind.LIVE: msg("Live migration"),
-    MovementKind.QUICK: msg("Quick migration"),
-    MovementKind.MOVE: msg("Planned move"),
-    MovementKind.DRAIN: msg("Drain roles"),
-    MovementKind.FAILBACK: msg("Failback"),
-    MovementKind.MOVE_VOLUME: msg("Move volume"),
-    MovementKind.PLANNED_FAILOVER: msg("Planned failover"),
-}
 
 
 @record
@@ -63,7 +55,7 @@ def joint_failure(designs: Sequence[Design], target: str) -> JointEvent:
 def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """Faults that all come at once are one failure, which the assessment can judge."""
     if scenario.movement:
-        return JointEvent(scenario.id, _MOVEMENTS[scenario.movement.kind], scenario)
+        return JointEvent(scenario.id, movement_kind_name(scenario.movement.kind), scenario)
     times = sorted({action.at_ms for action in scenario.actions})
     faults = [action for action in scenario.actions if action.kind is ActionKind.FAIL]
     if not faults:

@@ -9,6 +9,7 @@ from designer.base.errors import UnknownElement
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_n
 from designer.engine.scripted_failover import with_failover
+from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
@@ -115,18 +116,6 @@ def parameters_of(scenario: Scenario) -> dict[str, str]:
 def has_same_events(first: Scenario, second: Scenario) -> bool:
     """Whether two scenarios give the same run, whatever their names."""
     return all(getattr(first, name) == getattr(second, name) for name in ("movement", "actions", "begins_at_min"))
-
-
-def movement_kind_name(kind: MovementKind) -> Message:
-    return {
-        MovementKind.LIVE: msg("Live migration"),
-        MovementKind.QUICK: msg("Quick migration"),
-        MovementKind.MOVE: msg("Planned move"),
-        MovementKind.DRAIN: msg("Drain roles"),
-        MovementKind.FAILBACK: msg("Failback"),
-        MovementKind.MOVE_VOLUME: msg("Move volume"),
-        MovementKind.PLANNED_FAILOVER: msg("Planned failover"),
-    }[kind]
 
 
 def scenario_title(design: Design, scenario: Scenario) -> Message:
