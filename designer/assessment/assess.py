@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from copy import copy
 from dataclasses import dataclass, field
-from functools import cached_property
 from typing import Any, TypeVar
 
 from designer.analysis.availability.approximations import Approximation, approximations
@@ -29,6 +28,7 @@ from designer.assessment.settings import ChangedSetting, changed_settings
 from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
+from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.policy import FailureCase

@@ -1,6 +1,5 @@
 """Locates the shipped resources, samples and manual: beside the package in a checkout, inside it when installed."""
 
-from functools import cache
 from pathlib import Path
 
 from designer.base.errors import UnknownElement
@@ -47,7 +46,6 @@ def manual_root() -> Path:
     return _root("docs").resolve()
 
 
-@cache
 def _root(kind: str) -> Path:
     installed = _PACKAGE / f"_{kind}"
     return installed if installed.is_dir() else _PACKAGE.parent / kind

@@ -1,7 +1,6 @@
 """The shipped MTBF and MTTR figures, read from ``resources/catalogue/components.json``."""
 
 import json
-from functools import cache
 from typing import TypedDict, cast
 
 from designer.assets.loader import resource_bytes
@@ -22,7 +21,6 @@ def reliability(typed: TypedReliability | None = None) -> Reliability:
     return _shipped() if typed is None else _shipped().with_typed(typed)
 
 
-@cache
 def _shipped() -> Reliability:
     file = cast(_File, json.loads(resource_bytes("catalogue/components.json")))
     return Reliability(

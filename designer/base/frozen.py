@@ -7,6 +7,8 @@ from typing import Any, Self
 
 from pydantic import BaseModel, ConfigDict
 
+from designer.base.lazy import cached_property
+
 INDIVIDUAL = "individual"
 """Marks a field, in ``Annotated``, that identifies or locates its element, so that no other element takes it over."""
 
@@ -19,7 +21,9 @@ class Frozen(BaseModel):
     Change it with :meth:`evolve`, never with pydantic's ``model_copy``, which does not validate.
     """
 
-    model_config = ConfigDict(frozen=True, strict=True, extra="forbid", ser_json_inf_nan="null")
+    model_config = ConfigDict(
+        frozen=True, strict=True, extra="forbid", ser_json_inf_nan="null", ignored_types=(cached_property,)
+    )
 
     def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - the fields' own types are checked by validation
         """Return a copy with the named fields replaced, validated as a whole.

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand

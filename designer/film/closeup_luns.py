@@ -1,7 +1,5 @@
 """What arrays and pools have in common in a close-up: the row of a LUN, and the strokes of the paths to it."""
 
-from functools import lru_cache
-
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point, Rect
@@ -27,7 +25,6 @@ class LunLook:
     is_writable: bool
 
 
-@lru_cache(maxsize=128)
 def lun_marks(look: LunLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw a LUN, solid if hosts can write to it. A narrow one gives its role or its access, not both."""
     ink = Role.ON_SOLID if look.is_writable else Role.TEXT

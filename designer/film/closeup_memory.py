@@ -154,7 +154,6 @@ def _scattered(round_number: int, share: float) -> frozenset[int]:
     return frozenset(_shuffled(round_number)[: ceil(share * PAGES)])
 
 
-@lru_cache(maxsize=64)
 def _shuffled(round_number: int) -> tuple[int, ...]:
     return tuple(sorted(range(PAGES), key=lambda page: crc32(f"{round_number}:{page**3}".encode())))
 

@@ -89,7 +89,6 @@ class Stack:
             yield item(f"resource:{resource.key}", group.vm, moved, BADGE_Z)
 
 
-@lru_cache(maxsize=16)
 def _slots(stack: Stack, node_id: str) -> SceneItem:
     marks: list[Mark] = []
     for index, resource in enumerate(stack.resources):

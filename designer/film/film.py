@@ -3,9 +3,10 @@
 from bisect import bisect_right
 from copy import copy
 from dataclasses import replace
-from functools import cache, cached_property
+from functools import cache
 from math import nextafter
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, Translator
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.drawing.diagram.legibility import SCREEN_TEXT, least_text_in

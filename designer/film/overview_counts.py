@@ -1,7 +1,6 @@
 """The counters of a run: how many VMs are running, starting, paused and down, and the elapsed time."""
 
 from collections.abc import Iterator
-from functools import lru_cache
 
 from designer.base.units import duration_text
 from designer.drawing.graphics.geometry import Point, Rect, rectangle
@@ -51,7 +50,6 @@ class CountStrip:
         return _item("clock", (lettering.line(duration_text(time_us), at, style, anchor="end"),))
 
 
-@lru_cache(maxsize=1024)
 def _item(key: str, marks: tuple[Mark, ...]) -> SceneItem:
     box = bounds_of(marks)
     return SceneItem(f"overview:{key}", "", FLOW_Z, marks, rectangle(box), box)

@@ -1,7 +1,6 @@
 """Storage arrays, LUNs and the pairs that replicate them."""
 
 from enum import StrEnum
-from functools import cached_property
 from sys import intern
 from typing import Annotated
 
@@ -9,6 +8,7 @@ from pydantic import Field
 
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
 
 

@@ -4,9 +4,9 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass
-from functools import cached_property
 
 from designer.base.grouping import multimap
+from designer.base.lazy import cached_property
 from designer.model.array import LunPair
 from designer.model.link import SanLink
 from designer.model.node import Node

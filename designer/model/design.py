@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
 from itertools import chain
 from typing import Self, TypeVar
 
@@ -12,6 +11,7 @@ from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.grouping import group_by
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.model.architecture import Architecture
 from designer.model.array import Array, ConsistencyGroup, LunPair

@@ -1,13 +1,13 @@
 """Cluster nodes: Hyper-V hosts with their compute, adapters and vote."""
 
 from enum import StrEnum
-from functools import cached_property
 from typing import Annotated
 
 from pydantic import Field
 
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
 from designer.model.switch import Port, Teaming

@@ -1,12 +1,12 @@
 """The client's facts that belong to no element, other than the targets of the whole design."""
 
 from enum import StrEnum
-from functools import cached_property
 
 from pydantic import Field
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, DomainText, addresses_in
 
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from enum import StrEnum
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from itertools import pairwise
 from operator import attrgetter
 from sys import intern
@@ -14,6 +14,7 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.grouping import multimap
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy

@@ -7,11 +7,11 @@ roles or a witness. The standby's volumes follow from the replicated VMs, and ar
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
 from math import ceil
 from operator import is_
 
 from designer.base.ids import natural_key, next_id
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.array import LunCopy, LunPair
 from designer.model.defaults.names import unique_names

@@ -1,9 +1,9 @@
 """What nodes reach: the stores (arrays and pools) and the witness; and whether replication runs between two stores."""
 
-from functools import cached_property
 from operator import is_
 from typing import Generic
 
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.array import LunPair, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design

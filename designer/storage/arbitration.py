@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from enum import StrEnum
-from functools import cached_property
 from typing import Generic
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design

@@ -7,10 +7,10 @@ of one site counts as a single rack.
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from functools import cached_property
 from operator import is_
 from typing import Generic
 
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.model.node import Node

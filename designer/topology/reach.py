@@ -1,11 +1,11 @@
 """Which nodes exchange heartbeats. Every cluster network carries them (docs/model/quorum.md)."""
 
 from collections.abc import Callable, Iterator, Mapping
-from functools import cached_property
 from itertools import product
 from operator import and_, is_
 from typing import Generic
 
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design

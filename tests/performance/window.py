@@ -14,7 +14,7 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
-from functools import cached_property, partial
+from functools import partial
 from pathlib import Path
 from statistics import median
 from time import perf_counter, process_time, sleep
@@ -29,6 +29,7 @@ from designer.app.formatting.panel_names import PANELS
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
 from designer.app.window.workspace import Workspace
+from designer.base.lazy import cached_property
 from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import MoveElements

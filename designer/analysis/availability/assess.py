@@ -5,7 +5,6 @@ A design is compiled to BDDs once, into a :class:`Study`, which can then be solv
 
 from collections.abc import Mapping
 from dataclasses import replace
-from functools import cached_property
 
 from designer.analysis.availability.importance import Measures, OutageCutSet, measures, pairs, single_points
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
@@ -17,6 +16,7 @@ from designer.analysis.availability.logic.symmetry import is_negligible, most_do
 from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, Verdicts, asymmetric_nodes
 from designer.analysis.availability.patching import Patching
 from designer.analysis.availability.standby import NO_RESCUE, Standby
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.project_data.reliability import PartKind, Reliability

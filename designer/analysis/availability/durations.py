@@ -1,13 +1,13 @@
 """How long each transition of a group of VMs lasts, according to the evaluator."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.logic.bdd import Bdd
 from designer.analysis.availability.logic.frequencies import Crossing, DowntimeKind, ShortestPaths, likeliest_states
 from designer.analysis.availability.logic.states import Level, level_of
 from designer.base.grouping import multimap
+from designer.base.lazy import cached_property
 from designer.resilience.cluster.outcome import VmVerdict
 
 US_PER_HOUR = 3_600_000_000

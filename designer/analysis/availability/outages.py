@@ -6,7 +6,6 @@ the result is mapped to the others.
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.durations import (
@@ -33,6 +32,7 @@ from designer.analysis.availability.logic.structure import BEYOND, EquivalentVms
 from designer.analysis.availability.logic.symmetry import Block
 from designer.analysis.availability.standby import NO_RESCUE, Rescue, Standby
 from designer.analysis.availability.stranded import stranded_groups
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Loss
 from designer.resilience.cluster.outcome import VmVerdict

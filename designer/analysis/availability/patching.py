@@ -8,7 +8,6 @@ and starts them at once, with no decision time.
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
 
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import Assumptions
@@ -19,6 +18,7 @@ from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import Moves
 from designer.base.grouping import multimap
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import StartPriority

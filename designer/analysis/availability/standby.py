@@ -6,7 +6,6 @@ starting replicas at that time. The two sites are taken to fail independently.
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.durations import US_PER_HOUR
@@ -14,6 +13,7 @@ from designer.analysis.availability.importance import OutageCutSet
 from designer.analysis.availability.logic.components import Wiring
 from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.single_verdicts import verdicts_of
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.site import SiteRole

@@ -5,10 +5,8 @@ from collections.abc import Iterator
 from enum import StrEnum
 from itertools import accumulate
 
-from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.memory import memory_figures
 from designer.analysis.rule import eras_before
-from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.help.role_texts import unknown_guests_text
@@ -105,7 +103,6 @@ def licence_counts(design: Design) -> tuple[LicenceCount, ...]:
     return (*windows_licences(design), *_enabler(design), *_replication(design))
 
 
-@memoize(same=is_same_to_rules)
 def windows_licences(design: Design) -> tuple[LicenceCount, ...]:
     """Count the nodes' Windows Server licences by version and edition. Hyper-V Server needs none."""
     return tuple(_windows(design))

@@ -5,7 +5,6 @@ start is assumed, because the VMs must fit in that case too.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property
 from itertools import chain
 
 from designer.analysis.design_cache import is_same_to_rules, same_except
@@ -13,6 +12,7 @@ from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg_n
@@ -285,7 +285,6 @@ _bonds = memoize(same=is_same_to_rules)(storage_affinity_of)
 _unfit = memoize(same=is_same_to_rules)(unfit_vms)
 
 
-@memoize(same=is_same_to_rules)
 def _ranks(design: Design) -> dict[str, int]:
     return {vm.id: rank for rank, vm in enumerate(design.vms)}
 

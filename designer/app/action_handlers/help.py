@@ -1,6 +1,6 @@
 """Action handlers for the Help menu."""
 
-from functools import cached_property, partial
+from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QUrl
@@ -13,6 +13,7 @@ from designer.app.formatting.pane_help import OF_MODES, OF_PANELS
 from designer.app.panels.side_panels import SidePanels
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.model.array import LunPair
 from designer.model.link import Network, ReplicationLink, SanLink

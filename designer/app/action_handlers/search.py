@@ -1,6 +1,6 @@
 """Action handlers for search: the command palette, Find next and Find previous."""
 
-from functools import cached_property, partial
+from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt, Signal
@@ -14,6 +14,7 @@ from designer.app.document.window_part import WindowPart
 from designer.app.layouts import STRETCH, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import styled_label
+from designer.base.lazy import cached_property
 from designer.base.texts import msg_in
 
 if TYPE_CHECKING:

@@ -1,6 +1,5 @@
 """The design canvas's ``ToolHost``: answers the tools' queries, and previews and commits their commands."""
 
-from functools import cached_property
 from typing import Any
 
 from PySide6.QtCore import QElapsedTimer, QObject, Signal
@@ -17,6 +16,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
+from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.drawing.clicked_part import ClickedPart, loose_item_at, part_at
 from designer.drawing.graphics.geometry import Point, Rect

@@ -1,7 +1,7 @@
 """Save, Save as, Save a copy, and autosave to the project's own file."""
 
 from collections.abc import Callable
-from functools import cached_property, partial
+from functools import partial
 from os.path import realpath
 from pathlib import Path
 
@@ -18,6 +18,7 @@ from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.app.services.preferences import Preferences
 from designer.assets.loader import PROJECT_SUFFIX
 from designer.base.errors import ProjectUnwritable
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.persistence.files import save
 

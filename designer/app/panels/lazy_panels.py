@@ -1,6 +1,6 @@
 """Imports and builds the window's panels lazily, so that they do not delay the first paint."""
 
-from functools import cached_property, partial
+from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
@@ -8,6 +8,7 @@ from PySide6.QtCore import QObject, Signal
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.base.lazy import cached_property
 
 if TYPE_CHECKING:
     from designer.app.panels.capacity import CapacityTable

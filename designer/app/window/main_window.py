@@ -1,6 +1,6 @@
 """The main window: wires together the mode pages, docks, menus, toolbar and status bar."""
 
-from functools import cached_property, partial
+from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
@@ -51,6 +51,7 @@ from designer.app.window.part_opener import PartOpener
 from designer.app.window.slide_show import SlideShow
 from designer.app.window.slide_title import SlideTitle
 from designer.app.window.window_layout import WindowLayout
+from designer.base.lazy import cached_property
 from designer.base.texts import msg, msg_in
 from designer.editing.layout import bounds
 

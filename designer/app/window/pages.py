@@ -1,6 +1,5 @@
 """The stack of mode pages and the welcome page, each built lazily."""
 
-from functools import cached_property
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
@@ -9,6 +8,7 @@ from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QWidget
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.services.context import AppContext
+from designer.base.lazy import cached_property
 
 if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property, lru_cache
+from functools import lru_cache
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
@@ -481,7 +482,6 @@ def vm_hint(vm: VirtualMachine, status: VmStatus) -> Message:
     )
 
 
-@lru_cache(maxsize=_CACHE_SIZE)
 def chip_item(vm: VirtualMachine, look: chips.ChipLook, slot: Rect, node_id: str, *, lettering: Lettering) -> SceneItem:
     """Build a VM's chip in a slot of a node card."""
     marks = chips.chip(replace(look, width=slot.width, kind=vm.kind), lettering)

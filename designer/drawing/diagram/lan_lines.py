@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from functools import lru_cache
 from itertools import chain
 
 from designer.base.texts import Message, msg
@@ -35,7 +34,6 @@ from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
 _RISER_INSET = 8.0
 _ROW_TOLERANCE = 24.0
 _LINK_STEP = 34.0
-_CACHE_SIZE = 4096
 _LAN_PORT_SHARES: dict[Side, float] = {"top": 0.5, "left": 0.25, "right": 0.25, "bottom": 0.25}
 """Position of the LAN port on each side of a node, clear of the SAN port at the bottom centre."""
 
@@ -186,7 +184,6 @@ def _route_around(wiring: LinkPainter, gate: LinkAnchor, card: Rect) -> tuple[Po
     return next((way for way in chain((first,), ways) if wiring.router.is_free(way)), first)
 
 
-@lru_cache(maxsize=_CACHE_SIZE)
 def _inner_marks(points: tuple[Point, ...], stroke: Stroke) -> tuple[Mark, ...]:
     """Build the marks of a LAN segment inside a site."""
     return line_marks(rounded_polyline(points, CORNER / 2), stroke)

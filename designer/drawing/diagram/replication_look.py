@@ -1,8 +1,8 @@
 """What a replication link shows: its product, its direction and the state of its pairs, in the product's words."""
 
 from dataclasses import dataclass
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import milliseconds_text, percent_text
 from designer.drawing.symbols.display_state import DisplayState

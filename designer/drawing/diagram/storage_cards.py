@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from itertools import chain
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
 from designer.drawing.by_architecture import architecture_look

@@ -58,7 +58,6 @@ def font_bytes(face: Face) -> bytes:
     return resource_bytes(f"fonts/{face.value}.ttf")
 
 
-@lru_cache(maxsize=64)
 def font_subset(face: Face, characters: frozenset[str]) -> bytes:
     """Return a deterministic TrueType subset for embedding; characters that the face lacks are skipped."""
     known = _advances(face)

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Curve, Point, Rect, around, rounded_rectangle, translation

@@ -1,10 +1,9 @@
 """Route SAN links, the most expensive part of a large diagram.
 
-Separate areas are routed and cached independently, so an edit at one site does not reroute the other.
+Separate areas are routed independently, so an edit at one site does not change the routes of the other.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
 
 from designer.drawing.graphics.geometry import Curve, Point, Rect, around, polyline, rounded_polyline
 from designer.drawing.routes.routing import LEVEL_SIDES, LinkAnchor, LinkRouter, through
@@ -14,7 +13,6 @@ CROWD = 64
 """Above this many SAN links, they are drawn directly from node to array without obstacle avoidance."""
 _REACH = 40.0
 """Maximum distance of a route from the symbols it avoids, including its clearance."""
-_CACHE_SIZE = 32
 
 Wanted = tuple[tuple[tuple[LinkAnchor, LinkAnchor], ...], tuple[Point, ...]]
 """A SAN link's candidate port pairs, preferred first, and its manual waypoints."""
@@ -57,7 +55,6 @@ def _islands(spans: Sequence[Rect], cards: Sequence[Rect]) -> Iterator[Rect]:
     return (island for island in islands if any(island.overlaps(span, _REACH) for span in spans))
 
 
-@lru_cache(maxsize=_CACHE_SIZE)  # reused by simulation frames and by edits that move nothing here
 def _route_island(
     obstacles: tuple[Rect, ...], taken: tuple[_Path, ...], wanted: tuple[Wanted, ...]
 ) -> tuple[_Route, ...]:
@@ -86,7 +83,6 @@ def _direct_route(start: LinkAnchor, end: LinkAnchor, waypoints: tuple[Point, ..
     return polyline(ends) if start.side in LEVEL_SIDES else _s_curve(start, end), ends
 
 
-@lru_cache(maxsize=8 * CROWD)
 def sagging_points(start: LinkAnchor, end: LinkAnchor) -> _Path:
     """Return points along the S-curve between two ports."""
     return tuple(_s_curve(start, end).flattened()[0])

@@ -91,7 +91,6 @@ def _brief_lines(look: ArrayLook, state: Message | str, role: Role, lettering: L
     )
 
 
-@lru_cache(maxsize=64)
 def lun_slots(count: int) -> tuple[Rect, ...]:
     """Return the LUN slots on the strip, left to right; beyond 48, LUNs are only counted."""
     shown = min(count, _MOST_SEGMENTS)
@@ -102,7 +101,6 @@ def lun_slots(count: int) -> tuple[Rect, ...]:
     return tuple(Rect(_STRIP.x + index * (width + gap), _STRIP.y, width, _STRIP.height) for index in range(shown))
 
 
-@lru_cache(maxsize=4096)
 def lun_segment(width: float, *, writable: bool, replicating: bool, health: Health) -> tuple[Mark, ...]:
     """Draw a LUN on the strip: solid if writable, pale if read-only, dashed if also not replicating."""
     box = Rect(0, 0, width, _STRIP.height)

@@ -1,6 +1,5 @@
 """Severity badges: octagon E, triangle W, circle i, so that they do not rely on colour."""
 
-from functools import lru_cache
 from math import cos, pi, sin
 
 from designer.drawing.graphics.geometry import Point, circle, polyline
@@ -14,7 +13,6 @@ SEVERITIES = ("error", "warning", "info")
 """Most severe first."""
 
 
-@lru_cache(maxsize=64)
 def badge(severity: str, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw a badge centred on the origin, outlined in the panel colour for contrast."""
     ring = Stroke(Role.PANEL, 1.5)

@@ -1,7 +1,6 @@
 """The diagram legend: state letters and role icons, limited to those in use."""
 
 from collections.abc import Sequence
-from functools import lru_cache
 
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point
@@ -21,7 +20,6 @@ _STYLE = Style(11, role=Role.DIM)
 _DOT = 6.0
 
 
-@lru_cache(maxsize=256)
 def legend(
     statuses: tuple[VmStatus, ...],
     width: float,

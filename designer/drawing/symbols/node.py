@@ -1,7 +1,6 @@
 """The node card: name, hardware summary, memory bar, vote pill and slots for VM chips."""
 
 from collections.abc import Iterator
-from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
@@ -54,7 +53,6 @@ class NodeLook:
     """Shorter forms of ``facts``, longest first."""
 
 
-@lru_cache(maxsize=16384)
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a node without its VMs, corner at the origin."""
     box = Rect(0, 0, NODE_WIDTH, NODE_HEIGHT)

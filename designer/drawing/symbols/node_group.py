@@ -1,7 +1,5 @@
 """One card for the equal nodes of a site, drawn as a stack."""
 
-from functools import lru_cache
-
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, Rect
@@ -36,7 +34,6 @@ def group_rect(nodes: Rect, lettering: Lettering) -> Rect:
     return Rect(nodes.centre.x - width / 2, nodes.centre.y - height / 2, width, height)
 
 
-@lru_cache(maxsize=64)
 def group_card(look: GroupLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a group, corner at the origin."""
     unit = min(look.height / _LINES, look.width / _WIDTH)

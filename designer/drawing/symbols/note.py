@@ -1,7 +1,5 @@
 """The note card and its leader line."""
 
-from functools import lru_cache
-
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
@@ -33,7 +31,6 @@ def note_height(text: str, width: float, lettering: Lettering) -> float:
     return 2 * _PADDING - 4 + count * _LEADING * lettering.weight
 
 
-@lru_cache(maxsize=256)
 def note_card(text: str, width: float, height: float, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis.
 

@@ -1,7 +1,6 @@
 """The storage pool: one band across its site or both racks, with their copies of the volumes."""
 
 from collections.abc import Sequence
-from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg_in
@@ -42,7 +41,6 @@ class PoolLook:
     health: Health = Health.UP
 
 
-@lru_cache(maxsize=64)
 def pool_band(look: PoolLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a pool without its volumes, corner at the origin. PENDING health means that copies are missing."""
     box = Rect(0, 0, look.width, POOL_HEIGHT)
@@ -111,7 +109,6 @@ def volume_slots(shelf: Rect, names: Sequence[str], lettering: Lettering) -> tup
     return tuple(Rect(shelf.x + index * (tile + _TILE_GAP), shelf.y, tile, shelf.height) for index in range(len(names)))
 
 
-@lru_cache(maxsize=1024)
 def volume_tile(
     name: Message | str, slot: Rect, *, health: Health, lettering: Lettering, writable: bool = True
 ) -> tuple[Mark, ...]:

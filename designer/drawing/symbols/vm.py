@@ -40,7 +40,6 @@ class ChipLook:
     kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
 
 
-@lru_cache(maxsize=4096)
 def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a chip with its corner at the origin."""
     role = Role.PRIMARY if look.moving or look.ghost else STATUS_ROLE[look.status]
@@ -102,7 +101,6 @@ def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Ma
     return disc, lettering.line(STATUS_LETTER[status], at, style, anchor="middle")
 
 
-@lru_cache(maxsize=512)
 def more_chip(count: int, width: float, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the overflow chip with the number of hidden VMs."""
     box = card(Rect(0, 0, width, CHIP_HEIGHT), 5, Role.BACKGROUND, Stroke(Role.LINE, 1.0))

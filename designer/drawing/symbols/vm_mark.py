@@ -1,13 +1,10 @@
 """The sign of a VM's state, where a letter would be too small. Each state has its own shape."""
 
-from functools import lru_cache
-
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
 from designer.drawing.graphics.marks import Mark, area, line
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 
 
-@lru_cache(maxsize=256)
 def vm_mark(status: VmStatus, size: float) -> Mark:
     """Draw a state in a square at the origin: a square, triangle, pause sign, hollow square or cross."""
     box, role = Rect(0, 0, size, size), STATUS_ROLE[status]

@@ -1,7 +1,5 @@
 """The cards of the two arbiters: the cluster's witness and the arrays' mediator."""
 
-from functools import lru_cache
-
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect, Transform
@@ -34,7 +32,6 @@ class WitnessLook:
     mirrored: bool = False
 
 
-@lru_cache(maxsize=256)
 def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a witness, corner at the origin."""
     down = look.health is Health.DOWN
@@ -44,7 +41,6 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     return _small_card((look.name, msg("Witness")), (facts, state), _ICONS[look.kind](role), role, lettering=lettering)
 
 
-@lru_cache(maxsize=64)
 def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: bool) -> tuple[Mark, ...]:
     """The marks of a mediator, corner at the origin."""
     down = health is Health.DOWN

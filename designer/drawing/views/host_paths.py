@@ -2,8 +2,8 @@
 
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look

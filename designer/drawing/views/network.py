@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import rate_text

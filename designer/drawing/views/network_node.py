@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Curve, Point, Rect, joined, polyline
 from designer.drawing.graphics.ink import Role, Stroke

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 from itertools import zip_longest
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text

@@ -2,8 +2,8 @@
 
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.drawing.diagram.compose import vms_text
 from designer.drawing.symbols.display_state import PairLook

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from functools import cached_property
 from operator import attrgetter
 
 from designer.base.errors import SimulationRefused
+from designer.base.lazy import cached_property
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS, US_PER_S
 from designer.engine.kernel.state import (

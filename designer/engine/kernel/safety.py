@@ -6,10 +6,10 @@ A violation is a bug in the engine, never a finding about the design.
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import cache, cached_property
 from operator import attrgetter, is_not
 from typing import TypeVar
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.engine.kernel.compile import Plan
@@ -95,7 +95,6 @@ def violations(plan: Plan, before: ClusterState, after: ClusterState, step: int)
     return tuple(Violation(step, promise, subject) for check in checks for promise, subject in check(change))
 
 
-@cache
 def _affected_checks(promises: "tuple[Check, ...]", differing: tuple[bool, ...]) -> "tuple[Check, ...]":
     """Select the checks whose inputs changed. A check without declared inputs always runs."""
     changed = {part for part, differs in zip(_PARTS, differing, strict=True) if differs}

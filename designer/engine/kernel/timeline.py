@@ -3,8 +3,8 @@
 from bisect import bisect_right
 from dataclasses import dataclass
 from enum import StrEnum
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.fingerprint import state_digest, states_digest

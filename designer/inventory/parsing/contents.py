@@ -11,9 +11,9 @@ import zipfile
 import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property
 from itertools import islice
 
+from designer.base.lazy import cached_property
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.table import InventoryTable
 from designer.inventory.parsing.text_encoding import detect_encoding, is_legacy, text_in

@@ -3,7 +3,6 @@
 import re
 import unicodedata
 from enum import Enum
-from functools import lru_cache
 
 from designer.base.record import record
 
@@ -103,7 +102,6 @@ class HeadingWords:
         return all(re.fullmatch("|".join(patterns), word) for word in self.words)
 
 
-@lru_cache(4096)
 def words_of(heading: str) -> HeadingWords:
     """Split a heading at spaces, punctuation, digits and capitals."""
     plain = unicodedata.normalize("NFKD", heading[:200].replace("ß", "ss")).encode("ascii", "ignore").decode()

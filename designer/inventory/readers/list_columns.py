@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
 from itertools import zip_longest
 from math import inf
 
@@ -232,7 +231,6 @@ def _known_headings(cells: Cells, chosen: set[str]) -> int:
     return sum(bool(own & _all_headings() or own & chosen) for own in names)
 
 
-@cache
 def _all_headings() -> frozenset[str]:
     return frozenset(plain_head(name)[0] for words in (_OF_VMS, _OF_HOSTS) for own in words.values() for name in own)
 

@@ -6,7 +6,6 @@ Default values are in ``resources/catalogue``; a project can override them.
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from functools import cached_property
 from typing import Annotated, Self
 
 from pydantic import Field, model_validator
@@ -14,6 +13,7 @@ from pydantic import Field, model_validator
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 

@@ -181,6 +181,5 @@ def _alignment(align: Align) -> Alignment:
     return Alignment(horizontal=_ALIGNED[align], vertical="top", wrap_text=True, indent=indent)
 
 
-@cache
 def _ground(role: Role) -> PatternFill:
     return PatternFill("solid", fgColor=PRINT[role])

@@ -1,7 +1,6 @@
 """The template as ReportLab needs it: sheets, coloured styles and the logo."""
 
 import io
-from functools import lru_cache
 
 from reportlab.lib.colors import HexColor
 from reportlab.lib.styles import ParagraphStyle
@@ -40,7 +39,6 @@ class Brand:
         return width
 
 
-@lru_cache(maxsize=1)
 def brand_of(template: Template) -> Brand:
     """Return the template's look, so that the layout passes decode the logo only once."""
     return Brand(template)

@@ -5,13 +5,13 @@ ReportLab's own table measures and indexes all remaining rows again for every pa
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 from itertools import accumulate
 from math import fsum
 
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable
 
+from designer.base.lazy import cached_property
 from designer.drawing.graphics.ink import Role
 from designer.report.typesetting.styles import CELL_PADDING, colour
 

@@ -1,6 +1,5 @@
 """Paragraphs that are parsed only if they contain markup, and broken into lines only if needed, once per width."""
 
-from functools import cached_property, lru_cache
 from typing import Any
 
 from reportlab.lib.enums import TA_CENTER, TA_RIGHT
@@ -9,6 +8,8 @@ from reportlab.pdfbase.pdfmetrics import stringWidth
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable, Paragraph
 from reportlab.platypus.paragraph import cleanBlockQuotedText
+
+from designer.base.lazy import cached_property
 
 _SHARE_BEFORE = {TA_CENTER: 0.5, TA_RIGHT: 1.0}
 """By alignment: how much of a line's unused width is left of the text."""
@@ -81,6 +82,5 @@ def paragraph_of(markup: str, style: ParagraphStyle) -> Flowable:
     return _PlainText(text, style)
 
 
-@lru_cache(maxsize=256)
 def _plain_fragment(style: ParagraphStyle) -> Any:  # noqa: ANN401 - reportlab has no types
     return Paragraph("x", style).frags[0]

@@ -1,6 +1,5 @@
 """Flowables for the architect's styled text: paragraphs, lists, code and tables."""
 
-from functools import cache
 from xml.sax.saxutils import escape
 
 from reportlab.lib.styles import ParagraphStyle
@@ -115,7 +114,6 @@ def _face(span: Span, style: ParagraphStyle) -> Face:
     return Face.SEMIBOLD if span.bold else Face.ITALIC if span.italic else Face(style.fontName)
 
 
-@cache
 def _list_style(depth: int, digits: int, *, is_last: bool) -> ParagraphStyle:
     step = _INDENT + min(digits - 1, 3) * _DIGIT
     after = LOOKS[Look.BODY].spaceAfter if is_last else BULLET.spaceAfter

@@ -93,7 +93,6 @@ COVER_TITLE = style("cover-title", 29, 35, face=Face.SEMIBOLD)
 COVER_CUSTOMER = style("cover-customer", 14, 19, role=Role.DIM)
 
 
-@cache
 def key_value(tone: Tone, *, is_crowded: bool = False) -> ParagraphStyle:
     size = 15 if is_crowded else 21
     return style(f"key-value-{tone}-{size}", size, size + 5, face=Face.SEMIBOLD, role=_TONES[tone])
@@ -107,7 +106,6 @@ def cell_style(align: Align, tone: Tone, *, strong: bool, mono: bool) -> Paragra
     return style(f"cell-{align}-{tone}-{face}", size, leading, face=face, role=_TONES[tone], align=align)
 
 
-@cache
 def head_style(align: Align) -> ParagraphStyle:
     return style(f"head-{align}", HEAD_SIZE, 10, face=Face.SEMIBOLD, role=Role.DIM, align=align)
 

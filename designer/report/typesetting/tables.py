@@ -1,7 +1,6 @@
 """Typeset tables: hairline rules, content-based column widths and repeated header rows."""
 
 from collections.abc import Sequence
-from functools import lru_cache
 from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
@@ -223,7 +222,6 @@ def _hanging(style: ParagraphStyle, setter: Typesetter) -> ParagraphStyle:
     return _indented(style, setter.width(ASSUMED, TABLE_SIZE, Face.REGULAR))
 
 
-@lru_cache(maxsize=64)
 def _indented(style: ParagraphStyle, room: float) -> ParagraphStyle:
     return style.clone(f"{style.name}-hanging", rightIndent=room)
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Collection, Hashable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from functools import cached_property
 from typing import Any
 
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design

@@ -6,10 +6,10 @@ S46).
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from functools import cached_property
 
 from designer.base.errors import DesignerError
 from designer.base.ids import natural_key
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from functools import cached_property
 from itertools import filterfalse
 
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads

@@ -6,8 +6,8 @@ additional resources are attached as in the design.
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
 
+from designer.base.lazy import cached_property
 from designer.model.defaults.role_resources import (
     IP_ADDRESS,
     NETWORK_NAME,

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 from itertools import filterfalse
 
 from designer.base.ids import natural_key
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.model.design import Design

@@ -1,11 +1,10 @@
 """Values that cannot change, take no unknown fields, and keep their children when they evolve."""
 
-from functools import cached_property
-
 import pytest
 from pydantic import Field, ValidationError, model_validator
 
 from designer.base.frozen import Frozen
+from designer.base.lazy import cached_property
 
 
 class Wheel(Frozen):

@@ -8,12 +8,12 @@ outcome of those losses.
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from functools import cached_property
 from itertools import cycle
 from math import inf
 
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
 from designer.base.ids import natural_key
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design

@@ -5,7 +5,6 @@ single failure, and then about the likeliest other states. The probability of th
 """
 
 from collections.abc import Callable, Mapping
-from functools import cached_property
 
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.bdd import FALSE, TRUE
@@ -13,6 +12,7 @@ from designer.analysis.availability.logic.cells import Cells, State
 from designer.analysis.availability.logic.frequencies import ShortestPaths, rates_by
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
 

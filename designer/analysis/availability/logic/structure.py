@@ -8,7 +8,6 @@ check state by state that the result equals the failure evaluator's.
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from functools import cached_property
 from itertools import chain, combinations
 
 from designer.analysis.availability.logic.bdd import FALSE, Bdd
@@ -20,6 +19,7 @@ from designer.analysis.availability.logic.states import STOPPED, Level, StateEva
 from designer.analysis.availability.logic.symmetry import Block, blocks_of
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
 from designer.base.grouping import multimap
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.classes import Grouping
 from designer.model.design import Design

@@ -4,7 +4,7 @@ Memory and other limits of the placement are left to :mod:`.limits`.
 """
 
 from collections.abc import Iterator, Sequence
-from functools import cache, cached_property
+from functools import cache
 
 from designer.analysis.availability.logic.arbitration import QuorumArbitration
 from designer.analysis.availability.logic.bdd import FALSE, TRUE, Bdd
@@ -13,6 +13,7 @@ from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
 from designer.analysis.availability.logic.storage_options import StorageOptions
+from designer.base.lazy import cached_property
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.era import facts

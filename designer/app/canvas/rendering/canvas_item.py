@@ -294,7 +294,6 @@ def _prepared(marks: tuple[Mark, ...], palette: Palette) -> tuple[Prepared, ...]
     return _prepared_once(_ByIdentity(marks), _ByIdentity(palette))
 
 
-@lru_cache(maxsize=64)
 def _hairline_pen(shade: str) -> QPen:
     """Return a shared one-pixel cosmetic pen; callers must not modify it."""
     pen = QPen(QColor(f"#{shade}"), 1.0)
@@ -302,7 +301,6 @@ def _hairline_pen(shade: str) -> QPen:
     return pen
 
 
-@lru_cache(maxsize=8192)
 def _hit_shape(curve: Curve) -> QPainterPath:
     stroker = QPainterPathStroker()
     stroker.setWidth(LINE_HIT_WIDTH)

@@ -1,10 +1,10 @@
 """Playback of a film: its pacing as the axis, its opening and closing, and stepping by beat."""
 
 from dataclasses import dataclass, replace
-from functools import cached_property
 from itertools import pairwise
 
 from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, Track
+from designer.base.lazy import cached_property
 from designer.film.beat import BeatKind, Cue
 from designer.film.film import Film
 

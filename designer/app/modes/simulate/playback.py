@@ -8,12 +8,12 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from functools import cached_property
 from itertools import accumulate, pairwise
 from math import log2
 
 from PySide6.QtCore import QElapsedTimer, QObject, Qt, QTimer, Signal
 
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.units import US_PER_S
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
-from functools import cached_property, partial
+from functools import partial
 from types import MappingProxyType
 
 from PySide6.QtCore import QEvent, QPoint, QRect, QSignalBlocker, QSize, Qt, QTimer, Signal
@@ -33,6 +33,7 @@ from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import EmptyState, named
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name, severity_pixmap
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design

@@ -5,13 +5,13 @@ Everything is read from the engine's timeline.
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
+from designer.base.lazy import cached_property
 from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text
