@@ -69,12 +69,12 @@ def main(words: list[str]) -> int:
 
 
 def run_tests(words: list[str]) -> int:
-    """Run pytest offscreen on up to four workers."""
+    """Run pytest offscreen on up to four workers; a missing ``encoding`` fails a test."""
     command = [str(venv_python()), "-m", "pytest", "--numprocesses=logical", "--maxprocesses=4", "--dist=loadfile"]
     if prepare(LOCK_WITH_TESTS):
         note("The tests of the window are left out: Qt cannot be loaded here.")
         command += ["-p", "no:pytest-qt"]
-    environment = child_environment() | {"QT_QPA_PLATFORM": "offscreen"}
+    environment = child_environment() | {"QT_QPA_PLATFORM": "offscreen", "PYTHONWARNDEFAULTENCODING": "1"}
     # Without cached bytecode, each of the many tests that start the program would compile it again.
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
     return subprocess.call([*command, *words], cwd=ROOT, env=environment)
@@ -210,12 +210,14 @@ def privilege() -> list[str] | None:
 
 def call_quietly(command: list[str]) -> int:
     """Run a command non-interactively, showing its output only if it fails."""
-    done = subprocess.run(
-        command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
-    )
+    done = captured(command)
     if done.returncode != 0 and command[:2] != ["sudo", "-n"]:
-        note(done.stdout.strip())
+        note((done.stdout + done.stderr).strip())
     return done.returncode
+
+
+def captured(command: list[str]) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, input="", capture_output=True, encoding="locale", errors="replace", check=False)
 
 
 # --- the environment ---
@@ -285,7 +287,7 @@ def python_version(python: Path) -> str | None:
     if not python.exists() or not configuration.exists():
         return None
     asked = "import platform; print(platform.python_version())"
-    version = subprocess.run([str(python), "-c", asked], capture_output=True, text=True, check=False).stdout.strip()
+    version = captured([str(python), "-c", asked]).stdout.strip()
     minor = version.rpartition(".")[0]
     made_for_it = f"= {minor}." in configuration.read_text(encoding="utf-8")
     return version if made_for_it and int(minor.partition(".")[2]) >= OLDEST_PYTHON[1] else None
@@ -326,9 +328,9 @@ def mark_of(lock: Path) -> str:
 
 
 def child_environment() -> dict[str, str]:
-    """Return the environment for child processes, with the sources on the path and UTF-8 mode on."""
+    """Return the environment for child processes, with the sources on the path."""
     path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH")]))
-    return os.environ | {"PYTHONPATH": path, "PYTHONUTF8": "1"}
+    return os.environ | {"PYTHONPATH": path}
 
 
 # --- the display ---
@@ -336,11 +338,13 @@ def child_environment() -> dict[str, str]:
 
 def why_no_window() -> str | None:
     """Why no window can be opened here, or None. Qt itself is asked, because it ends the process when it cannot."""
+    if os.environ.get("QT_QPA_PLATFORM") == "offscreen":
+        return "QT_QPA_PLATFORM is offscreen"
     unix = sys.platform not in {"win32", "darwin"}
     if unix and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
         return "there is no display"
     probe = "from PySide6.QtGui import QGuiApplication; QGuiApplication([])"
-    done = subprocess.run([str(venv_python()), "-c", probe], capture_output=True, text=True, check=False)
+    done = captured([str(venv_python()), "-c", probe])
     if done.returncode == 0:
         return None
     if "ModuleNotFoundError" in done.stderr:
@@ -353,7 +357,7 @@ def lacking_of_platform() -> str | None:
     plugins = sorted(venv_folder().glob("lib/python*/site-packages/PySide6/Qt/plugins/platforms/libqxcb.so"))
     if not plugins or shutil.which("ldd") is None:
         return None
-    told = subprocess.run(["ldd", str(plugins[0])], capture_output=True, text=True, check=False).stdout
+    told = captured(["ldd", str(plugins[0])]).stdout
     missing = sorted({line.split()[0] for line in told.splitlines() if "not found" in line})
     return f"Qt lacks {', '.join(missing)}" if missing else None
 

@@ -1,5 +1,6 @@
 """What every test runs under: the quick selection, Qt offscreen, Hypothesis' profiles, and guards against leftovers."""
 
+import ctypes
 import gc
 import importlib
 import logging
@@ -40,10 +41,22 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Lets ``--hypothesis-seed`` replace the default profile's fixed seed."""
+    """Lets ``--hypothesis-seed`` replace the default profile's fixed seed, and prepares Windows."""
+    if sys.platform == "win32":
+        # Offscreen Qt has no system fonts there, and redirected output follows the console's code page.
+        os.environ.setdefault("QT_QPA_FONTDIR", str(config.rootpath / "resources/fonts"))
+        kernel = ctypes.windll.kernel32
+        code_page = kernel.GetConsoleOutputCP()
+        kernel.SetConsoleOutputCP(65001)
+        config.add_cleanup(lambda: kernel.SetConsoleOutputCP(code_page))
     if config.getoption("--hypothesis-seed", None) is not None:
         hypothesis.settings.register_profile("reseeded", hypothesis.settings(), derandomize=False)
         hypothesis.settings.load_profile("reseeded")
+
+
+def pytest_make_parametrize_id(val: object, argname: str) -> str | None:
+    """Keeps long values out of ids: pytest puts the id into an environment variable, whose length Windows limits."""
+    return argname if isinstance(val, str | bytes) and len(val) > 500 else None
 
 
 def pytest_collection(session: pytest.Session) -> None:

@@ -112,11 +112,11 @@ def _check_gui() -> Iterator[Fact]:
 
 def _check_bindings(version: str) -> Fact:
     """Test the Qt bindings in a subprocess, because a faulty version crashes the interpreter."""
-    tried = subprocess.run([sys.executable, "-c", _CANARY], capture_output=True, text=True, check=False)  # noqa: S603 - our own text
+    tried = subprocess.run([sys.executable, "-c", _CANARY], capture_output=True, check=False)  # noqa: S603 - our own text
     if tried.returncode == 0:
         return Fact("PySide6", version)
-    if "Error" in tried.stderr:
-        last = tried.stderr.strip().splitlines()[-1]
+    if b"Error" in tried.stderr:
+        last = tried.stderr.decode(errors="replace").strip().splitlines()[-1]
         return Fact("PySide6", msg("{version} cannot be loaded: {reason}", version=version, reason=last), State.LACKING)
     remedy = msg("Install another version: pip install 'pyside6-essentials<6.12'")
     return Fact(

@@ -68,7 +68,7 @@ mkdir -p "$DPKG_ROOT/opt"
 
 def run(*words: str | Path) -> str:
     """Run a program and return its output; raise if it fails."""
-    return subprocess.run(words, check=True, stdout=subprocess.PIPE, text=True).stdout
+    return subprocess.run(words, check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
 
 
 def build_wheel() -> Path:

@@ -43,7 +43,7 @@ def run(*words: str | Path, env: dict[str, str] | None = None, cwd: Path | None 
         cwd=cwd,
         stdin=subprocess.DEVNULL,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
         timeout=_TIMEOUT_S,
         check=False,
     )

@@ -76,7 +76,7 @@ def check_upgrade(wine: Wine, bundle: Path, installer: Path) -> None:
     """Upgrade from this bundle with a lower version number and one more module."""
     installed, older = Installation(wine), WORK / "older"
     shutil.copytree(bundle, older, copy_function=os.link)
-    (older / "runtime/Lib/site-packages/designer/removed_since.py").write_text("")
+    (older / "runtime/Lib/site-packages/designer/removed_since.py").write_text("", "utf-8")
     older_installer = make_installer(older, WORK, OLDER_VERSION, "none")
     with step("Another program's folder is refused"):
         (wine.drive / "other/runtime").mkdir(parents=True)

@@ -82,7 +82,9 @@ def close_window(wine: Wine) -> None:
 
 def add_pytest(runtime: Path) -> None:
     """Turn a spare copy of the bundle's Python into one that runs the checkout's tests."""
-    pins = [line.split()[0] for line in (ROOT / "requirements-test.lock").read_text().splitlines() if "==" in line]
+    pins = [
+        line.split()[0] for line in (ROOT / "requirements-test.lock").read_text("utf-8").splitlines() if "==" in line
+    ]
     pip_install(runtime / "Lib/site-packages", *(pin for pin in pins if pin.partition("==")[0] in _TEST_PACKAGES))
     remove(runtime, "*._pth")  # tests set PYTHONPATH for the programs that they start
 

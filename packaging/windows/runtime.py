@@ -25,7 +25,7 @@ def copy_interpreter(conda: Path, runtime: Path) -> None:
     _copy(conda, _INTERPRETER, runtime)
     _copy(conda / "Library/bin", _EXTENSION_LIBRARIES, runtime / "DLLs")
     # With this file, Python ignores PYTHONPATH, the registry and the user's own packages.
-    (runtime / f"python{PYTHON_VERSION.replace('.', '')}._pth").write_text("Lib\nDLLs\nimport site\n")
+    (runtime / f"python{PYTHON_VERSION.replace('.', '')}._pth").write_text("Lib\nDLLs\nimport site\n", "utf-8")
     _copy(HERE / "bundled", ("*.py", "*.pyw"), runtime)
 
 

@@ -59,7 +59,7 @@ class Wine:
         }
         for library, exports in forwards.items():
             definition = packages / f"{library}.def"
-            definition.write_text("\n".join(["EXPORTS", *exports, ""]))
+            definition.write_text("\n".join(["EXPORTS", *exports, ""]), "utf-8")
             run("x86_64-w64-mingw32-ld", "--shared", "--entry=0", "-o", system / f"{library}.dll", definition)
         for name in STAND_INS[len(forwards) :]:
             (system / name).unlink(missing_ok=True)
@@ -153,7 +153,7 @@ def _read_until_exit(child: "subprocess.Popen[bytes]", timeout_s: int) -> str:
 def _background(wine: Wine, *command: str) -> Iterator["subprocess.Popen[str]"]:
     pipe, nothing = subprocess.PIPE, subprocess.DEVNULL
     with subprocess.Popen(
-        command, env=wine.environment, stdin=nothing, stdout=pipe, stderr=nothing, text=True
+        command, env=wine.environment, stdin=nothing, stdout=pipe, stderr=nothing, encoding="utf-8"
     ) as child:
         try:
             yield child

@@ -40,7 +40,7 @@ def unresolved(citing: Path, pattern: re.Pattern[str], base: Path) -> Iterator[s
 def test_the_generated_pages_are_current() -> None:
     script = ROOT / "packaging" / "reference.py"
 
-    done = subprocess.run([sys.executable, script, "--check"], capture_output=True, text=True, check=False)
+    done = subprocess.run([sys.executable, script, "--check"], capture_output=True, encoding="utf-8", check=False)
 
     assert (done.returncode, done.stdout + done.stderr) == (0, "")
 

@@ -1,6 +1,7 @@
 """``geocluster availability`` and what ``compare`` says of it, as a script gets them."""
 
 import json
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -15,7 +16,7 @@ VARIANTS = ("one-plus-one-share", "two-plus-one-share", "two-plus-one-adjusted",
 
 def command(*words: object, cwd: Path = ROOT) -> subprocess.CompletedProcess[bytes]:
     line = [sys.executable, "-m", "designer", *map(str, words)]
-    environment = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error", "PATH": "/usr/bin:/bin"}
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
     return subprocess.run(line, capture_output=True, cwd=cwd, env=environment, check=False, timeout=120)
 
 
@@ -90,7 +91,7 @@ def test_compare_says_the_same(answers):
 @pytest.mark.slow
 def test_the_fault_tree_is_written_whole_and_replaces_an_older_one(tmp_path):
     tree = tmp_path / "tree.xml"
-    tree.write_text("old")
+    tree.write_text("old", "utf-8")
 
     done = command("availability", ARTICLE, "--open-psa", tree)
 

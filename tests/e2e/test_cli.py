@@ -120,10 +120,10 @@ def test_a_design_made_in_czech_has_czech_names(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_an_output_file_is_replaced_whole_or_not_at_all(tmp_path: Path) -> None:
     output = tmp_path / "picture.svg"
-    output.write_text("precious")
+    output.write_text("precious", "utf-8")
 
     refused = command("draw", str(ARTICLE), "--design", "nine", "-o", str(output))
-    assert (refused.returncode, output.read_text()) == (2, "precious")
+    assert (refused.returncode, output.read_text("utf-8")) == (2, "precious")
 
     assert command("draw", str(ARTICLE), "-o", str(output)).returncode == 0
     assert output.read_text(encoding="utf-8").startswith("<svg")

@@ -47,6 +47,6 @@ def test_the_entry_keeps_the_rules_of_the_desktops(tmp_path: Path) -> None:
         pytest.skip("desktop-file-validate is not installed")
     run(tmp_path)
 
-    told = subprocess.run([validator, str(tmp_path / ENTRY)], capture_output=True, text=True, check=False)
+    told = subprocess.run([validator, str(tmp_path / ENTRY)], capture_output=True, encoding="utf-8", check=False)
 
     assert (told.returncode, told.stdout) == (0, "")

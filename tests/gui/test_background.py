@@ -25,6 +25,7 @@ from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.model.project import Project
+from designer.persistence.lock_note import is_running
 from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
@@ -225,7 +226,7 @@ def test_a_process_for_heavy_jobs_ends_with_the_window_that_started_it(tmp_path:
     script = tmp_path / "window.py"
     script.write_text(code, encoding="utf-8")
     surroundings = {**os.environ, "PYTHONPATH": str(Path(__file__).parents[2])}
-    with Popen([sys.executable, str(script)], stdout=PIPE, text=True, env=surroundings) as one:
+    with Popen([sys.executable, str(script)], stdout=PIPE, encoding="utf-8", env=surroundings) as one:
         worker = int(one.stdout.readline())
         one.kill()
 
@@ -303,11 +304,9 @@ def test_work_that_writes_a_file_is_done_to_its_end(qtbot: QtBot, tmp_path: Path
 def _ends(process_id: int) -> bool:
     deadline = time.monotonic() + 10
     while time.monotonic() < deadline:
-        try:
-            os.kill(process_id, 0)
-        except ProcessLookupError:
+        if not is_running(process_id):
             return True
-        if Path(f"/proc/{process_id}/stat").read_text().rsplit(")", 1)[1].split()[0] == "Z":
+        if sys.platform == "linux" and b") Z " in Path(f"/proc/{process_id}/stat").read_bytes():
             return True
         time.sleep(0.02)
     return False

@@ -79,7 +79,7 @@ def test_a_wide_image_fits_the_window(viewer, qtbot, tmp_path: Path, monkeypatch
     image = QImage(2000, 1000, QImage.Format.Format_RGB32)
     image.fill(0)
     image.save(str(tmp_path / "wide.png"))
-    (tmp_path / "README.md").write_text("1. Step\n\n   ![wide](wide.png)\n\n![wide](wide.png)")
+    (tmp_path / "README.md").write_text("1. Step\n\n   ![wide](wide.png)\n\n![wide](wide.png)", "utf-8")
     viewer.visit()
     assert viewer.page.horizontalScrollBar().maximum() == 0
     assert viewer.page.document().size().height() > 600

@@ -92,7 +92,7 @@ def test_keys_go_to_another_computer_in_a_file(dialog, context, tmp_path: Path) 
 def test_keys_that_cannot_be_had_together_are_left_out_and_named(dialog, context, tmp_path: Path) -> None:
     path = tmp_path / "keys.json"
     keys = {"arrange.left": "Ctrl+S", "arrange.top": "Ctrl+Shift+F9", "no.such": "F12", "file.print": "Ctrl+Alt+P"}
-    path.write_text(json.dumps({"format": "geocluster/keys/1", "keys": keys}))
+    path.write_text(json.dumps({"format": "geocluster/keys/1", "keys": keys}), "utf-8")
     said = []
     dialog.files.status_reported.connect(said.append)
 

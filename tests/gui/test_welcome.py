@@ -74,7 +74,7 @@ def test_open_and_empty_ask_for_it(qtbot, page):
 
 def test_recent_projects_are_listed_and_opened(qtbot, page, preferences, tmp_path):
     project = tmp_path / "mine.geocluster"
-    project.write_text("{}")
+    project.write_text("{}", "utf-8")
     preferences.remember(tmp_path / "gone.geocluster")
     preferences.remember(project)
 
@@ -122,7 +122,7 @@ def test_numbers_become_a_blueprint(qtbot, context):
 
 def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):
     for name in ("old", "new"):
-        (tmp_path / f"{name}.geocluster").write_text("{}")
+        (tmp_path / f"{name}.geocluster").write_text("{}", "utf-8")
         preferences.remember(tmp_path / f"{name}.geocluster")
     page.recent.setCurrentRow(1)
 

@@ -71,9 +71,11 @@ def test_an_internal_error_shows_the_notice_and_a_restart_stays_in_the_environme
     project.write_bytes((ROOT / "samples/article.geocluster").read_bytes())
     line = [sys.executable, "-c", FAILING_THEN_RESTARTING, str(project)]
 
-    done = subprocess.run(line, capture_output=True, env=environment, cwd=tmp_path, check=True, timeout=120, text=True)
+    done = subprocess.run(
+        line, capture_output=True, env=environment, cwd=tmp_path, check=True, timeout=120, encoding="utf-8"
+    )
 
-    assert (tmp_path / "notice").read_text().startswith("An internal error occurred")
+    assert (tmp_path / "notice").read_text("utf-8").startswith("An internal error occurred")
     assert done.stdout == f"{sys.prefix} open {project}\n"
-    log = (tmp_path / "geocluster-designer/geocluster.log").read_text()
+    log = (tmp_path / "geocluster-designer/geocluster.log").read_text("utf-8")
     assert all(part in log for part in ("started: Geocluster Designer", "qt: a warning of Qt", "ZeroDivisionError"))

@@ -35,7 +35,7 @@ def started(home: Path, *words: str) -> str:
         Path(folder).mkdir(mode=0o700, exist_ok=True)
     environment = os.environ | own | {"PYTHONPATH": str(ROOT), "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8"}
     line = [sys.executable, "-c", TELLING, "open", *words]
-    done = subprocess.run(line, capture_output=True, env=environment, check=False, timeout=120, text=True)
+    done = subprocess.run(line, capture_output=True, env=environment, check=False, timeout=120, encoding="utf-8")
     assert done.returncode == 0, done.stderr
     return done.stdout.strip()
 

@@ -70,7 +70,7 @@ def measure(arguments: tuple[str, ...], folder: Path, limit_s: float = 600) -> C
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
         resource.setrlimit(resource.RLIMIT_CPU, (int(limit_s) + 1, int(limit_s) + 2))
 
-    with tempfile.TemporaryFile("w+") as errors:
+    with tempfile.TemporaryFile("w+", encoding="utf-8") as errors:
         child = subprocess.Popen(
             [sys.executable, *arguments],
             cwd=folder,

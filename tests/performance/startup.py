@@ -101,7 +101,9 @@ def _seconds(program: str, home: str) -> tuple[float, float]:
     project = Path(home) / "article.geocluster"
     project.write_bytes((_ROOT / "samples" / "article.geocluster").read_bytes())
     line = [sys.executable, "-c", program, str(project)]
-    done = subprocess.run(line, cwd=_ROOT, env=environment, capture_output=True, text=True, check=False, timeout=120)
+    done = subprocess.run(
+        line, cwd=_ROOT, env=environment, capture_output=True, encoding="utf-8", check=False, timeout=120
+    )
     if done.returncode:
         sys.exit(done.stderr)
     passed, worked = done.stdout.split()[-2:]

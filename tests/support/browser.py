@@ -79,7 +79,7 @@ class Browser:
 
 @contextmanager
 def chromium() -> Iterator[Browser]:
-    with subprocess.Popen([DRIVER, "--port=0"], stdout=subprocess.PIPE, text=True) as driver:
+    with subprocess.Popen([DRIVER, "--port=0"], stdout=subprocess.PIPE, encoding="utf-8") as driver:
         try:
             started = next(filter(None, (re.search(r"successfully on port (\d+)", line) for line in driver.stdout)))
             browser = Browser(int(started[1]))

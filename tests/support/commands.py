@@ -13,8 +13,8 @@ def in_process(*words: str | Path, cwd: Path | None = None) -> CompletedProcess[
     stdout, stderr = io.BytesIO(), io.BytesIO()
     with (
         chdir(cwd or Path.cwd()),
-        io.TextIOWrapper(stdout, encoding="utf-8", write_through=True) as output,
-        io.TextIOWrapper(stderr, encoding="utf-8", write_through=True) as errors,
+        io.TextIOWrapper(stdout, encoding="utf-8", newline="\n", write_through=True) as output,
+        io.TextIOWrapper(stderr, encoding="utf-8", newline="\n", write_through=True) as errors,
         redirect_stdout(output),
         redirect_stderr(errors),
     ):

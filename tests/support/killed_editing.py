@@ -84,7 +84,7 @@ def run_round(folder: Path, seed: int, longest_s: float) -> Round:
 
 
 def _judged(folder: Path, killed_ns: int) -> Round:
-    lines = [line.split() for line in (folder / LOG).read_text().splitlines() if line.count(" ") == 1]
+    lines = [line.split() for line in (folder / LOG).read_text("utf-8").splitlines() if line.count(" ") == 1]
     made = {int(number): int(when) for number, when in lines}
     try:
         in_file, is_whole = _counted(load(folder / FILE)), True

@@ -72,7 +72,7 @@ def test_the_entry_loads_nothing_heavy() -> None:
         "print(sorted({'PySide6', 'reportlab', 'pydantic', 'babel'} & set(sys.modules)))"
     )
 
-    answer = subprocess.run([sys.executable, "-c", question], capture_output=True, text=True, check=True)
+    answer = subprocess.run([sys.executable, "-c", question], capture_output=True, encoding="utf-8", check=True)
 
     assert answer.stdout.splitlines()[-1] == "[]"
 

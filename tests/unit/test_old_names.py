@@ -47,11 +47,12 @@ def test_a_script_is_warned_at_its_own_line_and_the_documented_address_is_silent
         "from designer.engine.migration import precopy\n"
         "from designer.engine.sayings import pair\n"
         "import designer.base.sameness\n"
-        "print(pair.__name__, designer.base.sameness.__name__)\n"
+        "print(pair.__name__, designer.base.sameness.__name__)\n",
+        "utf-8",
     )
     start = f"import runpy; runpy.run_path({str(script)!r}, run_name='__main__')"
 
-    done = subprocess.run([sys.executable, "-c", start], cwd=ROOT, capture_output=True, text=True, check=True)
+    done = subprocess.run([sys.executable, "-c", start], cwd=ROOT, capture_output=True, encoding="utf-8", check=True)
 
     assert done.stdout.split() == ["designer.engine.narration.pair", "designer.base.memoize"]
     assert (

@@ -53,6 +53,6 @@ def test_the_command_line_selects_the_tests(tmp_path: Path, words: list[str], ex
     (tmp_path / "tests" / "test_suite.py").write_text(SUITE, encoding="utf-8")
 
     command = [sys.executable, "-m", "pytest", "--collect-only", "-q", "-p", "no:pytest-qt", *words]
-    listed = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
+    listed = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=True).stdout
 
     assert {line.rpartition("::")[2] for line in listed.splitlines() if "::" in line} == expected

@@ -53,7 +53,7 @@ def test_enter_issues_the_version_as_one_undo_step(ask, workspace, project, tmp_
 
 
 def test_a_failed_export_records_nothing_and_keeps_what_was_typed(ask, workspace, project, tmp_path):
-    (tmp_path / "Two and one").write_text("a file in the folder's place")
+    (tmp_path / "Two and one").write_text("a file in the folder's place", "utf-8")
     dialog = _issuing(ask())
 
     dialog.buttons.main.click()
@@ -66,7 +66,7 @@ def test_a_failed_export_records_nothing_and_keeps_what_was_typed(ask, workspace
 def test_a_draft_replaces_an_issued_version_only_after_a_question(ask, workspace, tmp_path):
     _issuing(ask()).buttons.main.click()
     sent = tmp_path / "Two and one/2.0/runbook.md"
-    sent.write_text("as sent")
+    sent.write_text("as sent", "utf-8")
     workspace.controller.run(SetDocumentDetail("author", "Eva"))
     ask().buttons.main.click()
     assert (tmp_path / "Two and one/Draft/runbook.md").exists()
@@ -75,7 +75,7 @@ def test_a_draft_replaces_an_issued_version_only_after_a_question(ask, workspace
 
     dialog.buttons.main.click()
 
-    assert sent.read_text() == "as sent"
+    assert sent.read_text("utf-8") == "as sent"
     dialog.findChild(QuestionBox).button(Answer.Yes).click()
     assert sent.read_bytes() != b"as sent"
 

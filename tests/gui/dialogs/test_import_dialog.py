@@ -86,10 +86,10 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
 def sized_from(folder: Path, rows: str) -> Project:
     """Import three VMs, one of them excluded, and leave a newer list with these rows."""
     listing, file = folder / "vms.csv", folder / "client.geocluster"
-    listing.write_text("Gizmo,RAM (GB)\nerp,32\nfax,2\ntmp1,4\n")
+    listing.write_text("Gizmo,RAM (GB)\nerp,32\nfax,2\ntmp1,4\n", "utf-8")
     options = "--nodes 2+2,3+3 --growth 35 --column Gizmo=name --exclude-vm tmp*"
     in_process("import", listing, "-o", file, *options.split())
-    listing.write_text(f"RAM (GB),Gizmo\n{rows}")
+    listing.write_text(f"RAM (GB),Gizmo\n{rows}", "utf-8")
     return load(file)
 
 
@@ -179,7 +179,7 @@ def test_without_a_project_the_inventory_becomes_one(workspace, export, qtbot):
 
 
 def test_a_file_that_is_no_inventory_is_told_in_the_dialog(window, tmp_path, project):
-    (tmp_path / "notes.txt").write_text("nothing")
+    (tmp_path / "notes.txt").write_text("nothing", "utf-8")
     drop(window, tmp_path / "notes.txt")
     dialog = shown(window)
 
@@ -203,7 +203,7 @@ def test_the_script_that_collects_from_hyper_v_is_saved(window, tmp_path):
     dialog.reject()
     dialog.fileSelected.emit(str(tmp_path / "collect.ps1"))
 
-    assert "Get-VMHost" in (tmp_path / "collect.ps1").read_text()
+    assert "Get-VMHost" in (tmp_path / "collect.ps1").read_text("utf-8")
     assert "collect.ps1" in str(window.strip.notice.message)
 
 
@@ -266,7 +266,7 @@ def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
     )
     cells = f'<mxCell id="0"/><mxCell id="1" parent="0"/>{servers}'
     path = tmp_path / "plan.drawio"
-    path.write_text(f"<mxfile><diagram><mxGraphModel><root>{cells}</root></mxGraphModel></diagram></mxfile>")
+    path.write_text(f"<mxfile><diagram><mxGraphModel><root>{cells}</root></mxGraphModel></diagram></mxfile>", "utf-8")
 
     drop(window, path)
     shapes = shown(window).existing.shapes

@@ -81,7 +81,7 @@ def test_what_is_not_used_is_listed_and_a_unit_can_be_corrected(open_wizard, tmp
 
 
 def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text("Gizmo,Heft\nweb,4\nsql,32\n")
+    (tmp_path / "list.csv").write_text("Gizmo,Heft\nweb,4\nsql,32\n", "utf-8")
     wizard = open_wizard(tmp_path / "list.csv")
     assert wizard.refusal.isVisible()
     assert not wizard.next.isEnabled()
@@ -119,7 +119,9 @@ def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
 
 
 def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text("Name,RAM,Kind,Plan\na,8,Virtual,Silver\nb,16,Virtual,Gold\nc,64,Physical,Gold")
+    (tmp_path / "list.csv").write_text(
+        "Name,RAM,Kind,Plan\na,8,Virtual,Silver\nb,16,Virtual,Gold\nc,64,Physical,Gold", "utf-8"
+    )
     wizard = open_wizard(tmp_path / "list.csv")
     page = wizard.columns
     kind = page.scope.topLevelItem(0)
@@ -204,7 +206,7 @@ def test_300_vms_become_three_compared_variants_and_their_pdf(workspace, qtbot, 
 
 def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wizard, qtbot, tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("Name,CPU (MHz),Disk (GB),Archive (GB)\napp,240,80,900\ndb,95,500,900")
+    path.write_text("Name,CPU (MHz),Disk (GB),Archive (GB)\napp,240,80,900\ndb,95,500,900", "utf-8")
     wizard = open_wizard(path)
     qtbot.waitUntil(wizard.next.isEnabled)
 
@@ -240,7 +242,7 @@ def test_the_customer_and_site_names_reach_every_variant(open_wizard, tmp_path, 
 def test_a_warning_is_marked_at_its_row_and_its_answer_can_be_changed(open_wizard, qtbot, tmp_path):
     path = tmp_path / "list.csv"
     path.write_text(
-        "Name,vCPU,RAM (GB),Disk (GB)\n" + "".join(f"vm{at},2,4,50\n" for at in range(10)) + "web01..04,2,8,60"
+        "Name,vCPU,RAM (GB),Disk (GB)\n" + "".join(f"vm{at},2,4,50\n" for at in range(10)) + "web01..04,2,8,60", "utf-8"
     )
     wizard = open_wizard(path)
     qtbot.waitUntil(wizard.next.isEnabled)

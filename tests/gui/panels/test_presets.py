@@ -120,7 +120,7 @@ def test_an_assumption_of_the_program_says_so(inspector, controller) -> None:
 )
 def test_a_damaged_file_of_presets_offers_nothing_and_harms_nothing(tmp_path: Path, content: str) -> None:
     path = tmp_path / "presets.json"
-    path.write_text(content)
+    path.write_text(content, "utf-8")
 
     assert load_user_presets(path) == ()
 

@@ -58,7 +58,7 @@ def test_an_installed_package_carries_its_resources_inside(tmp_path: Path) -> No
         cwd=tmp_path,
         env=os.environ | {"PYTHONPATH": str(tmp_path)},
         capture_output=True,
-        text=True,
+        encoding="utf-8",
         check=True,
     )
 

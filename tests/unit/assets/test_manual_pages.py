@@ -31,7 +31,8 @@ def test_a_page_refers_to_nothing_outside_the_manual(tmp_path: Path, monkeypatch
         (root / name).touch()
     (root / "a.md").write_text(
         "<!-- note -->\n\n# A `b`, c\n\n# A b, c\n\n[terms](../LICENSE.md) [one](examples/a.md) ![out](../out.png) "
-        "![web](https://example.org/a.png) <img src='b.png'>"
+        "![web](https://example.org/a.png) <img src='b.png'>",
+        "utf-8",
     )
     html = manual.page_html("a.md")
     assert re.findall('name="(.*?)"', html) == ["a-b-c", "a-b-c-1"]

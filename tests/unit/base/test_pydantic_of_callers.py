@@ -13,6 +13,6 @@ def test_a_model_with_a_core_schema_typed_dict_still_validates():
         "print(typing_extensions.is_typeddict(core_schema.CoreConfig), Setting(config={'strict': True}).config)\n"
     )
 
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, encoding="utf-8", check=True)
 
     assert done.stdout.strip() == "True {'strict': True}"

@@ -114,7 +114,7 @@ def test_processes_end_with_the_first_one_even_if_it_is_killed():
         "from tests.unit.cli.test_executors import begun, parallel_map; "
         "list(parallel_map(begun, [600, 600], 'processes'))"
     )
-    with subprocess.Popen([sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE, text=True) as first:
+    with subprocess.Popen([sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE, encoding="utf-8") as first:
         assert first.stdout is not None
         assert first.stdout.readline() == "begun\n"
         first.kill()
@@ -178,7 +178,7 @@ def test_a_dask_cluster_finds_what_this_process_finds(capsys, tmp_path):
     program = tmp_path / "on_a_cluster.py"
     program.write_text(CLUSTER, encoding="utf-8")
     paths = os.pathsep.join([str(ROOT), *filter(None, sys.path)])
-    environment = os.environ | {"PYTHONPATH": paths, "PYTHONUTF8": "1"}
+    environment = os.environ | {"PYTHONPATH": paths}
 
     small = tmp_path / "small.geocluster"
     save(Project(designs=(design(1, 1, vms=1),)), small)
@@ -187,7 +187,7 @@ def test_a_dask_cluster_finds_what_this_process_finds(capsys, tmp_path):
         [sys.executable, str(program), str(small)],
         check=False,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
         env=environment,
         timeout=240,
     )

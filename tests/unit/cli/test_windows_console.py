@@ -35,7 +35,7 @@ def redirected(monkeypatch, code_page, write) -> bytes:
     monkeypatch.delenv("PYTHONUTF8", raising=False)
     monkeypatch.setattr(encoding, "console_code_page", lambda: code_page)
     for name in ("stdout", "stderr"):
-        monkeypatch.setattr(sys, name, io.TextIOWrapper(io.BytesIO()))
+        monkeypatch.setattr(sys, name, io.TextIOWrapper(io.BytesIO(), "ascii"))
     encoding.set_encoding()
     console = Console(translator("en"))
     write(console)

@@ -21,7 +21,7 @@ print(run(with_share(2, 2, vms=6), script(None, fails("link:link-replication+lin
 def fingerprints(seed: str) -> str:
     environment = {**os.environ, "PYTHONHASHSEED": seed, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))}
     done = subprocess.run(
-        [sys.executable, "-c", PROGRAM], env=environment, capture_output=True, text=True, check=True, timeout=60
+        [sys.executable, "-c", PROGRAM], env=environment, capture_output=True, encoding="utf-8", check=True, timeout=60
     )
     return done.stdout
 

@@ -202,7 +202,7 @@ def test_a_folder_cannot_be_written_as_a_file(tmp_path):
 
 def test_a_missing_folder_is_told(tmp_path):
     assert _unwritable(tmp_path / "no" / "plan.geocluster").code == "folder-missing"
-    (tmp_path / "file").write_text("")
+    (tmp_path / "file").write_text("", "utf-8")
     assert _unwritable(tmp_path / "file" / "plan.geocluster").code == "folder-missing"
 
 
@@ -251,7 +251,7 @@ def test_a_file_held_by_another_program_stays_with_its_backup(saved, monkeypatch
 
 def test_a_backup_held_by_another_program_does_not_hinder_saving(saved):
     backup_path(saved).mkdir()
-    (backup_path(saved) / "inside").write_text("")
+    (backup_path(saved) / "inside").write_text("", "utf-8")
 
     save(full_project(), saved)
 

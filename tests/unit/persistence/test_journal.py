@@ -151,7 +151,7 @@ def test_a_journal_whose_file_is_gone_is_offered(folder, saved):
 def test_journals_in_use_and_strange_files_are_passed_over(folder):
     journal = Journal(folder, None)
     journal.write(full_project())
-    (folder / "note.txt").write_text("Hello")
+    (folder / "note.txt").write_text("Hello", "utf-8")
     (folder / "odd.geocluster-journal").write_bytes(b"\x00" * 100)
     (folder / "large.geocluster-journal").write_bytes(b"geocluster-journal 1 {}\n99999999999 " + b"0" * 64 + b"\n")
     (folder / "folder.geocluster-journal").mkdir()

@@ -33,7 +33,7 @@ def test_only_the_holder_takes_the_note_back(path):
 
 @pytest.mark.parametrize("content", ["", "{", "[]", "{}", '{"user": "A"}', "[" * 9000, '{"process": "x"}'])
 def test_an_unreadable_note_says_nothing(path, content):
-    note_path(path).write_text(content)
+    note_path(path).write_text(content, "utf-8")
 
     assert read_note(path) is None
 

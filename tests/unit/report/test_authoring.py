@@ -157,7 +157,7 @@ def test_a_template_survives_its_file(tmp_path):
     ],
 )
 def test_a_bad_template_file_names_the_cause(tmp_path, text, told):
-    (tmp_path / "brand.json").write_text(text)
+    (tmp_path / "brand.json").write_text(text, "utf-8")
 
     with pytest.raises(DesignerError, match=told):
         load_template(tmp_path / "brand.json")

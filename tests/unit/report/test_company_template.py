@@ -182,7 +182,7 @@ def test_no_output_of_the_next_project_has_a_word_of_the_client(saved, tmp_path)
 
 
 def test_an_import_starts_from_a_template(saved, tmp_path):
-    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB,Disk GB\nerp,2,8,100\n")
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB,Disk GB\nerp,2,8,100\n", "utf-8")
 
     in_process("import", "vms.csv", "-o", "p.geocluster", "--nodes", "1+1", "--template", saved, cwd=tmp_path)
 
@@ -288,7 +288,9 @@ def test_prices_in_another_currency_are_left_out():
 
 
 def test_a_template_of_an_earlier_release_loads(tmp_path):
-    (tmp_path / "old.json").write_text('{"format": "geocluster/template", "company": "Acme", "paper": "letter"}')
+    (tmp_path / "old.json").write_text(
+        '{"format": "geocluster/template", "company": "Acme", "paper": "letter"}', "utf-8"
+    )
 
     assert (
         LoadTemplate(load_company_template(tmp_path / "old.json")).apply(Project()).document.template.company == "Acme"
@@ -299,7 +301,7 @@ def test_a_template_of_an_earlier_release_loads(tmp_path):
     "bad", [{"word_styles": "UEsDx"}, {"currency": "x" * 99}, {"chapters": [{"chapter": "a"}] * 2}]
 )
 def test_a_damaged_template_is_refused_by_name(bad, tmp_path):
-    (tmp_path / "bad.json").write_text(json.dumps({"format": "geocluster/template"} | bad))
+    (tmp_path / "bad.json").write_text(json.dumps({"format": "geocluster/template"} | bad), "utf-8")
 
     with pytest.raises(DesignerError, match=r"bad\.json"):
         load_company_template(tmp_path / "bad.json")

@@ -20,7 +20,7 @@ DESIGN = build(Blueprint(1, 1, era=Era.W2019, vms=50))
 
 def section(folder: Path, **lists: object) -> Section:
     path = folder / "hyper-v.json"
-    path.write_text(json.dumps({"Format": "geocluster/inventory/2", **lists}))
+    path.write_text(json.dumps({"Format": "geocluster/inventory/2", **lists}), "utf-8")
     return installed_state_section(DESIGN, read_collected(path))
 
 
@@ -70,7 +70,7 @@ def test_without_an_output_the_values_are_left_to_fill_in() -> None:
 
 def test_another_file_is_refused_by_name(tmp_path: Path) -> None:
     path = tmp_path / "other.json"
-    path.write_text("{}")
+    path.write_text("{}", "utf-8")
 
     with pytest.raises(DesignerError, match=r"other\.json is not the output"):
         read_collected(path)

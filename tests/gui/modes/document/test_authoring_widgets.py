@@ -129,7 +129,7 @@ def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, control
 
 def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
     editor = page.settings.editor
-    (tmp_path / "notes.png").write_text("notes")
+    (tmp_path / "notes.png").write_text("notes", "utf-8")
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(tmp_path / "notes.png")])
 
@@ -172,7 +172,7 @@ def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path
     monkeypatch.setattr(template_dialog, "ask_file", lambda *_, **__: tmp_path / "brand.json")
     qtbot.mouseClick(page.settings.template, _LEFT)
     dialog = page.findChild(TemplateDialog)
-    logo.write_text("no image")
+    logo.write_text("no image", "utf-8")
     qtbot.mouseClick(dialog.logo.choose, _LEFT)
     assert "not a PNG or JPEG" in dialog._refusal.text()
     Image.new("RGB", (30, 10)).save(logo)
@@ -252,7 +252,7 @@ def test_only_the_as_built_takes_a_collector_s_output(qtbot, page, controller, t
     monkeypatch.setattr(file_choice, "ask_file", lambda *_: path)
     assert not settings.collected.isVisible()
     settings.profile.setCurrentIndex(settings.profile.findData("as-built"))
-    path.write_text("{}")
+    path.write_text("{}", "utf-8")
 
     qtbot.mouseClick(settings.collected.choose, _LEFT)
 
@@ -260,7 +260,7 @@ def test_only_the_as_built_takes_a_collector_s_output(qtbot, page, controller, t
     assert "not the output of the Hyper-V collector" in str(noticed[-1].message)
     assert settings.order().collected is None
     monkeypatch.setattr(page._context.tasks, "submit", lambda *_, **__: None)
-    path.write_text('{"Format": "geocluster/inventory/2"}')
+    path.write_text('{"Format": "geocluster/inventory/2"}', "utf-8")
     qtbot.mouseClick(settings.collected.choose, _LEFT)
     assert settings.order().collected is not None
     settings.profile.setCurrentIndex(0)

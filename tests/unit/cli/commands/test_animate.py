@@ -20,7 +20,7 @@ def in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.slow
 def test_a_run_that_ends_badly_is_still_exported(capsys: pytest.CaptureFixture[str]) -> None:
-    Path("loss.HTML").write_text("old")
+    Path("loss.HTML").write_text("old", "utf-8")
 
     code = main(["animate", ARTICLE, "--design", "two-plus-one", "--fail", "site:site-p", "-o", "loss.HTML"])
 

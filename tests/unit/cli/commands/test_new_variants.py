@@ -87,7 +87,7 @@ def test_what_makes_no_sense_is_refused(tmp_path, capsys, options, reason):
 
 def test_an_inventory_is_sized_for_each_kind_of_design(tmp_path):
     (tmp_path / "vms.csv").write_text(
-        "Name,vCPU,Memory (GiB),Disk (GiB)\n" + "".join(f"vm{n},1,10,100\n" for n in range(100))
+        "Name,vCPU,Memory (GiB),Disk (GiB)\n" + "".join(f"vm{n},1,10,100\n" for n in range(100)), "utf-8"
     )
     options = "--nodes 3+3,3+3,1+1,3+0 --storage activecluster,hyper-v-replica,hyper-v-replica,none --growth 0"
     assert main(["import", str(tmp_path / "vms.csv"), "-o", str(tmp_path / "new"), *options.split()]) == 0

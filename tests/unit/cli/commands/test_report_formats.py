@@ -66,7 +66,7 @@ def test_progress_can_cancel_the_writing(kind) -> None:
     ],
 )
 def test_a_bad_template_is_refused(capsys: pytest.CaptureFixture[str], output: str, template: str, named: str) -> None:
-    Path("bad.docx").write_text("text")
+    Path("bad.docx").write_text("text", "utf-8")
 
     assert main(["report", "a.geocluster", "-o", output, "--template", template]) == 2
 

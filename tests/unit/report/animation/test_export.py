@@ -141,7 +141,7 @@ def test_a_failed_or_cancelled_video_leaves_no_file_and_no_process(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, script: str, error: type[Exception], text: str | None
 ) -> None:
     program, started, popen = tmp_path / "ffmpeg", [], subprocess.Popen
-    program.write_text(f"#!/bin/sh\n{script}\n")
+    program.write_text(f"#!/bin/sh\n{script}\n", "utf-8")
     program.chmod(0o755)
     monkeypatch.setattr(shutil, "which", lambda _: str(program))
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))

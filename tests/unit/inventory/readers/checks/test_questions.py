@@ -155,7 +155,9 @@ def test_a_row_that_the_list_lacks_is_refused():
 
 
 def test_the_command_names_the_options_that_settle_each_warning(tmp_path):
-    (tmp_path / "list.csv").write_text("Name,vCPU,RAM,Disk,State,Extra\nweb1..3,2,8,60,On,5\nlib,2,8,60,In store,7")
+    (tmp_path / "list.csv").write_text(
+        "Name,vCPU,RAM,Disk,State,Extra\nweb1..3,2,8,60,On,5\nlib,2,8,60,In store,7", "utf-8"
+    )
     command = ("import", "list.csv", "-o", "out.geocluster")
     printed = in_process(*command, cwd=tmp_path).stdout.decode()
     questions = json.loads(in_process(*command, "--json", cwd=tmp_path).stdout)["questions"]
@@ -170,7 +172,7 @@ def test_the_command_names_the_options_that_settle_each_warning(tmp_path):
 def test_an_anonymised_project_has_neither_names_nor_questions(tmp_path):
     (tmp_path / "list.xlsx").write_bytes(workbook({"Contoso": [COLUMNS, ["payroll1..3", 4, 16]]}))
     in_process("import", "list.xlsx", "-o", "out.geocluster", "--anonymise", cwd=tmp_path)
-    saved = (tmp_path / "out.geocluster").read_text()
+    saved = (tmp_path / "out.geocluster").read_text("utf-8")
 
     assert "Row 2: The name looks like several VMs" not in saved
     assert ("payroll" in saved, "Contoso" in saved) == (False, False)
