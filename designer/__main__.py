@@ -139,6 +139,7 @@ def _run_window(paths: Sequence[str], language: str | None) -> int:
     remove_import_hook()
     from designer.app.main import main as run_window  # noqa: PLC0415 - as above
 
+    gc.freeze()  # modules live as long as the process, so no collection needs to search them
     return run_window(paths, language=language) if language else run_window(paths)
 
 

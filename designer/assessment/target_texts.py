@@ -4,10 +4,11 @@ from collections.abc import Iterator
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.outcome_words import joined
+from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
 from designer.base.texts import Decimal, Message, msg, msg_in
-from designer.base.units import US_PER_MS, exact_duration_text, microseconds, percent_text
+from designer.base.units import US_PER_MS, exact_duration_text, percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.requirements import Tier
@@ -60,17 +61,6 @@ def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Messa
     if (targets := tier_targets(design, tier, case)) is None:
         return msg("restored from backup") if tier and tier.from_backup else msg("no target")
     return limits_text(targets)
-
-
-def limits_text(targets: RecoveryTargets) -> Message:
-    return recovery_phrase(*_limits(targets), is_automatic=targets.is_automatic, is_target=True)
-
-
-def recovery_phrase(
-    rto: Message | None, rpo: Message | None, *, is_automatic: bool, is_target: bool = False
-) -> Message:
-    manual = msg_in("requirement", "may be manual") if is_target else msg_in("recovery is", "manual")
-    return _with_times(msg_in("recovery is", "automatic") if is_automatic else manual, rto, rpo)
 
 
 def target_name(check: TargetCheck) -> Message:
@@ -150,19 +140,7 @@ def _recovery_text(targets: RecoveryTargets, after: Message) -> Message:
         if targets.is_automatic
         else msg("manual recovery accepted {after}", after=after)
     )
-    return _with_times(text, *_limits(targets))
-
-
-def _limits(targets: RecoveryTargets) -> tuple[Message | None, Message | None]:
-    rto, rpo = (None if it is None else exact_duration_text(microseconds(it)) for it in (targets.rto_s, targets.rpo_s))
-    return rto, rpo
-
-
-def _with_times(text: Message, rto: Message | None, rpo: Message | None) -> Message:
-    for name, time in (("RTO", rto), ("RPO", rpo)):
-        if time is not None:
-            text = msg("{first}, {second}", first=text, second=msg("{name} {time}", name=name, time=time))
-    return text
+    return with_limits(text, targets)
 
 
 def _other_parts(design: Design) -> Iterator[Message]:

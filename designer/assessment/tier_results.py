@@ -4,7 +4,8 @@ from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
-from designer.assessment.target_texts import recovery_phrase, required_text
+from designer.assessment.recovery_texts import recovery_phrase
+from designer.assessment.target_texts import required_text
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n

@@ -53,11 +53,11 @@ from designer.model.products import (
 )
 from designer.model.project import Project
 from designer.model.reference import limits
+from designer.model.reference.limits import STRETCHED_PERIOD_S
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine
 from designer.planning.storage_choice import is_unstretched
-from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.network.ports import needed_ports
 from designer.storage.arbitration import is_remote, witness_mirror
 from designer.storage.racks import heartbeat_between_sites, site_to_prefer

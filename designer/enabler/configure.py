@@ -5,7 +5,8 @@ from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.naming import free_id
 from designer.editing.support.new_elements import new_group
-from designer.enabler.services import EnablerChoices, default_choices, is_managed
+from designer.enabler.services import EnablerChoices, default_choices
+from designer.enabler.suitability import is_managed
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES, Array
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct, EnablerSettings

@@ -16,8 +16,8 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import configured, managed_arrays, releases_for
 from designer.enabler.remedies import PAIRINGS, Pairing, SplitLuns, project_of, replicate, switches, upgrade
-from designer.enabler.services import EnablerChoices, default_choices, is_managed
-from designer.enabler.suitability import why_needless, why_short_of_arrays, why_short_of_nodes
+from designer.enabler.services import EnablerChoices, default_choices
+from designer.enabler.suitability import is_managed, why_needless, why_short_of_arrays, why_short_of_nodes
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct

@@ -4,15 +4,10 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.editing.support.new_elements import new_group
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from designer.model.products import (
-    product_for,
-)
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.options import is_configured
-from designer.storage.lookup import kind_for
 
 
 @record
@@ -76,11 +71,6 @@ def default_choices(design: Design, policy: FailoverPolicy | None = None) -> Ena
     """
     groups = (_default_choice(design, vm) for vm in design.vms)
     return EnablerChoices(tuple(replace(choice, policy=None) if policy else choice for choice in groups), policy)
-
-
-def is_managed(lun: LunPair) -> bool:
-    """Whether the LUN is a pair whose R1/R2 roles only a Cluster Enabler swaps automatically."""
-    return lun.r2 is not None and kind_for(product_for(lun.technology)).needs_enabler
 
 
 def _service(design: Design, vm: VirtualMachine) -> Service:

@@ -2,10 +2,11 @@
 
 from designer.analysis.lookups import is_stretched, pairs
 from designer.base.texts import Message, msg
-from designer.enabler.services import is_managed
+from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.products import products_of
+from designer.model.products import product_for, products_of
 from designer.planning.storage_choice import is_unstretched
+from designer.storage.lookup import kind_for
 
 
 def why_unsuitable(design: Design) -> Message | None:
@@ -35,3 +36,8 @@ def why_short_of_arrays(design: Design) -> Message | None:
     if len({array.site for array in design.arrays}) >= 2:
         return None
     return msg("The design does not have arrays at two sites, so the Cluster Enabler has no pairs to manage.")
+
+
+def is_managed(lun: LunPair) -> bool:
+    """Whether the LUN is a pair whose R1/R2 roles only a Cluster Enabler swaps automatically."""
+    return lun.r2 is not None and kind_for(product_for(lun.technology)).needs_enabler

@@ -24,6 +24,7 @@ from designer.model.policy import (
     Targets,
 )
 from designer.model.products import without_replication
+from designer.model.reference.limits import STRETCHED_PERIOD_S
 from designer.model.requirements import USUAL_VCPUS_PER_CORE, Requirements
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
@@ -59,8 +60,6 @@ MAX_VMS = 10_000
 MAX_MIGRATION_MBIT = 1_000_000
 """Highest bandwidth of a node's network adapter."""
 _GIGABIT = 1000
-_STRETCHED_PERIOD_S = 10
-"""The ResiliencyDefaultPeriod that Microsoft suggests for stretched clusters (S56)."""
 _DEFAULT_NODE_MIB = 98_304
 _MEMORY_STEP_MIB = 16_384
 _WORDS = (
@@ -248,7 +247,7 @@ def with_advised_settings(design: Design, product: StorageProduct) -> Design:
     """Shorten the default wait for a silent node, as advised for stretched clusters, and give CSV traffic a network."""
     cluster = design.cluster
     if facts(oldest_era(design)).vm_resiliency and cluster.resiliency.period_s == ResiliencySettings().period_s:
-        cluster = cluster.evolve(resiliency=cluster.resiliency.evolve(period_s=_STRETCHED_PERIOD_S))
+        cluster = cluster.evolve(resiliency=cluster.resiliency.evolve(period_s=STRETCHED_PERIOD_S.value))
     usual = zip(default_networks(csv=not product.uses_csv), default_networks(csv=product.uses_csv), strict=True)
     roles = {(old.id, old.roles): new.roles for old, new in usual}
     networks = (net.evolve(roles=roles.get((net.id, net.roles), net.roles)) for net in design.networks)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from operator import attrgetter
 from typing import Any
 
-from designer.assessment.target_texts import limits_text
+from designer.assessment.recovery_texts import limits_text
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.editing.commands.distance import inter_site_links

@@ -8,7 +8,8 @@ from designer.base.texts import msg
 from designer.base.units import US_PER_S
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S, isolation_us
+from designer.model.reference.limits import STRETCHED_PERIOD_S
+from designer.resilience.cluster.isolation import isolation_us
 
 
 def long_resiliency_period(design: Design) -> Iterator[Observation]:

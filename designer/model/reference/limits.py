@@ -61,6 +61,9 @@ WRITE_KIB = Limit(8, (), _ASSUMED)
 LINE_BITS_PER_BYTE = Limit(10, ("S57",), _ASSUMED)
 """Latency of a local write and of the remote cache; the assumed write size; bits per byte with 8b/10b encoding."""
 
+STRETCHED_PERIOD_S = Limit(10, ("S56",))
+"""The ResiliencyDefaultPeriod that Microsoft suggests for stretched clusters."""
+
 WAY_MS_PER_KM = Limit(0.01, ("S57",), _ASSUMED)
 ROUTE_FACTOR = Limit(1.3, (), _ASSUMED)
 EQUIPMENT_MS = Limit(0.1, (), _ASSUMED)

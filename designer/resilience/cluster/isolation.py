@@ -4,12 +4,8 @@ from designer.base.units import US_PER_S
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import Isolation
-from designer.model.reference.limits import Limit
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.votes import Quorum
-
-STRETCHED_PERIOD_S = Limit(10, ("S56",))
-"""The ResiliencyDefaultPeriod that Microsoft suggests for stretched clusters."""
 
 
 def supports_resiliency(design: Design) -> bool:
