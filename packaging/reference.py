@@ -40,7 +40,7 @@ elements, the figures compared, a remedy and a source. Rule ids are stable and n
 
 - **Severity:** `error` means that the design cannot work or is unsupported, `warning` that it works with a risk, and
   `info` is advice. Some rules raise or lower the severity of a finding by how far a limit is exceeded.
-- **Versions:** a rule runs only if some node has one of these [Windows Server versions](model/versions.md).
+- **Versions:** a rule that lists [Windows Server versions](model/versions.md) runs only if some node has one of them.
 - **Basis:** `published` rests on the [sources](sources.md) listed, `judgement` is engineering judgement, and
   `to-verify` must be confirmed with the vendor. If a rule has several limits, a finding cites the one it compared.
 - **Reports** and **Remedy** list what a finding can say; it fills in each ‹placeholder› from your design.
@@ -60,10 +60,8 @@ is not known, only the site or the publisher is given. Old addresses may redirec
 def rules_page() -> str:
     """Return the Markdown of docs/rules.md."""
     blocks = ["# Design rules", _NOTICE, _RULES_INTRODUCTION.format(count=len(RULES))]
-    for family, group in groupby(RULES, key=lambda rule: rule.id[:2]):
-        rules = tuple(group)
-        rows = ((f"[{rule.id}](#{rule.id.lower()})", rule.severity, str(rule.title)) for rule in rules)
-        blocks += [f"## {_FAMILIES[family]}", "\n".join(_table(("Rule", "Severity", "Finding"), rows))]
+    for family, rules in groupby(RULES, key=lambda rule: rule.id[:2]):
+        blocks.append(f"## {_FAMILIES[family]}")
         blocks += [block for rule in rules for block in _rule_entry(rule)]
     return "\n\n".join(blocks) + "\n"
 
@@ -80,26 +78,20 @@ def sources_page() -> str:
 
 def _rule_entry(rule: Rule) -> Iterator[str]:
     """Yield a rule's blocks. The heading is the id alone, so that its anchor outlasts a change of title."""
-    versions = "all" if rule.eras == EVERY_ERA else ", ".join(era for era in Era if era in rule.eras)
+    facts = {
+        "Severity": rule.severity,
+        "Versions": "" if rule.eras == EVERY_ERA else ", ".join(era for era in Era if era in rule.eras),
+        "Basis": rule.standing,
+        "Sources": ", ".join(f"[{number}](sources.md)" for number in rule.references),
+    }
     yield f"### {rule.id}"
     yield f"**{rule.title}.** {rule_texts.explanation(rule)}"
-    yield f"Severity: {rule.severity}. Versions: {versions}. Basis: {rule.standing}."
-    for label, items in (
-        ("Reports", rule_texts.findings(rule)),
-        ("Remedy", rule_texts.remedies(rule)),
-        ("Sources", [_cited(number) for number in rule.references]),
-    ):
+    yield " ".join(f"{label}: {value}." for label, value in facts.items() if value)
+    for label, items in (("Reports", rule_texts.findings(rule)), ("Remedy", rule_texts.remedies(rule))):
         if len(items) == 1:
             yield f"**{label}:** {items[0]}"
         elif items:
             yield f"**{label}:**\n\n" + "\n".join(f"- {item}" for item in items)
-
-
-def _cited(number: str) -> str:
-    source = SOURCES.get(number)
-    if source is None:
-        return f"[{number}](sources.md)"
-    return f"{number}, {source.title}" + (f" ({_linked(source.where)})" if source.where else "")
 
 
 def _linked(where: str) -> str:
