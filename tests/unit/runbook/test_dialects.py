@@ -49,7 +49,7 @@ YOUNGER_THAN = {
         "ResiliencyDefaultPeriod",
     ),
 }
-"""Words of docs/runbook.md that a later Windows brought."""
+"""Words that a later Windows brought."""
 
 
 def everything(era: Era, witness: WitnessPlace = WitnessPlace.NONE) -> Design:

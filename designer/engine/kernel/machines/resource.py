@@ -1,4 +1,4 @@
-"""State machine of a cluster resource, with exactly the transitions of docs/model/failover.md."""
+"""State machine of a cluster resource (CLUSTER_RESOURCE_STATE, S2)."""
 
 from enum import StrEnum
 
