@@ -6,7 +6,9 @@ from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
+from designer.engine.kernel.state import VmState
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
 from designer.help.role_texts import has_only_vms
@@ -29,8 +31,9 @@ class JointRun:
             return ()
         spans: list[tuple[int, int]] = []
         since: int | None = None
+        down = GroupIndex[VmState](lambda vm: vm.down_since_us is not None and vm.id not in self._excused)
         for step in self.timeline.steps:
-            is_down = any(vm.down_since_us is not None for vm in step.state.vms if vm.id not in self._excused)
+            is_down = down.count(step.state.vms, key=True) > 0
             if is_down and since is None:
                 since = step.time_us
             elif not is_down and since is not None:

@@ -731,7 +731,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "resilience.cluster.votes": {"Standing": "PartitionVotes"},
     "resilience.evaluation.name_lists": {"a_few": "abbreviated_list"},
     "resilience.evaluation.reasons": {"standing_text": "never_running_text"},
-    "resilience.evaluation.verdict": {"struck": "apply_instant"},
+    "resilience.evaluation.verdict": {"prospects": "compat.placement:prospects", "struck": "apply_instant"},
     "resilience.failover.failed_resources": {"Wandering": "RepeatedFailover", "wandering": "repeated_failover"},
     "resilience.failover.options": {
         "best_apart": "choose_with_anti_affinity",
@@ -747,6 +747,8 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "going_on": "surviving_nodes",
         "in_turns": "compat.placement:in_turns",
         "open_options": "compat.placement:open_options",
+        "Prospect": "compat.placement:Prospect",
+        "placed": "compat.placement:placed",
         "prospect": "compat.placement:prospect",
         "one_by_one": "place_in_start_order",
         "taken": "choose_option",

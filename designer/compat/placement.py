@@ -1,15 +1,24 @@
-"""Released steps of the placement of one VM, which :class:`Failover` now takes for all VMs like it."""
+"""Released steps of placing VMs without a verdict. The program reads the places from the evaluator."""
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from itertools import chain
 
+from designer.base.record import record
+from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import FailoverOption
+from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
+from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity
 from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.failover.durations import is_passed_on
 from designer.resilience.failover.options import Choices, choices, preferred_owners
-from designer.resilience.failover.placement import Prospect, prospect_of
-from designer.resilience.failover.vm_failover import Failover
+from designer.resilience.failover.placement import comes_online, place_in_start_order
+from designer.resilience.failover.resync_wait import copied_us
+from designer.resilience.failover.vm_failover import Failover, Failovers
 
 
 def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tuple[FailoverOption, ...]:
@@ -27,6 +36,77 @@ def in_turns(
     yield from failover.in_tiers(found)
 
 
+@record
+class Prospect:
+    """A VM's situation after a failure, ignoring memory: the node on which it ``stays``, or its options in tiers.
+
+    ``in_vain`` are the failover kinds after which it would not run. ``is_missed`` means that it was running and could
+    run again.
+    """
+
+    stays: str | None
+    turns: tuple[tuple[FailoverOption, ...], ...] = ()
+    in_vain: frozenset[FailoverKind] = frozenset()
+    is_missed: bool = False
+
+
+def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]) -> Prospect:
+    turns = tuple(map(tuple, tiers))
+    efforts = {option.effort for turn in turns for option in turn}
+    in_vain = frozenset(kind for kind in efforts if not comes_online(case, quorum, vm, kind))
+    return Prospect(None, turns, in_vain, is_missed=any(turns) and vm.id not in case.before.idle)
+
+
+def placed(
+    design: Design,
+    specimens: Mapping[str, str],
+    prospects: Mapping[str, Prospect],
+    *,
+    bonds: StorageAffinity,
+    has_quorum: bool,
+) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
+    """Place the VMs. Return the running ones by node, and those that fit on no node, in start order.
+
+    ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
+    """
+    staying, waiting, off = defaultdict[str, list[str]](list), {}, []
+    for vm_id, first in specimens.items():
+        ahead = prospects[first]
+        if ahead.stays is None:
+            waiting[vm_id] = ahead
+        else:
+            staying[ahead.stays].append(vm_id)
+    loads, claims = Loads(design, staying.items()), Claims(design, bonds, chain(*staying.values()))
+    vms = design.vms_by_id(waiting)
+    starts = place_in_start_order(
+        design, vms, lambda vm: waiting[vm.id].turns, loads=loads, claims=claims, has_quorum=has_quorum
+    )
+    for vm, option in starts:
+        ahead = waiting[vm.id]
+        if option is None and ahead.is_missed and claims.open(vm.id, chain(*ahead.turns)):
+            off.append(vm.id)
+        elif option is not None and option.effort not in ahead.in_vain:
+            loads.add(vm, option.node)
+            claims.add(vm.id, option)
+    return loads.vms, tuple(off)
+
+
 def prospect(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[FailoverOption, ...]) -> Prospect:
     """Return the situation of a VM with these options, ignoring memory."""
     return prospect_of(case, quorum, vm, in_turns(case, quorum, vm, found))
+
+
+def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:
+    """Return each VM's options after a node or site failure, ignoring memory. A race goes to the default winner.
+
+    ``nodes`` are the surviving nodes. :func:`placed` turns the result into the
+    same placement as :func:`evaluate`, without times and explanations.
+    """
+    has_csv = any(lun.csv for lun in case.design.luns)
+    recovery = keep_running(replace(case, copied=copied_us(case, quorum)) if has_csv else case, quorum)
+    if has_csv:
+        continue_paused(recovery)
+    by_vm = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
+    stopped = recovery.undecided()
+    failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
+    return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}

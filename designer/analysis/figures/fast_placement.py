@@ -1,6 +1,6 @@
-"""Fast path for VM placement: place whole VM classes when every VM fits on its first-choice node.
+"""Fast path for a drain: place whole VM classes when every VM fits on its first-choice node.
 
-This holds after most failures, so a few classes are handled instead of hundreds of VMs.
+This holds for most drains, so a few classes are handled instead of hundreds of VMs.
 """
 
 from collections import defaultdict

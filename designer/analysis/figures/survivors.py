@@ -4,6 +4,7 @@ Placement comes from :mod:`designer.resilience`, which evaluates the failure mat
 start is assumed, because the VMs must fit in that case too.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
@@ -12,7 +13,6 @@ from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
-from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg_n
@@ -25,18 +25,14 @@ from designer.resilience.cluster.admission import (
     Loads,
     held_mib,
     in_start_order,
-    needed_mib,
     unfit_vms,
 )
-from designer.resilience.cluster.condition import Case, at_start, case_of_loss
+from designer.resilience.cluster.condition import at_start, case_of_loss
 from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.host_fit import Misfit, possible_hosts, why_off
-from designer.resilience.cluster.storage_affinity import storage_affinity_of
-from designer.resilience.cluster.votes import Quorum
-from designer.resilience.evaluation.verdict import apply_instant, prospects
 from designer.resilience.failover.options import options
-from designer.resilience.failover.placement import Prospect, choose_option, placed, surviving_nodes
+from designer.resilience.failover.placement import choose_option
 from designer.topology.down import Down
 
 
@@ -212,49 +208,19 @@ def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
 
 
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
-    if design.replica is not None:
-        return _of_places(design, lost, rest, _evaluated(design, instant))
-    known = _placement_cache(design)
-    if lost not in known:
-        ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
-        running, off = _placed(design, ahead, has_quorum=has_quorum)
-        unfit = ids(vm for vm in settled(design).left_out if rest and vm.node not in ids(rest))
-        known[lost] = _of_places(design, lost, rest, (running, (*unfit, *off)))
-    return known[lost]
+    """Read the places from the evaluator's verdict. With two clusters, that includes the failover to the replicas."""
+    verdict, running = verdicts_of(design)(instant), defaultdict[str, list[str]](list)
+    places = verdict.after.vms if design.replica else ((vm.vm, vm.node) for vm in verdict.vms if vm.started)
+    for vm_id, node_id in places:
+        running[node_id or ""].append(vm_id)
+    off = verdict.not_started
+    if not design.replica:
+        off = ids(in_start_order(design, design.vms_by_id(off)))
+    return _of_places(design, lost, rest, ({key: tuple(vm_ids) for key, vm_ids in running.items()}, off))
 
 
 _Places = tuple[Mapping[str, tuple[str, ...]], tuple[str, ...]]
 """The ids of the running VMs by node, in design order, and of the VMs that fit on no node."""
-
-
-def _evaluated(design: Design, instant: Instant) -> _Places:
-    """Read the places from the evaluator's verdict, which includes the failover to the replicas."""
-    verdict, running = verdicts_of(design)(instant), dict[str, list[str]]()
-    for vm_id, node_id in verdict.after.vms:
-        if node_id is not None:
-            running.setdefault(node_id, []).append(vm_id)
-    return _in_order(design, running), verdict.not_started
-
-
-def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
-    """Place whole classes on their first choice if all fit there, and otherwise one VM at a time."""
-    unfit = _unfit(design)
-    if not (unfit or _bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
-        firsts = {
-            vm_id: prospect.stays or next((way.node for way in chain(*prospect.turns)), "")
-            for vm_id, prospect in ahead.items()
-        }
-        granted = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts.items() if node_id})
-        if granted is not None:
-            return granted, ()
-    specimens = {vm_id: first for vm_id, first in design.classes.vms.of.items() if vm_id not in unfit}
-    running, off = placed(design, specimens, ahead, bonds=_bonds(design), has_quorum=has_quorum)
-    return _in_order(design, running), off
-
-
-def _in_order(design: Design, running: Mapping[str, Sequence[str]]) -> dict[str, tuple[str, ...]]:
-    rank = _ranks(design).__getitem__
-    return {node_id: tuple(sorted(vm_ids, key=rank)) for node_id, vm_ids in running.items()}
 
 
 def _of_places(design: Design, lost: str, rest: tuple[Node, ...], places: _Places) -> _PlacementIds:
@@ -270,61 +236,21 @@ def _initial_loads(design: Design) -> dict[str, tuple[str, ...]]:
     return {node.id: ids(load) for node, load in settled(design).loads}
 
 
-@memoize(same=is_same_to_rules)
-def _first_choices(design: Design) -> FirstChoices:
-    return FirstChoices(design, needed_mib)
-
-
-@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
-def _placement_cache(_design: Design) -> dict[str, _PlacementIds]:
-    """Return the cache of placements by failed element, filled on demand."""
-    return {}
-
-
-_bonds = memoize(same=is_same_to_rules)(storage_affinity_of)
 _unfit = memoize(same=is_same_to_rules)(unfit_vms)
 
 
-def _ranks(design: Design) -> dict[str, int]:
-    return {vm.id: rank for rank, vm in enumerate(design.vms)}
-
-
-class _Candidates:
-    """Failover candidates of the representative VMs, independent of capacity and of class sizes."""
-
-    def __init__(self, design: Design) -> None:
-        self._design = design
-        self._start = at_start(design, ignores_sizes=True)
-        self._cases: dict[Instant, tuple[Case, Quorum]] = {}
-        self._prospects: dict[tuple[Instant, tuple[str, ...]], dict[str, Prospect]] = {}
-
-    def after(self, instant: Instant, counts: Mapping[str, int]) -> tuple[Mapping[str, Prospect], bool]:
-        """Return each representative VM's prospect after a failure, by id, and whether quorum is retained."""
-        if instant not in self._cases:
-            self._cases[instant] = apply_instant(self._design, self._start, instant)
-        case, quorum = self._cases[instant]
-        nodes = surviving_nodes(case, quorum, counts)
-        if (instant, nodes) not in self._prospects:
-            self._prospects[instant, nodes] = prospects(case, quorum, nodes)
-        return self._prospects[instant, nodes], bool(quorum.winners)
-
-    @cached_property
-    def unharmed(self) -> Mapping[str, tuple[FailoverOption, ...]]:
-        """Each representative VM's target nodes in order, with nothing failed."""
-        case = case_of_loss(self._design, self._start, Down())
-        return {vm.id: options(case, vm, ids(self._design.nodes)) for vm in self._design.vms}
-
-
 @memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *CAPACITY))
-def _candidates(reduced: Design) -> _Candidates:
-    return _Candidates(reduced)
+def _targets(reduced: Design) -> dict[str, tuple[FailoverOption, ...]]:
+    """Return each representative VM's target nodes in order, with nothing failed and whatever their capacity."""
+    case, node_ids = case_of_loss(reduced, at_start(reduced, ignores_sizes=True), Down()), ids(reduced.nodes)
+    return {vm.id: options(case, vm, node_ids) for vm in reduced.vms}
 
 
 @memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
 def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     held, reduced = held_mib(design), design.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}
-    ways, choices = _candidates(reduced).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
+    ways, choices = _targets(reduced), FirstChoices(design, lambda vm: brought[vm.id])
     homes, placements = {vm.id: vm.node for vm in reduced.vms}, []
     for lost, rest, _ in losses(design):
         left = frozenset(ids(rest))
@@ -350,4 +276,5 @@ def _drained(design: Design, away: Mapping[str, Sequence[FailoverOption]], broug
             refused.append(vm.id)
         else:
             loads.add(vm, way.node)
-    return _in_order(design, loads.vms), tuple(refused)
+    rank = {vm_id: place for place, vm_id in enumerate(first_of)}.__getitem__
+    return {node_id: tuple(sorted(vm_ids, key=rank)) for node_id, vm_ids in loads.vms.items()}, tuple(refused)

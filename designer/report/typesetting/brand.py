@@ -39,10 +39,5 @@ class Brand:
         return width
 
 
-def brand_of(template: Template) -> Brand:
-    """Return the template's look, so that the layout passes decode the logo only once."""
-    return Brand(template)
-
-
 def _coloured(style: ParagraphStyle, wanted: str) -> ParagraphStyle:
     return style.clone(style.name, textColor=HexColor(legible(wanted))) if wanted else style

@@ -25,7 +25,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.report.content import (
     Document,
 )
-from designer.report.typesetting.brand import brand_of
+from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.floats import Floats
 from designer.report.typesetting.flowables import (
     Anchored,
@@ -113,7 +113,7 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         self, document: Document, setter: Typesetter, progress: Progress | None, *, reproducible: bool
     ) -> None:
         self._target = io.BytesIO()
-        self._brand = brand = brand_of(document.template)
+        self._brand = brand = Brand(document.template)
         super().__init__(
             self._target,
             pagesize=(brand.portrait.width, brand.portrait.height),

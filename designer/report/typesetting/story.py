@@ -39,7 +39,7 @@ from designer.report.content import (
     Text,
 )
 from designer.report.paper import Sheet
-from designer.report.typesetting.brand import brand_of
+from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
 from designer.report.typesetting.floats import Floating
 from designer.report.typesetting.flowables import (
@@ -93,7 +93,7 @@ class Story:
         self._figures = 0
         self._tables = 0
         self._sections = 0
-        self._brand = brand_of(document.template)
+        self._brand = Brand(document.template)
         self._prose = ProseSetter(setter, self._brand.link)
         self._sheet = self._brand.portrait
 

@@ -119,7 +119,8 @@ def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
     if earlier.outcome is Outcome.N or earlier.never_ran or (earlier.disconnected and earlier.outcome is Outcome.O):
         return now
     if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place
-        now = evolve(now, data_loss=max(earlier.data_loss, now.data_loss, key=LOSS_RANK.__getitem__))
+        if LOSS_RANK[earlier.data_loss] > LOSS_RANK[now.data_loss]:
+            now = evolve(now, data_loss=earlier.data_loss)
         if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
             now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
         if RANK[earlier.outcome] > RANK[now.outcome]:

@@ -27,10 +27,9 @@ from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
 from designer.resilience.failover.options import has_lossy_option
-from designer.resilience.failover.placement import Prospect, prospect_of, surviving_nodes
+from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.resync_wait import copied_us
-from designer.resilience.failover.vm_failover import Failovers
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.storage.pool_texts import pool_text
 from designer.storage.volumes import is_data_lost
@@ -44,7 +43,6 @@ __all__ = [
     "evaluate_next",
     "evaluate_vms",
     "first_verdicts",
-    "prospects",
 ]
 
 
@@ -163,22 +161,6 @@ def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Cond
     why = sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration)
     verdict = summed_up(vms, quorum, after, reason=why, unprotected=unprotected)
     return evolve(as_outage_if_all_off(case.design, verdict), arbitration=arbitration, pool=pool)
-
-
-def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:
-    """Return each VM's options after a node or site failure, ignoring memory. A race goes to the default winner.
-
-    ``nodes`` are the surviving nodes. :func:`designer.resilience.failover.placement.placed` turns the result into the
-    same placement as :func:`evaluate`, without times and explanations.
-    """
-    has_csv = any(lun.csv for lun in case.design.luns)
-    recovery = keep_running(_with_resyncs(case, quorum) if has_csv else case, quorum)
-    if has_csv:
-        continue_paused(recovery)
-    by_vm = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
-    stopped = recovery.undecided()
-    failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
-    return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:

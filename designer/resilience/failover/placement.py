@@ -1,17 +1,14 @@
 """VM placement after a failure: which nodes are tried, in what order, and which one is chosen."""
 
-from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from itertools import chain
 
 from designer.base.ids import natural_key
-from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
-from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity
+from designer.resilience.cluster.storage_affinity import Claims
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.failed_resources import keeps_down
 from designer.resilience.failover.options import choices, choose_with_anti_affinity, preferred_owners
@@ -101,58 +98,3 @@ def comes_online(case: Case, quorum: Quorum, vm: VirtualMachine, effort: Failove
     if vm.id in case.before.idle and (not quorum.winners or effort in _MANUAL or keeps_down(case, vm) is not None):
         return False
     return not quorum.winners or never_online(case.design, vm, effort) is None
-
-
-@record
-class Prospect:
-    """A VM's situation after a failure, ignoring memory: the node on which it ``stays``, or its options in tiers.
-
-    ``in_vain`` are the failover kinds after which it would not run. ``is_missed`` means that it was running and could
-    run again.
-    """
-
-    stays: str | None
-    turns: tuple[tuple[FailoverOption, ...], ...] = ()
-    in_vain: frozenset[FailoverKind] = frozenset()
-    is_missed: bool = False
-
-
-def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]) -> Prospect:
-    turns = tuple(map(tuple, tiers))
-    efforts = {option.effort for turn in turns for option in turn}
-    in_vain = frozenset(kind for kind in efforts if not comes_online(case, quorum, vm, kind))
-    return Prospect(None, turns, in_vain, is_missed=any(turns) and vm.id not in case.before.idle)
-
-
-def placed(
-    design: Design,
-    specimens: Mapping[str, str],
-    prospects: Mapping[str, Prospect],
-    *,
-    bonds: StorageAffinity,
-    has_quorum: bool,
-) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
-    """Place the VMs. Return the running ones by node, and those that fit on no node, in start order.
-
-    ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
-    """
-    staying, waiting, off = defaultdict[str, list[str]](list), {}, []
-    for vm_id, first in specimens.items():
-        ahead = prospects[first]
-        if ahead.stays is None:
-            waiting[vm_id] = ahead
-        else:
-            staying[ahead.stays].append(vm_id)
-    loads, claims = Loads(design, staying.items()), Claims(design, bonds, chain(*staying.values()))
-    vms = design.vms_by_id(waiting)
-    starts = place_in_start_order(
-        design, vms, lambda vm: waiting[vm.id].turns, loads=loads, claims=claims, has_quorum=has_quorum
-    )
-    for vm, option in starts:
-        ahead = waiting[vm.id]
-        if option is None and ahead.is_missed and claims.open(vm.id, chain(*ahead.turns)):
-            off.append(vm.id)
-        elif option is not None and option.effort not in ahead.in_vain:
-            loads.add(vm, option.node)
-            claims.add(vm.id, option)
-    return loads.vms, tuple(off)

@@ -14,7 +14,7 @@ _ERAS = tuple(Era)
 
 def cluster_facts(design: Design) -> EraFacts:
     """The features of the oldest Windows version among the nodes; of the newest version if there is no node."""
-    return facts(min((node.os for node in design.nodes), key=_ERAS.index, default=_ERAS[-1]))
+    return facts(min(design.eras, key=_ERAS.index, default=_ERAS[-1]))
 
 
 def allows_parallel_migrations(version: EraFacts) -> bool:
