@@ -26,7 +26,7 @@ STEP_LIMIT = 1_000_000
 """A longer run is stopped and evaluated in the state it has reached."""
 
 
-def run(design: Design, scenario: Scenario) -> Timeline:
+def run(design: Design, scenario: Scenario, *, checks_invariants: bool = True) -> Timeline:
     """Run the scenario to its end. Raises :class:`SimulationRefused` or ``UnknownElement`` if it cannot start."""
     simulation = _simulation(design, scenario)
     plan, start = simulation.plan, simulation.start
@@ -35,7 +35,8 @@ def run(design: Design, scenario: Scenario) -> Timeline:
     state = start
     for step in simulation.steps():
         _shorten_interrupted(steps, state, step)
-        broken += simulation.violations(state, step)
+        if checks_invariants:
+            broken += simulation.violations(state, step)
         steps.append(step)
         state = step.state
     rounds, sent = _memory_sent(plan, steps)

@@ -168,10 +168,10 @@ def _endings(design: Design, effect: Effect) -> list[str]:
 
 def _played(design: Design, scenario: Scenario) -> VariantCourse:
     """Run the scenario, and continue with whatever an administrator can do for the VMs short of a repair."""
-    timeline = run(design, scenario)
+    timeline = run(design, scenario, checks_invariants=False)
     while timeline.left_down and (step := next_action(design, scenario, timeline)) and any(map(_act, step.actions)):
         scenario = step.applied_to(scenario)
-        timeline = run(design, scenario)
+        timeline = run(design, scenario, checks_invariants=False)
     counts = tuple(_counts(design, timeline))
     acts = {action.at_ms * US_PER_MS: text for action in scenario.actions if (text := _act(action))}
     tone = Judgement.GOOD if timeline.outcome.is_favourable and not acts else Judgement.DOUBTFUL
