@@ -29,10 +29,11 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.tier_texts import outage_note
 from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
-from designer.resilience.cluster.outcome import affected
+from designer.resilience.cluster.outcome import Outcome, affected
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
@@ -120,9 +121,9 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
 
 
 def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
-    """Name the procedures that start the VMs which wait for an administrator."""
+    """Name the procedures that start the VMs which wait for an administrator or a repair."""
     if not effect.waiting_count:
-        return "–"
+        return writer_of(design).repair_procedure if effect.outcome is Outcome.O else "–"
     titles = tuple(recovery_procedures(design, worse_ending(verdict)))
     return (
         reduce(lambda first, then: msg("{first}, then {second}", first=first, second=then), titles) if titles else "–"

@@ -9,6 +9,8 @@ from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragr
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import SEVERITY, date_text
 from designer.resilience.evaluation.name_lists import named
+from designer.runbook.dialect import dialect_of
+from designer.runbook.provisioning.encryption import encryption_step
 
 _TONES = {Severity.ERROR: Tone.BAD, Severity.WARNING: Tone.CAUTION, Severity.INFO: Tone.PLAIN}
 
@@ -48,11 +50,12 @@ def _table(design: Design, findings: list[Finding]) -> Table:
 
 
 def _row(design: Design, finding: Finding) -> Row:
+    is_built = finding.rule == "NE02" and any(encryption_step(design, dialect_of(design), design.vms))
     return (
         Cell(finding.rule, _TONES[finding.severity], strong=True),
         _names(design, finding.subjects) or "–",
         _message(finding),
-        finding.remedy,
+        sentences(finding.remedy, msg("The runbook enables it for generation 2 VMs.")) if is_built else finding.remedy,
         Cell(_evidence_text(finding), Tone.FAINT),
     )
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.headroom import checked_headroom, worst_cpu_load
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
@@ -48,9 +49,17 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
         msg("These are default targets, which the client is to confirm.")
         if variant.design.cluster.has_default_targets
         and all(fact.origin(variant.design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
-        else ""
+        else None
     )
-    return Table("", columns, rows, defaults) if rows else None
+    return Table("", columns, rows, _with_averages_note(variant.assessment, defaults)) if rows else None
+
+
+def _with_averages_note(variant: Assessment, note: Message | None) -> Message | str:
+    cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
+    rooms = (cases.get(check.id) for check in variant.targets if check.target is not None)
+    lost = tuple(dict.fromkeys(variant.design.name_of(room.lost) for room in rooms if room and room.lost))
+    text = msg("Memory and CPU are averaged over the nodes that survive the worst failure ({lost}).", lost=lost)
+    return sentences(text, note) if lost else note or ""
 
 
 def achieved_table(variant: Assessment) -> Table:

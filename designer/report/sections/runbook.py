@@ -148,7 +148,7 @@ def _name_lists(definitions: str) -> Iterator[Section]:
 def _overview(runbook: Runbook, *, assumed: bool) -> Table:
     """``assumed`` means that resync times depend on a write throughput that was not entered."""
     rows: tuple[Row, ...] = tuple(
-        (procedure.title, _owners(procedure), str(len(procedure.steps)), _time(procedure, assumed=assumed))
+        (procedure.title, _owners(procedure), str(len(list(_headed(procedure)))), _time(procedure, assumed=assumed))
         for procedure in runbook.procedures
     )
     columns = (

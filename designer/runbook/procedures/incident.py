@@ -66,7 +66,7 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     returning = (
         *repair_steps(design, ends, dialect, back),
         *(step for kind in kinds for step in kind.before_return(design, moved, ends.home)),
-        *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.home)),
+        *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
         health_check_step(design),
     )

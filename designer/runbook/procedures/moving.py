@@ -51,7 +51,7 @@ def planned_migration_procedure(
         *before,
         *evacuate_volumes(design, dialect, moves.each, ends.other),
         *move_steps(design, dialect, moves.each),
-        *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.other)),
+        *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.other)),
         *_maintenance(design, ends, dialect, moves.each),
     )
     time_us = _total_us(before) + moves.time_us
@@ -200,7 +200,7 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
         ),
         RunbookStep(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
         *before,
-        *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.home)),
+        *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
         health_check_step(design),
     )

@@ -11,7 +11,7 @@ from designer.model.design import Design
 from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
-from designer.runbook.procedures.forcing import START_VOLUMES, WHEN_STORAGE, forcing_steps
+from designer.runbook.procedures.forcing import START_VOLUMES, forcing_steps
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
@@ -163,5 +163,6 @@ def _storage(cluster: Design, cautions: StandbyCautions) -> RunbookProcedure:
         if cluster.groups
         else RunbookStep(msg("Start the VMs that are still off"), seen=msg("Every VM is running.")),
     )
-    about = WHEN_STORAGE if cluster.groups else msg("After a failure of the host or its storage.")
+    waiting = msg("After an outage, or when VMs wait for their storage or for an administrator.")
+    about = waiting if cluster.groups else msg("After a failure of the host or its storage.")
     return RunbookProcedure("Storage", FORCE_STORAGE, (about,), steps, computers=cautions.computers)

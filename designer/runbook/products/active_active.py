@@ -13,12 +13,14 @@ from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of
 from designer.model.site import Site
 from designer.runbook.dialect import Dialect
+from designer.runbook.procedures.volume_owners import is_site_aware
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, Instruction, commands_of
 from designer.runbook.provisioning.addressing import address_points
-from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, RunbookStep, StaffRole
+from designer.runbook.quoting import quoted
+from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.arbitration import arbitration_of, lacks_preference
@@ -54,10 +56,11 @@ class ActiveActiveSteps(StorageSteps):
             yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
         yield _mapping_step(design)
 
-    def change_preference(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
-        """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
+    def change_preference(self, design: Design, dialect: Dialect, home: Site, to: Site) -> Iterator[RunbookStep]:
+        """Yield the steps that make the volumes, and with them the cluster, prefer ``to`` instead of ``home``."""
         at_home = (lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == home.id)
         preferring = (lun for lun in at_home if not lacks_preference(lun))
+        has_changed = False
         for luns in _batches(design, preferring):
             arrays = copies_at(design, (lun.id for lun in luns), to)
             mirrors = storage.mirrors_of(design, arrays, arrays)
@@ -78,6 +81,10 @@ class ActiveActiveSteps(StorageSteps):
             step = _until_in_sync(_step(title, mirrors, _known(mirrors).prefer or _PREFER), design, luns, mirrors)
             preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
             yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
+            has_changed = True
+        if has_changed and design.cluster.quorum.preferred_site == home.id and is_site_aware(design, dialect):
+            command = RunbookCommand(f"(Get-Cluster).PreferredSite = {quoted(to.name)}", ("S60", "S46"))
+            yield RunbookStep(msg("Make {site} the preferred site of the cluster", site=to.name), (command,))
 
     def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
         """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""

@@ -48,7 +48,7 @@ class StorageSteps:
         """Planned move, before the VMs leave ``home``."""
         return ()
 
-    def change_preference(self, design: Design, home: Site, to: Site) -> Iterable[RunbookStep]:
+    def change_preference(self, design: Design, dialect: Dialect, home: Site, to: Site) -> Iterable[RunbookStep]:
         """Planned move and failback: the volumes that belong at ``home`` are now used at ``to``."""
         return ()
 

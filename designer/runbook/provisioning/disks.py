@@ -129,7 +129,7 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         yield RunbookStep(
             msg("Name the cluster disks after their LUNs"),
             (RunbookCommand("\n".join(_RENAME_DISK), by_hand=True),),
-            seen=msg("Every disk has the name of its LUN; later commands rely on these names."),
+            seen=msg("Every LUN has one cluster disk of the same name; later commands rely on these names."),
             notes=(
                 msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1."),
                 *(

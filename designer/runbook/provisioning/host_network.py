@@ -85,7 +85,7 @@ def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Ru
     yield from _console_step(
         msg("Create the team, the virtual switch and the adapters"),
         (on_each(hosts, lines.team_lines), adapters),
-        msg("Get-NetAdapter lists every adapter as Up."),
+        msg("Get-NetAdapter lists every enabled adapter as Up."),
         tuple(_team_notes(hosts, adapters)),
         points=merged(_driver_teams(host for host in hosts if host.teaming is Teaming.VENDOR)),
     )

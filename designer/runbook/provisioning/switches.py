@@ -99,6 +99,8 @@ def _loop_prevention(design: Design, cluster: Design) -> Iterator[Message]:
             "between the pairs. Otherwise they form a layer 2 loop.",
             routes=tuple(link.name for link in design.routes),
         )
+    elif cluster.peer_links:
+        yield msg("Before you connect the uplinks, make each switch and its peer an MLAG pair.")
     if local_pools(design) and not cluster.arrays:
         yield msg(
             "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes edge ports."

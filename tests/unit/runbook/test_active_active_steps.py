@@ -12,7 +12,7 @@ from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
 from designer.runbook.steps import RunbookStep, StaffRole
-from tests.support.designs import changed_all
+from tests.support.designs import changed_all, with_settings
 
 NETAPP, HPE = "snapmirror-active-sync", "peer-persistence"
 
@@ -125,3 +125,21 @@ def test_a_pods_preference_follows_a_planned_move_only_if_it_has_one() -> None:
 
 def test_powerstore_names_the_release_that_replicates_over_fibre_channel() -> None:
     assert "PowerStoreOS 4.4" in points(array_steps("powerstore-metro")["Build"])
+
+
+@pytest.mark.parametrize(
+    ("product", "preferred", "follows"),
+    [("activecluster", "site-p", True), ("activecluster", None, False), (NETAPP, "site-p", False)],
+)
+def test_the_clusters_preferred_site_changes_only_with_that_of_the_arrays(product, preferred, follows) -> None:
+    design = with_settings(on(product, MediatorPlace.NONE), "quorum", preferred_site=preferred)
+    steps = ((it.word, step) for it in assemble(design).procedures[1:] for step in it.steps)
+
+    sites = {word: it.text.split("'")[1] for word, step in steps for it in step.commands if "PreferredSite" in it.text}
+    assert sites == ({"Move": "Secondary site", "Return": "Primary site"} if follows else {})
+
+
+def test_a_copy_that_mirroring_creates_is_not_prepared() -> None:
+    assert "GiB on Array P only" in points(array_steps("activecluster")["Build"])
+    assert "GiB on Array S" not in points(array_steps("activecluster")["Build"])
+    assert "GiB on Array S" in points(array_steps(HPE)["Build"])

@@ -14,6 +14,7 @@ from designer.runbook.procedures.building import build
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed, changed_all
 from tests.support.networked import with_two_vms
+from tests.support.runbook_designs import on_s2d
 from tests.support.scripts import design as design_of
 
 
@@ -137,3 +138,15 @@ def test_either_site_can_be_made_the_source_of_a_replicated_volume() -> None:
     text = " ".join(command.text for step in recovery.steps for command in step.commands)
 
     assert {"'CSV-01 copy'", "'CSV-01'"} <= set(re.findall("-SourceRGName ('.*?')", text))
+
+
+def test_peers_without_a_ring_form_an_mlag_pair_too() -> None:
+    assert "make each switch and its peer an MLAG pair" in written(on_s2d(2, 0), "Configure the switch ports")
+
+
+def test_exit_criteria_allow_for_disabled_ports_and_unnamed_destination_disks() -> None:
+    design = with_two_vms("storage-replica", "converged")
+    criteria = " ".join(str(step.seen) for step in build(design, dialect_of(design)).steps)
+
+    assert "every enabled adapter as Up" in criteria
+    assert "Every LUN has one cluster disk of the same name" in criteria

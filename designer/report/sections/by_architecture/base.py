@@ -22,6 +22,7 @@ from designer.report.sections.inventory.products import explained_products, loca
 from designer.report.sections.inventory.storage import storage_intro, storage_section
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.topics import Topic
+from designer.runbook.steps import FORCE_STORAGE
 
 _BETWEEN_SITES = frozenset(
     (
@@ -72,6 +73,7 @@ class ArchitectureWriter(ABC):
     unprinted_results: tuple[Result, ...] = (Result.MIGRATION,)
     """The high-level design has no such figures, and so no caveat about them alone."""
     forcing_advice = msg("Forcing quorum should be reserved to named administrators.")
+    repair_procedure: Text = FORCE_STORAGE
     backup_advice: tuple[Message, ...] = ()
     alerts: tuple[Message, ...] = ()
     collector_limits: tuple[Message, ...] = ()

@@ -1,10 +1,16 @@
 """Where a design with switches meets the client's network: gateways, loop prevention, and what the client provides."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from designer.analysis.bom.materials import mediator_host
-from designer.analysis.figures.replication_link import independent_paths, link_loads, needed_rate_text, rack_loads
+from designer.analysis.figures.replication_link import (
+    estimated_rate_text,
+    independent_paths,
+    link_loads,
+    needed_rate_text,
+    rack_loads,
+)
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text, rate_text
@@ -61,7 +67,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
             independent_paths((link,)) > 1 for link in design.replication_links
         )
         text = sentences(
-            *_needs(design),
+            *_needs(design, needed_rate_text),
             writer_of(design).wan(design) or msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
             msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
             msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
@@ -80,10 +86,10 @@ def client_topics(design: Design) -> Iterator[_Row]:
     yield from _services(design)
 
 
-def _needs(design: Design) -> Iterator[Message]:
+def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Message]:
     for load in (*link_loads(design), *rack_loads(design)):
         if load.required_mbit:
-            yield msg("Storage traffic needs {rate}.", rate=needed_rate_text(load.required_mbit))
+            yield msg("Storage traffic needs {rate}.", rate=rounded(load.required_mbit))
 
 
 def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
@@ -179,7 +185,7 @@ def _circuits(design: Design) -> Iterator[_Row]:
         yield "WAN", wan
         if not any(link.switches for link in design.network_links):
             return
-    yield from ((msg("Bandwidth"), need) for need in _needs(design))
+    yield from ((msg("Bandwidth"), need) for need in _needs(design, estimated_rate_text))
     between = [cable for cable in cables_of(design) if cable.use in BETWEEN_SITES]
     for link in design.network_links + design.replication_links:
         for is_fibre_channel in (False, True):

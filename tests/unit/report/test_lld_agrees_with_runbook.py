@@ -1,0 +1,71 @@
+"""The chapters of the low-level design and the steps of its runbook do not contradict each other."""
+
+import pytest
+
+from designer.analysis.bom.sizing import line_sizes
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.project import Project
+from designer.report.content import Section, texts_in
+from designer.report.evidence import gather
+from designer.report.sections.failures import recovery_section
+from designer.report.sections.findings import findings_section
+from designer.report.sections.hld.networks import networks_section
+from designer.report.sections.requirements import requirements_table
+from designer.report.sections.runbook import runbook_section
+from tests.support.designs import changed_all
+from tests.support.runbook_designs import on_s2d
+from tests.support.shipped import sample_project
+from tests.unit.report.test_low_level import cluster, rows, said
+
+
+def evidence_of(design):
+    return gather(Project(designs=(design,)), ENGLISH, BundledRuler())
+
+
+@pytest.fixture(scope="module")
+def stretched():
+    return evidence_of(cluster("activecluster"))
+
+
+@pytest.fixture(scope="module")
+def one_site():
+    return evidence_of(on_s2d(3, 0))
+
+
+def test_the_capacity_targets_name_their_failure(stretched, one_site):
+    averaged = "averaged over the nodes that survive the worst failure"
+
+    assert f"{averaged} (Primary site)" in said(requirements_table(stretched).note)
+    assert f"{averaged} (P1)" in said(requirements_table(one_site).note)
+
+
+def test_an_outage_at_one_site_names_the_procedure_that_ends_it(one_site):
+    table = recovery_section(one_site.chosen).blocks[-1]
+    procedures = {row[-1] for row in rows(str(table.caption), table) if row[1] == "Outage"}
+
+    assert procedures == {"Recover storage and VMs manually"}
+
+
+@pytest.mark.parametrize("generation", [1, 2])
+def test_the_finding_says_whether_the_runbook_encrypts_migrations(stretched, generation):
+    variant = evidence_of(changed_all(stretched.chosen.design, "vms", generation=generation)).chosen
+    text = " ".join(map(said, texts_in((findings_section(variant, ""),))))
+
+    assert "NE02" in text
+    assert ("The runbook enables it" in text) is (generation == 2)
+
+
+def test_the_overview_counts_the_steps_as_they_are_numbered(stretched):
+    chapter = runbook_section(stretched)
+    sections = {said(block.title): block.blocks for block in chapter.blocks if isinstance(block, Section)}
+
+    for title, _, count, _ in rows("Procedures", chapter):
+        assert int(count) == sum(isinstance(block, Section) for block in sections[title])
+
+
+def test_the_bandwidth_is_rounded_as_in_the_sizing_table():
+    design = sample_project("active-active").designs[0]
+    needed = next(size.value for size in line_sizes(design) if str(size.title).startswith("Bandwidth needed"))
+
+    assert f"Storage traffic needs {said(needed)}." in map(said, texts_in((networks_section(design),)))
