@@ -44,7 +44,7 @@ def add_scenario_options(options: Options) -> None:
     options.repeatable("--fail", metavar="TARGET[@SECONDS]", about=about_fail)
     about_repair = msg(
         "what is repaired; repeatable; pair:LUN resumes replication, promote:LUN/ARRAY promotes the copy on that "
-        "array, update:LUN updates R1, quorum:NODE forces quorum, failover starts the Hyper-V replicas"
+        "array, update:LUN updates R1, quorum:NODE forces quorum, failover starts the replicas"
     )
     options.repeatable("--repair", metavar="TARGET[@SECONDS]", about=about_repair)
     about_cancel = msg("cancel the migration of a VM, or all migrations; repeatable")

@@ -24,12 +24,12 @@ GIVE_UP_AT = 3
 """A command is stopped at this multiple of its aim."""
 RUNS = 3
 AIMS = {
-    "check": (2, 3),
-    "failures": (2.5, 8),
-    "compare": (4, 10),
-    "simulate": (3, 8),
-    "availability": (4, 8),
-    "report": (7, 18),
+    "check": (1.5, 2),
+    "failures": (1.5, 5),
+    "compare": (2.5, 7),
+    "simulate": (1.5, 4),
+    "availability": (2.5, 5),
+    "report": (3.5, 9),
 }
 """In reference loops: for about 120 VMs, and for large clusters."""
 OPTIONS = {"simulate": ("--fail", "site:site-p"), "report": ("-o", "document.pdf")}

@@ -33,7 +33,7 @@ _MOST_RISKS = 3
 def add_options(options: Options) -> None:
     add_project_options(options, design=False)
     options.option("--designs", metavar="ID,ID,...", about=msg("designs to compare, in this order (default: all)"))
-    options.option("--since", metavar="BASELINE", about=msg("show changes since this baseline (id or name)"))
+    options.option("--since", metavar="BASELINE", about=msg("show changes since this issued version or baseline"))
     options.flag("--full", about=msg("also print every criterion and the failure matrix"))
     options.json_flag()
 
