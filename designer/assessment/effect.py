@@ -66,7 +66,6 @@ class Effect:
     can_end_well: bool = False
     is_idle: bool = False
     is_loss_assumed: bool = False
-    is_only_migration: bool = False
     is_only_pause: bool = False
     changes_site: bool = False
     splits_brain: bool = False

@@ -10,7 +10,6 @@ from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
 from designer.assessment.outcome_words import (
     impact_of,
     is_loss_assumed,
-    is_only_migration,
     is_path_pause,
     planned_off_count,
     protection_note,
@@ -178,7 +177,6 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         can_end_well=bool(verdict.branches) and not all(map(does_harm, endings)),
         is_idle=bool(worse.vms) and all(vm.never_ran for vm in worse.vms),
         is_loss_assumed=is_loss_assumed(design, worse),
-        is_only_migration=is_only_migration(worse),
         is_only_pause=bool(stopped) and all(vm.paused for vm in stopped),
         changes_site=moves,
         splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in stopped),

@@ -20,7 +20,7 @@ from designer.base.units import duration_text, exact_duration_text, microseconds
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
-from designer.model.policy import FailureCase, RecoveryTargets, Targets
+from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
@@ -38,7 +38,6 @@ class TargetCheck:
     ``is_met`` is also None where the result is within a vendor's limit that is only assumed.
     ``covers`` says in lower case what the result holds for. A recovery target has a ``case``, and ``effect`` is the
     failure that decides it.
-    ``is_estimate`` marks a result, and ``is_target_assumed`` a target, that rests on the program's assumptions.
     """
 
     id: str
@@ -48,8 +47,6 @@ class TargetCheck:
     is_met: bool | None
     covers: Message
     effect: Effect | None = None
-    is_estimate: bool = False
-    is_target_assumed: bool = False
     case: FailureCase | None = None
     tier: str | None = None
     """The tier that a recovery target is for; empty for the VMs without one, and None for all VMs."""
@@ -202,7 +199,6 @@ def _recovery_time(design: Design, case: FailureCase, slowest: Effect, target: i
         None if target is None else slowest.rto_s <= target,
         _covered(design, case),
         slowest,
-        is_estimate=0 < slowest.rto_s < inf,
         case=case,
     )
 
@@ -231,7 +227,6 @@ def _blackout(design: Design, blackout: Blackout) -> TargetCheck:
         blackout.reason if time_s is None else _time_text(time_s),
         None if target_ms is None else time_s is not None and time_s <= target_ms / 1000,
         msg("the VM that pauses longest"),
-        is_estimate=time_s is not None,
     )
 
 
@@ -245,7 +240,6 @@ def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
             after_growth(design, room.text),
             None if target is None else room.meets(target),
             _any_loss(design, room),
-            is_target_assumed=target == Targets().headroom_percent,
         )
 
 
@@ -302,7 +296,6 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
             worded_for(
                 SiteText(msg("the average VM"), msg("the average VM, without a loss of the whole campus")), design
             ),
-            is_estimate=True,
         )
 
 
@@ -318,7 +311,6 @@ def _write_latency(design: Design) -> Iterator[TargetCheck]:
             _milliseconds_text(budget.total_ms),
             None if target_ms is None else budget.left_ms >= 0,
             link_text(link.name),
-            is_estimate=True,
         )
 
 
@@ -342,7 +334,6 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
                 milliseconds_text(rtt_us),
                 None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
                 link_text(name),
-                is_target_assumed=is_assumed,
             )
 
 

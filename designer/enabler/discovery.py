@@ -32,10 +32,9 @@ class SeenArray:
 
 @record
 class NodeView:
-    """What discovery finds on a node. ``installed`` is whether it already has the Cluster Enabler service."""
+    """What discovery finds on a node."""
 
     node: str
-    installed: bool
     arrays: tuple[SeenArray, ...]
 
 
@@ -63,10 +62,7 @@ def discover(design: Design, choices: EnablerChoices | None = None) -> Discovery
     def over(link: SanLink) -> SeenArray:
         return SeenArray(link.array, link.id, link.paths, link.rate_mbit, luns[link.array])
 
-    nodes = tuple(
-        NodeView(node.id, node.cluster_enabler_installed, tuple(map(over, design.san_links_of(node.id))))
-        for node in design.nodes
-    )
+    nodes = tuple(NodeView(node.id, tuple(map(over, design.san_links_of(node.id)))) for node in design.nodes)
     return Discovery(nodes, find_obstacles(design, choices))
 
 

@@ -54,10 +54,6 @@ class EnablerChoices:
                 return choice
         raise KeyError(vm_id)
 
-    def with_group(self, choice: GroupChoice) -> "EnablerChoices":
-        """Replace the choice for the same service."""
-        return EnablerChoices(tuple(choice if old.vm == choice.vm else old for old in self.groups), self.policy)
-
 
 def detect_services(design: Design) -> tuple[Service, ...]:
     """Return every VM and other role of the design, in listing order."""

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
-from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.products import without_replication
 from designer.model.storage.catalogue import OFFERED
@@ -45,10 +44,10 @@ def advised(blueprint: Blueprint) -> Blueprint:
     )
 
 
-def todays_blueprint(words: DefaultNames = ENGLISH_NAMES) -> Blueprint:
+def todays_blueprint() -> Blueprint:
     """Return the cluster that the New cluster dialog opens on."""
     storage = usual_choice(OFFERED[0], 2, 2)
-    usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era, wording=words)
+    usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era)
     network = layout_for(storage.product, usual.era)
     return advised(replace(usual, storage=storage, spread=True, distance_km=20, mix=GENERAL, network=network))
 

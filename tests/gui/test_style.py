@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QComboBox, QDoubleSpinBox, QLineEdit, QPushButton, QSpinBox, QTimeEdit, QWidget
 
-from designer.app.widgets.theme import ROW
+from designer.app.widgets.parts import ROW
 from designer.app.window.workspace import Workspace
 
 

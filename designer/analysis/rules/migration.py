@@ -281,7 +281,7 @@ def _switch_outliers(nodes: tuple[Node, ...]) -> list[Node]:
     return [node for node in nodes if node.virtual_switch != usual]
 
 
-_E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
+_E, _W = Severity.ERROR, Severity.WARNING
 _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
     Rule("MG01", _E, msg("Mixed CPU vendors"), different_cpu_vendors, ("S16",)),

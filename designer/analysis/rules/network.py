@@ -289,7 +289,7 @@ def unencrypted_migration(design: Design) -> Iterator[Observation]:
     )
 
 
-_E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
+_W, _I = Severity.WARNING, Severity.INFO
 _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
     Rule("MG04", _W, msg("Live migration shares its network"), shared_migration_network, ("S14", "S15")),

@@ -10,7 +10,8 @@ from designer.app.commands.actions import ActionSet
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.theme import PADDING, TOOL_BAR
+from designer.app.widgets.parts import PADDING
+from designer.app.widgets.theme import TOOL_BAR
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Face
 

@@ -11,8 +11,7 @@ from designer.app.layouts import LEFT, aligned, column, grows
 from designer.app.panels.fields.commit_fields import CommitArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.parts import named, plain_label, push_button, section_head
-from designer.app.widgets.theme import PADDING
+from designer.app.widgets.parts import PADDING, named, plain_label, push_button, section_head
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import DescribeDesign

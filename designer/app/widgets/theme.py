@@ -16,7 +16,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.assets.loader import resource_bytes
 from designer.drawing.graphics.ink import DARK, Palette, Role
 
-ROW, TOOL_BAR, TABS, PADDING, RADIUS = 26, 44, 32, 12, 6
+TOOL_BAR, TABS = 44, 32
 WINDOW_POINTS = 10.0
 
 _IMAGES = {

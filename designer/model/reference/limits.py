@@ -246,9 +246,6 @@ def shared_volume_support(version: str, era: Era) -> Support | None:
     return release.shared_volumes if era in release.eras else Support.NO
 
 
-VOLUME_FILL = Limit(0.8, (), _ASSUMED)
-"""Share of a volume that its VMs' disks fill after a quick fix; the rest is for checkpoints and growth."""
-
 STANDARD_REPLICA_GIB = Limit(2048, ("S56",))
 REPLICA_LOG_GIB = Limit(10, ("S56",))
 """Storage Replica: the largest volume for the Standard edition (2019 and later), and the minimum log volume."""

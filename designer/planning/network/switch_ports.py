@@ -29,11 +29,10 @@ class PortNeeds:
 
 @record
 class SwitchPorts:
-    """The ports of a switch that have equal needs, in ascending order. ``peers`` are the elements cabled to them."""
+    """The ports of a switch that have equal needs, in ascending order."""
 
     switch: str
     numbers: tuple[int, ...]
-    peers: tuple[str, ...]
     needs: PortNeeds
 
     @property
@@ -53,17 +52,15 @@ def number_ranges(numbers: Sequence[int]) -> str:
 
 def switch_ports(design: Design) -> tuple[SwitchPorts, ...]:
     """Return the ports in use, switch by switch."""
-    far_ends: dict[str, defaultdict[PortNeeds, dict[int, str]]] = {
-        switch.id: defaultdict(dict) for switch in design.switches
-    }
+    used: dict[str, defaultdict[PortNeeds, set[int]]] = {switch.id: defaultdict(set) for switch in design.switches}
     for cable in ethernet_cables(design):
-        for near, far in ((cable.a, cable.b), (cable.b, cable.a)):
-            if near.element in far_ends:
-                far_ends[near.element][_needs(design, cable)][int(near.port)] = far.element
+        for end in (cable.a, cable.b):
+            if end.element in used:
+                used[end.element][_needs(design, cable)].add(int(end.port))
     return tuple(
-        SwitchPorts(switch, tuple(sorted(peers)), tuple(dict.fromkeys(peers.values())), needs)
-        for switch, alike in far_ends.items()
-        for needs, peers in sorted(alike.items(), key=lambda item: min(item[1]))
+        SwitchPorts(switch, tuple(sorted(numbers)), needs)
+        for switch, alike in used.items()
+        for needs, numbers in sorted(alike.items(), key=lambda item: min(item[1]))
     )
 
 

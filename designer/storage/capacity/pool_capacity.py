@@ -38,8 +38,3 @@ def capacity_of(design: Design, pool: StoragePool) -> PoolCapacity:
     mirrored, copies = min(sizes, default=0) * len(sizes), pool.copies
     volumes = sum(lun.r1.size_gib for lun in design.luns_on(pool.id))
     return PoolCapacity(sum(sizes), reserve, max(mirrored - reserve, 0) // copies, mirrored // copies, volumes)
-
-
-def pool_capacity(design: Design) -> PoolCapacity | None:
-    """Return the capacity of the design's first pool, or None without a pool."""
-    return next((capacity_of(design, pool) for pool in design.pools), None)

@@ -8,7 +8,7 @@ from designer.cli.main import main
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import WitnessPlace
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.findings import found
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 
@@ -18,14 +18,17 @@ from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
     [(1, 2, 8000, 2000, 3000), (2, 2, 16_000, 4000, 6000), (2, 4, 16_000, 4000, 3000), (5, 4, 40_000, 4000, 9000)],
 )
 def test_usable_capacity_is_raw_less_the_reserve_over_the_copies(nodes, copies, raw, reserve, usable):
-    capacity = pool_capacity(campus(nodes, copies))
+    design = campus(nodes, copies)
+    capacity = capacity_of(design, design.pools[0])
 
     assert (capacity.raw_gib, capacity.reserve_gib, capacity.usable_gib) == (raw, reserve, usable)
     assert capacity.free_gib == usable - 2000
 
 
 def test_the_smaller_rack_limits_the_capacity():
-    assert pool_capacity(campus(3, secondary=1)).most_gib == 4000
+    design = campus(3, secondary=1)
+
+    assert capacity_of(design, design.pools[0]).most_gib == 4000
 
 
 @pytest.mark.parametrize(

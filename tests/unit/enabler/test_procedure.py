@@ -55,11 +55,15 @@ def test_a_second_run_configures_what_is_new_and_keeps_the_rest():
     assert configured(grown) == tuned
 
 
+def choosing(choices, vm, **changes):
+    return replace(choices, groups=tuple(replace(old, **changes) if old.vm == vm else old for old in choices.groups))
+
+
 def test_choices_apply_to_selected_services_only():
     choices = default_choices(BARE)
-    first = replace(choices.of("vm-01"), policy=FailoverPolicy.RESTRICT, preferred_owners=("p2", "p1"))
+    first = choosing(choices, "vm-01", policy=FailoverPolicy.RESTRICT, preferred_owners=("p2", "p1"))
 
-    after = configured(BARE, choices.with_group(first).with_group(replace(choices.of("vm-02"), selected=False)))
+    after = configured(BARE, choosing(first, "vm-02", selected=False))
 
     assert (after.groups[0].policy, after.groups[0].preferred_owners) == (FailoverPolicy.RESTRICT, ("p2", "p1"))
     assert after.groups[1] == BARE.groups[1]
@@ -68,7 +72,7 @@ def test_choices_apply_to_selected_services_only():
 def test_a_vm_outside_the_cluster_gets_a_group_only_if_selected():
     design = BARE.evolve(groups=BARE.groups[:1])
     choices = default_choices(design)
-    both = choices.with_group(replace(choices.of("vm-02"), selected=True))
+    both = choosing(choices, "vm-02", selected=True)
 
     assert configured(design).group_of("vm-02") is None
     assert [service.configured for service in detect_services(configured(design, both))] == [True, True]
@@ -76,7 +80,7 @@ def test_a_vm_outside_the_cluster_gets_a_group_only_if_selected():
 
 def test_an_unknown_lun_is_refused():
     choices = default_choices(BARE)
-    wrong = choices.with_group(replace(choices.of("vm-01"), luns=("lun-99",)))
+    wrong = choosing(choices, "vm-01", luns=("lun-99",))
 
     with pytest.raises(EditRefused, match="lun-99"):
         ConfigureEnabler(BARE.id, wrong).apply(project_of(BARE))
@@ -135,7 +139,7 @@ def test_an_unselected_service_is_no_obstacle():
     design = changed(BARE, "luns", "lun-01", r2=None)
     choices = default_choices(design)
 
-    assert discover(design, choices.with_group(replace(choices.of("vm-01"), selected=False))).obstacles == ()
+    assert discover(design, choosing(choices, "vm-01", selected=False)).obstacles == ()
 
 
 @pytest.mark.parametrize("technology", [ReplicationTechnology.VPLEX_METRO, ReplicationTechnology.STORAGE_REPLICA])

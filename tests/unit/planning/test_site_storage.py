@@ -12,7 +12,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.sized import sized
 from designer.planning.structure.storage_change import with_storage
 from designer.replica.clusters import each_cluster
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.commands import in_process
 
 TB = 1e12 / 2**30
@@ -32,7 +32,8 @@ def test_the_capacity_is_that_of_the_odin_calculator(nodes, drives, drive_tb, co
     design = made("none-s2d", nodes, 0, copies=copies)
     fitted = tuple(node.evolve(drives=drives, drive_gib=round(drive_tb * TB)) for node in design.nodes)
 
-    assert pool_capacity(design.evolve(nodes=fitted)).usable_gib / TB == pytest.approx(usable_tb, rel=1e-3)
+    capacity = capacity_of(design.evolve(nodes=fitted), design.pools[0])
+    assert capacity.usable_gib / TB == pytest.approx(usable_tb, rel=1e-3)
 
 
 def test_drives_are_the_fewest_that_hold_the_volumes():
@@ -53,7 +54,7 @@ def test_drives_are_the_fewest_that_hold_the_volumes():
 )
 def test_each_cluster_has_its_own_storage_with_room_for_its_volumes(product, shape, copies, arrays):
     design = made(product, *shape, vms=80)
-    pools = [pool_capacity(cluster) for cluster in each_cluster(design) if cluster.pools]
+    pools = [capacity_of(cluster, cluster.pools[0]) for cluster in each_cluster(design) if cluster.pools]
 
     assert ([pool.copies for pool in design.pools], [array.site for array in design.arrays]) == (copies, arrays)
     assert all(8000 <= pool.volumes_gib <= pool.usable_gib for pool in pools)

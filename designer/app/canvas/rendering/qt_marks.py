@@ -68,12 +68,10 @@ def paint_marks(painter: QPainter, marks: Iterable[Mark], palette: Palette) -> N
     paint(painter, prepare(marks, palette))
 
 
-def marks_image(
-    marks: Iterable[Mark], palette: Palette, view: Rect, *, scale: float = 1.0, background: Role | None = Role.CANVAS
-) -> QImage:
-    """Render ``view`` at ``scale`` pixels per point; the background is transparent if ``background`` is None."""
+def marks_image(marks: Iterable[Mark], palette: Palette, view: Rect, *, scale: float = 1.0) -> QImage:
+    """Render ``view`` at ``scale`` pixels per point."""
     image = QImage(round(view.width * scale), round(view.height * scale), QImage.Format.Format_ARGB32_Premultiplied)
-    image.fill(QColor(0, 0, 0, 0) if background is None else colour(palette, background))
+    image.fill(colour(palette, Role.CANVAS))
     with QPainter(image) as painter:
         painter.scale(scale, scale)
         painter.translate(-view.x, -view.y)

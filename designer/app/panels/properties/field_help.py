@@ -13,8 +13,8 @@ from designer.app.panels.fields.field_table import default_at, holder_of
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset
-from designer.app.widgets.parts import styled_label
-from designer.app.widgets.theme import PADDING, TABS
+from designer.app.widgets.parts import PADDING, styled_label
+from designer.app.widgets.theme import TABS
 from designer.base.frozen import Frozen
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in

@@ -41,8 +41,7 @@ from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.presets import Preset, is_same
-from designer.app.widgets.parts import push_button, styled_label
-from designer.app.widgets.theme import PADDING
+from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Role
