@@ -38,6 +38,10 @@ def memory_text(mib: int) -> Message:
     return msg("{value}\u00a0GiB", value=Decimal(mib / MIB_PER_GIB, 1, keep_zeros=False))
 
 
+def gib_text(size_gib: int) -> Message:
+    return msg("{value}\u00a0GiB", value=size_gib)
+
+
 def seconds_text(value_s: float, digits: int = 1) -> Message:
     return msg("{value}\u00a0s", value=Decimal(value_s, digits))
 

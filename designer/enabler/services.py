@@ -47,13 +47,6 @@ class EnablerChoices:
     groups: tuple[GroupChoice, ...] = ()
     policy: FailoverPolicy | None = None
 
-    def of(self, vm_id: str) -> GroupChoice:
-        """Return the choice for a service; raises ``KeyError``."""
-        for choice in self.groups:
-            if choice.vm == vm_id:
-                return choice
-        raise KeyError(vm_id)
-
 
 def detect_services(design: Design) -> tuple[Service, ...]:
     """Return every VM and other role of the design, in listing order."""

@@ -33,16 +33,18 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
     """Check the document of all designs, or of ``design_id``. Waivers count on its date, or else ``today``."""
     first = _first(project) if design_id is None and needs_ranking(project) else None
     design = chosen_design(project, first) if design_id is None else project.design(design_id)
-    findings = () if design is None else analyse(design, project.document.date or today)
-    errors = tuple(
-        msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
-        for finding in findings
-        if finding.is_open_error
-    )
+    errors = () if design is None else tuple(text for _, text in open_errors(design, project.document.date or today))
     unfinished = [*_missing(project), *placeholders_in(project, profile), *doubts(project)]
     if (unexplained := unexplained_choice(project, first)) is not None:
         unfinished.append(unexplained)
     return OpenPoints(errors, tuple(unfinished))
+
+
+def open_errors(design: Design, date: str) -> Iterator[tuple[str, Message]]:
+    """Yield the rule and the text of each error that has no waiver on that date."""
+    for finding in analyse(design, date):
+        if finding.is_open_error:
+            yield finding.rule, msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
 
 
 def favoured_instead(project: Project) -> Design | None:

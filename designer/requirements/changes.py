@@ -5,7 +5,7 @@ from functools import partial
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text, memory_text, microseconds, rate_text
+from designer.base.units import duration_text, gib_text, memory_text, microseconds, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -111,18 +111,18 @@ def _copied(design: Design) -> set[str]:
 
 
 def _drives(node: Node) -> Message:
-    return _times(node.drives, _gib(node.drive_gib)) if node.drives else msg("none")
+    return _times(node.drives, gib_text(node.drive_gib)) if node.drives else msg("none")
 
 
 def _capacity_changes(before: Design, after: Design) -> Iterator[Message]:
     old, new = (sum(lun.r1.size_gib for lun in design.luns) for design in (before, after))
     if old != new:
-        yield _line(msg("Volumes"), (_gib(old),), (_gib(new),))
+        yield _line(msg("Volumes"), (gib_text(old),), (gib_text(new),))
     for lun in (lun for lun in after.luns if old == new and lun.id in before.by_id):
-        was, now = (_distinct(_gib(copy.size_gib) for copy in each.copies) for each in (before.lun(lun.id), lun))
+        was, now = (_distinct(gib_text(copy.size_gib) for copy in each.copies) for each in (before.lun(lun.id), lun))
         if was != now:
             yield _line(lun.name, was, now)
-    was, now = (_distinct(_gib(each.usable_gib) for each in d.arrays if each.usable_gib) for d in (before, after))
+    was, now = (_distinct(gib_text(each.usable_gib) for each in d.arrays if each.usable_gib) for d in (before, after))
     if was != now:
         yield _line(msg("Array capacity"), was, now)
     yield from _node_changes(msg("Drives per node"), _drives, before, after)
@@ -151,10 +151,6 @@ def _counted(count: int) -> _Values:
 
 def _times(count: int, what: _Text) -> Message:
     return msg("{n} × {facts}", n=count, facts=what)
-
-
-def _gib(size: int) -> Message:
-    return msg("{value}\u00a0GiB", value=size)
 
 
 _CHANGES: dict[SizedPart, Callable[[Design, Design], Iterator[Message]]] = {

@@ -14,8 +14,8 @@ from designer.drawing.charts.axis import Axis
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, Path, area, bounds_of, line
-from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, ordered
+from designer.drawing.graphics.marks import Mark, Path, area, line
+from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, boxed, ordered
 
 ROW = 30.0
 _BAR = 16.0
@@ -143,7 +143,7 @@ def scale(lettering: Lettering, axis: Axis, unit: Message | str, track: Rect) ->
             marks.append(text)
             edge = text.origin.x + text.width + 6.0
     unit_label = lettering.line(unit, Point(0.0, track.bottom + 15.0), _TICK, room=max(10.0, track.x - 16.0))
-    return _item("scale", "", (*marks, unit_label), SITE_Z - 1)
+    return boxed("scale", "", (*marks, unit_label), SITE_Z - 1)
 
 
 def legend(lettering: Lettering, kinds: Sequence[BarSeries], at: Point, width: float) -> SceneItem:
@@ -159,7 +159,7 @@ def legend(lettering: Lettering, kinds: Sequence[BarSeries], at: Point, width: f
         base = Point(x + _SWATCH + 5.0, baseline(box.centre.y, _SMALL.size))
         marks.append(lettering.line(kind.title, base, _SMALL, room=max(10.0, width - x - _SWATCH - 5.0)))
         x += wide + 14.0
-    return _item("legend", "", tuple(marks), LABEL_Z)
+    return boxed("legend", "", tuple(marks), LABEL_Z)
 
 
 def _steps(first: float, end: float) -> list[float]:
@@ -183,7 +183,7 @@ def _row(lettering: Lettering, bar: Bar, box: Rect, width: float) -> SceneItem:
     figure = lettering.line(bar.figure, Point(width, base), _FIGURE, anchor="end")
     track = Path(rounded_rectangle(box, 3.0), Role.TRACK)
     hint = bar.name if name.text != bar.name else None
-    return _item(f"row:{bar.element}", bar.element, (track, name, figure), SITE_Z, hint=hint)
+    return boxed(f"row:{bar.element}", bar.element, (track, name, figure), SITE_Z, hint=hint)
 
 
 def _parts(lettering: Lettering, bar: Bar, chart: BarChart, box: Rect) -> list[SceneItem]:
@@ -199,7 +199,7 @@ def _parts(lettering: Lettering, bar: Bar, chart: BarChart, box: Rect) -> list[S
             continue
         marks = (*filled(rect, kind), *(_labelled_break(lettering, part, rect) if long < part else ()))
         hint = bar.hints[number] if bar.hints else None
-        items.append(_item(f"part:{bar.element}:{number}", bar.element, marks, SYMBOL_Z, hint=hint))
+        items.append(boxed(f"part:{bar.element}:{number}", bar.element, marks, SYMBOL_Z, hint=hint))
     return items
 
 
@@ -247,8 +247,3 @@ def tick_text(value: float) -> Message:
     """Format a tick value with only the decimals it needs."""
     digits = next((number for number in range(7) if abs(round(value, number) - value) < 1e-9), 6)
     return msg("{value}", value=Decimal(value, digits))
-
-
-def _item(key: str, element: str, marks: tuple[Mark, ...], z: int, *, hint: Message | str | None = None) -> SceneItem:
-    bounds = bounds_of(marks)
-    return SceneItem(key, element, z, marks, rectangle(bounds), bounds, hint=hint)

@@ -10,8 +10,8 @@ from designer.drawing.charts.bars import tick_text
 from designer.drawing.graphics.geometry import Point, Rect, circle, polyline, rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import Mark, Path, bounds_of, line
-from designer.drawing.graphics.scene import BADGE_Z, LABEL_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, ordered
+from designer.drawing.graphics.marks import Mark, Path, line
+from designer.drawing.graphics.scene import BADGE_Z, LABEL_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, boxed, ordered
 
 _TICK = Style(10.0, role=Role.FAINT)
 _TITLE = Style(10.5, role=Role.DIM)
@@ -55,11 +55,11 @@ def scatter(lettering: Lettering, dots: Sequence[Dot], field: PlotAxes, width: f
     front = sorted(((dot, at) for dot, at in placed if dot.in_front), key=lambda pair: (pair[1].x, -pair[1].y))
     items = [_axes(lettering, field, frame)]
     if len(front) > 1:
-        items.append(_item("front", "", (_front_line([at for _, at in front]),), _LINE_Z))
+        items.append(boxed("front", "", (_front_line([at for _, at in front]),), _LINE_Z))
     items += [_dot(dot, at) for dot, at in placed]
     own = [(dot, at) for dot, at in placed if dot.is_own and not dot.in_front]
     items += _names(lettering, [*((dot, at) for dot, at in front if dot.is_own), *own, *front], frame)
-    items += [_item(f"chosen:{dot.key}", "", (_ring(at),), BADGE_Z) for dot, at in placed if dot.is_chosen]
+    items += [boxed(f"chosen:{dot.key}", "", (_ring(at),), BADGE_Z) for dot, at in placed if dot.is_chosen]
     return ordered(items)
 
 
@@ -79,7 +79,7 @@ def _dot(dot: Dot, at: Point) -> SceneItem:
         marks = (Path(diamond, Role.PRIMARY, Stroke(Role.PANEL, 1.0)),)
     else:
         marks = (Path(circle(at, _RING), Role.PANEL, Stroke(Role.OFFLINE, 1.2)),)
-    return _item(f"dot:{dot.key}", dot.key, marks, SYMBOL_Z + dot.in_front + 2 * dot.is_own, dot.hint)
+    return boxed(f"dot:{dot.key}", dot.key, marks, SYMBOL_Z + dot.in_front + 2 * dot.is_own, hint=dot.hint)
 
 
 def _ring(at: Point) -> Path:
@@ -102,7 +102,7 @@ def _names(lettering: Lettering, front: Sequence[tuple[Dot, Point]], frame: Rect
         wide = lettering.width(dot.name, _NAME)
         is_late = at.x + _FRONT + 4.0 + wide > frame.right + _RIGHT
         start = Point(at.x - wide - _FRONT - 4.0 if is_late else at.x + _FRONT + 4.0, at.y - _FRONT - 1.0)
-        item = _item(f"name:{dot.key}", "", (lettering.line(dot.name, start, _NAME),), LABEL_Z)
+        item = boxed(f"name:{dot.key}", "", (lettering.line(dot.name, start, _NAME),), LABEL_Z)
         if not any(item.bounds.overlaps(other, 2.0) for other in taken):
             taken.append(item.bounds)
             items.append(item)
@@ -130,11 +130,4 @@ def _axes(lettering: Lettering, field: PlotAxes, frame: Rect) -> SceneItem:
             field.across_title, Point(frame.right, frame.bottom + 32.0), _TITLE, anchor="end", room=frame.width
         )
     )
-    return _item("scales", "", tuple(marks), SITE_Z)
-
-
-def _item(  # noqa: PLR0917 - the fields of a scene item
-    key: str, element: str, marks: tuple[Mark, ...], z: int, hint: Message | str | None = None
-) -> SceneItem:
-    bounds = bounds_of(marks)
-    return SceneItem(key, element, z, marks, rectangle(bounds), bounds, hint=hint)
+    return boxed("scales", "", tuple(marks), SITE_Z)

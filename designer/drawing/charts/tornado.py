@@ -1,18 +1,16 @@
 """Tornado chart for sensitivity analysis: each input's effect on annual downtime, largest first."""
 
-from collections.abc import Sequence
-
 from designer.analysis.availability.sensitivity import Swing
 from designer.analysis.availability.texts import minutes_text
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.charts.axis import Axis, linear_axis, log_axis
 from designer.drawing.charts.bars import BarSeries, Hatch, filled, legend, scale
-from designer.drawing.graphics.geometry import Point, Rect, polyline, rectangle, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, Path, bounds_of, line
-from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, ordered
+from designer.drawing.graphics.marks import Path, line
+from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, boxed, ordered
 
 ROW = 26.0
 _BAR = 14.0
@@ -69,7 +67,7 @@ def _row(lettering: Lettering, swing: Swing, box: Rect, width: float, *, is_chos
     name = lettering.line(swing.lever.title, Point(0.0, baseline(box.centre.y, style.size)), style, room=box.x - _GAP)
     track = Path(rounded_rectangle(box, 2.0), Role.PRIMARY_TINT if is_chosen else Role.TRACK)
     whole = Rect(0.0, box.centre.y - ROW / 2, width, ROW)
-    return [_item(f"row:{swing.lever.key}", swing.lever.key, (track, name), SITE_Z, _hint(swing), area=whole)]
+    return [boxed(f"row:{swing.lever.key}", swing.lever.key, (track, name), SITE_Z, hint=_hint(swing), area=whole)]
 
 
 def _halves(swing: Swing, base: float, axis: Axis, box: Rect) -> list[SceneItem]:
@@ -82,13 +80,13 @@ def _halves(swing: Swing, base: float, axis: Axis, box: Rect) -> list[SceneItem]
         if right - left > 0.05:
             marks = filled(Rect(left, box.y, right - left, box.height), kind)
             key = f"{'better' if kind is _BETTER else 'worse'}:{swing.lever.key}"
-            halves.append(_item(key, swing.lever.key, marks, SYMBOL_Z, _hint(swing)))
+            halves.append(boxed(key, swing.lever.key, marks, SYMBOL_Z, hint=_hint(swing)))
     return halves
 
 
 def _marker_line(key: str, x: float, track: Rect, stroke: Stroke) -> SceneItem:
     mark = line(polyline((Point(x, track.y), Point(x, track.bottom))), stroke.role, stroke.width)
-    return _item(key, "", (mark,), BADGE_Z)
+    return boxed(key, "", (mark,), BADGE_Z)
 
 
 def _hint(swing: Swing) -> Message:
@@ -98,10 +96,3 @@ def _hint(swing: Swing) -> Message:
         good=minutes_text(swing.good_minutes),
         bad=minutes_text(swing.bad_minutes),
     )
-
-
-def _item(  # noqa: PLR0917 - the fields of a scene item
-    key: str, element: str, marks: Sequence[Mark], z: int, hint: Message | None = None, *, area: Rect | None = None
-) -> SceneItem:
-    bounds = area or bounds_of(tuple(marks))
-    return SceneItem(key, element, z, tuple(marks), rectangle(bounds), bounds, hint=hint)

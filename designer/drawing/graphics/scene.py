@@ -1,13 +1,13 @@
 """The immutable scene graph of a diagram: marks per element, z-order and hit areas."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.drawing.graphics.geometry import Curve, Point, Rect, around, rounded_rectangle, translation
-from designer.drawing.graphics.marks import Group, Mark
+from designer.drawing.graphics.geometry import Curve, Point, Rect, around, rectangle, rounded_rectangle, translation
+from designer.drawing.graphics.marks import Group, Mark, bounds_of
 
 SITE_Z, LINE_Z, SYMBOL_Z, FLOW_Z, LABEL_Z, BADGE_Z = 0, 10, 20, 40, 50, 60
 
@@ -125,6 +125,20 @@ def placed(  # noqa: PLR0913 - the fields of a scene item
     owner = key if element_id is None else element_id
     outline = rounded_rectangle(rect, radius)
     return SceneItem(key, owner, z, group, outline, rect.grown(1), hint=hint, part_of=part_of, title=title)
+
+
+def boxed(
+    key: str,
+    element: str,
+    marks: Sequence[Mark],
+    z: int,
+    *,
+    hint: Message | str | None = None,
+    area: Rect | None = None,
+) -> SceneItem:
+    """Return an item whose outline is ``area``, or else the bounding box of its marks."""
+    bounds = area or bounds_of(tuple(marks))
+    return SceneItem(key, element, z, tuple(marks), rectangle(bounds), bounds, hint=hint)
 
 
 def ordered(items: Iterable[SceneItem]) -> Scene:

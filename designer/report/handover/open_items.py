@@ -4,10 +4,9 @@ from collections.abc import Iterator
 from enum import Enum, auto
 
 from designer.analysis.bom.price_rows import price_rows
-from designer.analysis.run import analyse
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.report.open_points import placeholders_in
+from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject
@@ -40,10 +39,8 @@ def open_items(subject: DocumentSubject, today: str = "") -> tuple[OpenItem, ...
 
 def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     project, designs = subject.project, [variant.design for variant in subject.variants]
-    for finding in analyse(subject.design, printed_details(project, current_version(subject)).date or today):
-        if finding.is_open_error:
-            text = msg("{rule}: {problem}", rule=finding.rule, problem=finding.message)
-            yield OpenItem(text, CheckPlace.PROBLEMS, finding.rule)
+    for rule, text in open_errors(subject.design, printed_details(project, current_version(subject)).date or today):
+        yield OpenItem(text, CheckPlace.PROBLEMS, rule)
     for row in price_rows(project):
         if row.to_check and any(row.counts[project.designs.index(design)] for design in designs):
             yield OpenItem(msg("{title}. {text}", title=row.title, text=row.to_check), CheckPlace.PRICES, row.kind)

@@ -3,7 +3,8 @@
 from collections import defaultdict
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import msg, sentences
+from designer.base.units import gib_text
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of
@@ -58,11 +59,11 @@ def _volumes_table(assessment: Assessment) -> Table:
                 Cell(abbreviated_names([lun.name for lun in luns]), strong=True),
                 protection,
                 str(len(luns)),
-                _gib(sizes[0])
+                gib_text(sizes[0])
                 if len(set(sizes)) == 1
                 else msg("{least}–{most}\u00a0GiB", least=min(sizes), most=max(sizes)),
-                _gib(sum(sizes)),
-                _gib(used) if used else "–",
+                gib_text(sum(sizes)),
+                gib_text(used) if used else "–",
             )
         )
     titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
@@ -100,12 +101,14 @@ def _pools_table(design: Design) -> Table:
     rows = []
     for pool in design.pools:
         size = capacity_of(design, pool)
-        allocated = Cell(_gib(size.volumes_gib), Tone.BAD if size.volumes_gib > size.usable_gib else Tone.PLAIN)
-        figures = _gib(size.raw_gib), _gib(size.reserve_gib), str(pool.copies), _gib(size.usable_gib), allocated
+        allocated = Cell(gib_text(size.volumes_gib), Tone.BAD if size.volumes_gib > size.usable_gib else Tone.PLAIN)
+        figures = (
+            gib_text(size.raw_gib),
+            gib_text(size.reserve_gib),
+            str(pool.copies),
+            gib_text(size.usable_gib),
+            allocated,
+        )
         rows.append((Cell(pool.name, strong=True), *figures))
     titles = (msg("Raw capacity"), msg("Reserve for repairs"), msg("Copies"), msg("Usable"), msg("Volumes"))
     return Table("", (Column(msg("Pool")), *(Column(title, Align.RIGHT) for title in titles)), tuple(rows))
-
-
-def _gib(size: int) -> Message:
-    return msg("{value}\u00a0GiB", value=size)

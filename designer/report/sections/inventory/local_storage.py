@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from itertools import permutations
 
 from designer.base.texts import Message, msg, sentences
+from designer.base.units import gib_text
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -50,21 +51,21 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
             "{usable} and survives one failed drive.",
             host=host.name,
             drives=drives_text(host),
-            usable=_gib(mirrored_gib(host)),
+            usable=gib_text(mirrored_gib(host)),
         )
         needed = own_disks_gib(design).get(host.id)
-        yield Paragraph(sentences(text, msg("The VMs need {size}.", size=_gib(needed)) if needed else None))
+        yield Paragraph(sentences(text, msg("The VMs need {size}.", size=gib_text(needed)) if needed else None))
 
 
 def pool_notes(design: Design) -> Iterator[Message]:
     """Yield each pool's copies and capacity in a sentence, for the workbook."""
     for cluster, pool in local_pools(design):
-        usable = _gib(capacity_of(cluster, pool).usable_gib)
+        usable = gib_text(capacity_of(cluster, pool).usable_gib)
         yield msg("{pool}: {copies} copies, {usable} usable.", pool=pool.name, copies=pool.copies, usable=usable)
 
 
 def drives_text(node: Node) -> Message:
-    return msg("{n} × {rate}", n=node.drives, rate=_gib(node.drive_gib))
+    return msg("{n} × {rate}", n=node.drives, rate=gib_text(node.drive_gib))
 
 
 def _pool_facts(cluster: Design, pool: StoragePool) -> Iterator[tuple[Message, Cell | Text]]:
@@ -73,10 +74,10 @@ def _pool_facts(cluster: Design, pool: StoragePool) -> Iterator[tuple[Message, C
     yield msg("Drives per node"), clauses(*dict.fromkeys(map(drives_text, cluster.nodes)))
     is_nested = copies_per_node(cluster) > 1
     yield msg("Copies"), msg("4 (nested mirror, two in each node)") if is_nested else str(pool.copies)
-    yield msg("Raw capacity"), _gib(size.raw_gib)
-    yield msg("Reserve for repairs"), _gib(size.reserve_gib)
-    yield msg("Usable capacity"), _gib(size.usable_gib)
-    yield msg("Allocated to volumes"), Cell(_gib(size.volumes_gib), Tone.BAD if size.free_gib < 0 else Tone.PLAIN)
+    yield msg("Raw capacity"), gib_text(size.raw_gib)
+    yield msg("Reserve for repairs"), gib_text(size.reserve_gib)
+    yield msg("Usable capacity"), gib_text(size.usable_gib)
+    yield msg("Allocated to volumes"), Cell(gib_text(size.volumes_gib), Tone.BAD if size.free_gib < 0 else Tone.PLAIN)
     for title, (nodes, drives) in _FAILURES.items():
         yield title, _worst_result(cluster, pool, nodes, drives)
 
@@ -93,7 +94,3 @@ def _worst_result(cluster: Design, pool: StoragePool, nodes: int, drives: int) -
     if not all(count_votes(cluster, votes, Down(nodes=lost)).winners for lost in {down.nodes for down in downs}):
         return msg("the cluster loses quorum")
     return msg("volumes stay online") if downs else "–"
-
-
-def _gib(size: int) -> Message:
-    return msg("{value}\u00a0GiB", value=size)
