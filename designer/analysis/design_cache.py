@@ -8,18 +8,21 @@ from operator import attrgetter, is_, is_not
 from designer.base.frozen import Frozen
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 
+_COSTS = frozenset({"costs"})
 _collections = attrgetter(*(name for name in COLLECTIONS if name not in ANNOTATIONS))
 
 
 def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = frozenset()) -> bool:
     """Return whether two designs have the same elements and settings, ignoring layout, annotations and waivers.
 
-    Element fields named in ``ignoring`` may differ. Values are immutable and edits share untouched ones, so identity
-    comparison nearly always suffices.
+    The cluster's costs and the element fields named in ``ignoring`` may differ. Values are immutable and edits share
+    untouched ones, so identity comparison nearly always suffices.
     """
     if first is second:
         return True
-    if first.cluster is not second.cluster or first.witness is not second.witness or first.san is not second.san:
+    if first.cluster is not second.cluster and not is_equal_but_for((first.cluster,), (second.cluster,), _COSTS):
+        return False
+    if first.witness != second.witness or first.san is not second.san:
         return False
     before, after = _collections(first), _collections(second)
     return [*map(len, before)] == [*map(len, after)] and all(map(_same_elements, before, after, repeat(ignoring)))
@@ -30,12 +33,16 @@ def same_except(*names: str) -> Callable[[Design, Design], bool]:
     return partial(is_same_to_rules, ignoring=frozenset(names))
 
 
-def _same_elements(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
-    if all(map(is_, first, second)):
-        return True
+def is_equal_but_for(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
+    if not first or len(first) != len(second):
+        return first == second
     compared = _field_getter(type(first[0]), ignoring)
     replaced = compress(zip(first, second, strict=True), map(is_not, first, second))
-    return bool(ignoring) and all(compared(element) == compared(other) for element, other in replaced)
+    return all(compared(element) == compared(other) for element, other in replaced)
+
+
+def _same_elements(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
+    return all(map(is_, first, second)) or (bool(ignoring) and is_equal_but_for(first, second, ignoring))
 
 
 @cache

@@ -2,8 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from designer.analysis.design_cache import is_same_to_rules
-from designer.base.memoize import memoize
+from designer.analysis.renaming import memoize_across_names
 from designer.base.record import record
 from designer.model.design import Design, Element
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
@@ -26,10 +25,10 @@ class SingleFailure:
     route: str = ""
 
 
-verdicts_of = memoize(same=is_same_to_rules)(first_verdicts)
+verdicts_of = memoize_across_names(first_verdicts)
 
 
-@memoize(same=is_same_to_rules)
+@memoize_across_names
 def rows_of(design: Design) -> Callable[[str], Row]:
     return remembered_rows(design, verdicts_of(design))
 

@@ -11,6 +11,7 @@ from designer.analysis.availability.texts import single_points_text
 from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import Headroom, worst_headroom
+from designer.analysis.renaming import new_names, with_names
 from designer.analysis.run import RULES, analyse
 from designer.analysis.single_verdicts import shared_matrix
 from designer.assessment.blackout import Blackout
@@ -60,12 +61,20 @@ class Assessment:
         return answer
 
     def carried_over(self, design: Design, prices: PriceList) -> "Assessment":
-        """Return the conclusions so far at these prices, for a design of which the same ones hold."""
+        """Return the assessment of an edited design at these prices, with the conclusions so far if they hold."""
+        names = new_names(self.design, design)
+        if names is None or design.waivers != self.design.waivers or (names and _errors_differ(self.design, design)):
+            return Assessment(design, self.reliability, prices)
         carried = copy(self)
-        carried.design, carried.prices = design, prices
+        carried.design, carried.prices, carried._derived = design, prices, dict(self._derived)  # noqa: SLF001 - a copy
         for priced in ("cost", "purchase"):
             vars(carried).pop(priced, None)
+        vars(carried).update(with_names(vars(carried), names))
         return carried
+
+    @property
+    def has_matrix(self) -> bool:
+        return self._rows is not None
 
     def matrix(self, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
         if self._rows is None:
@@ -209,3 +218,10 @@ class Assessment:
 def assess(design: Design, project: Project) -> Assessment:
     """Assess a design with the project's reliability figures and prices."""
     return Assessment(design, project.reliability, project.prices)
+
+
+def _errors_differ(before: Design, after: Design) -> bool:
+    """Whether new names cause or mend an error."""
+    rules = [rule for rule in RULES if rule.judges_names and rule.severity is Severity.ERROR]
+    old, new = ([(it.rule, it.subjects) for rule in rules for it in rule.findings(side)] for side in (before, after))
+    return old != new

@@ -5,6 +5,7 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.design_cache import is_same_to_rules
+from designer.analysis.renaming import memoize_across_names
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
 from designer.assessment.outcome_words import (
@@ -100,7 +101,7 @@ class SingleEffects:
         return None if summary is None else summary.gravest
 
 
-@memoize(same=is_same_to_rules)
+@memoize_across_names
 def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], ...]:
     verdict_of = verdicts_of(design)
     losses = _single_losses(design).items()

@@ -1,15 +1,14 @@
 """The loss of a site before or after another failure."""
 
-from designer.analysis.design_cache import is_same_to_rules
+from designer.analysis.renaming import memoize_across_names
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations
-from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, failing
 from designer.resilience.evaluation.verdict import can_lose_data, evaluate_next
 
 
-@memoize(same=is_same_to_rules)
+@memoize_across_names
 def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
     return tuple(

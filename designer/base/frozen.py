@@ -53,6 +53,11 @@ class Frozen(BaseModel):
         mixed.__setstate__({"__dict__": fields, "__pydantic_fields_set__": set(own), **_NOTHING_ELSE})
         return mixed
 
+    def __getstate__(self) -> dict[Any, Any]:
+        """Leave out the cached properties, to which another thread may add while this value is pickled."""
+        names, values_in = _fields(type(self))
+        return super().__getstate__() | {"__dict__": dict(zip(names, values_in(vars(self)), strict=True))}
+
     def __eq__(self, other: object) -> bool:
         """Compare class and fields, ignoring cached properties."""
         if type(other) is not type(self):

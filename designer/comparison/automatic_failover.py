@@ -4,9 +4,10 @@ Candidates are tested with the failure evaluator rather than with a majority rul
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import field, replace
 from functools import lru_cache
 
+from designer.analysis.renaming import HOLDS_NAMES
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -33,7 +34,7 @@ class FailoverAdvice:
     """
 
     shape: Shape
-    silent: tuple[str, ...]
+    silent: tuple[str, ...] = field(metadata=HOLDS_NAMES)
     adds_witness: bool
     starts_race: bool
 

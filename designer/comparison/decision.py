@@ -8,22 +8,22 @@ from collections.abc import Iterable
 from designer.assessment.drawbacks import drawbacks
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.comparison.automatic_failover import FailoverAdvice
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking import wording
 from designer.model.project_data.register import Option, Translation
 
 
-def options_of(comparison: Comparison, chosen: str, translator: Translator) -> tuple[Option, ...]:
+def options_of(comparison: Comparison | Ranking, chosen: str, translator: Translator) -> tuple[Option, ...]:
     """Return every variant as an option, with the overview's rows as pros and cons; ``chosen`` is a design's id."""
     options = []
-    for place, column in enumerate(comparison.columns):
+    for place, variant in enumerate(comparison.assessments):
         speaks_for, speaks_against = _pros_and_cons(comparison, place)
         options.append(
             Option(
-                label=column.design.label,
+                label=variant.design.label,
                 speaks_for=" ".join(map(translator.render, speaks_for)),
                 speaks_against=" ".join(map(translator.render, speaks_against)),
-                chosen=column.design.id == chosen,
+                chosen=variant.design.id == chosen,
             )
         )
     return tuple(options)
@@ -34,10 +34,10 @@ def decision_text(label: str) -> Message:
 
 
 def translations_of(
-    comparison: Comparison, translator: Translator, others: Iterable[Translator]
+    comparison: Comparison | Ranking, translator: Translator, others: Iterable[Translator]
 ) -> tuple[Translation, ...]:
     """Translate the drafted texts from the translator's language into each of the others."""
-    labels = [column.design.label for column in comparison.columns]
+    labels = [variant.design.label for variant in comparison.assessments]
 
     def proposed(target: Translator) -> list[str]:
         options = options_of(comparison, "", target)
@@ -60,7 +60,7 @@ def takeover_label(label: str, takeover: FailoverAdvice) -> Message:
     return msg("{label} with {change}", label=label, change=change)
 
 
-def _pros_and_cons(comparison: Comparison, place: int) -> tuple[list[Message], list[Message]]:
+def _pros_and_cons(comparison: Comparison | Ranking, place: int) -> tuple[list[Message], list[Message]]:
     """Return the rows that a variant wins and loses against the first; for the first, against each of the others."""
     variants, recommendation = comparison.assessments, comparison.recommendation
     variant = variants[place]

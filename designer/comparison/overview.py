@@ -4,10 +4,10 @@ from collections.abc import Callable, Sequence
 
 from designer.analysis.figures.memory import MemoryAfter, memory_figures
 from designer.assessment.assess import Assessment, assess
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.comparison.annual_downtime import AnnualDowntime, yearly
 from designer.comparison.compare import Comparison, comparison_of
-from designer.comparison.summary.key_rows import KeyRow, key_rows, rows_before_downtime
+from designer.comparison.summary.key_rows import KeyRow, rows_before_downtime
 from designer.model.project import Project
 
 
@@ -32,18 +32,16 @@ def overview(
     """
     variants = [assess(project.design(design_id), project) for design_id in design_ids]
     early(rows_before_downtime(variants))
-    return overview_of(project, variants, progress)
+    halves = (lambda share: progress(share / 2), lambda share: progress((1 + share) / 2))
+    return overview_of(comparison_of(project, variants, *halves))
 
 
-def overview_of(project: Project, variants: Sequence[Assessment], progress: Callable[[float], None]) -> Overview:
+def overview_of(comparison: Comparison) -> Overview:
     """Reuse what the assessments already know, and leave in them what the page needs."""
-    comparison = comparison_of(
-        project, variants, lambda share: progress(share / 2), lambda share: progress((1 + share) / 2)
-    )
-    key_rows(comparison, with_suggestion=True)  # computes what the rows need, so that the window does not wait
+    variants = comparison.assessments
     return Overview(
         comparison,
-        tuple(variant.derived(_year) for variant in variants),
+        tuple(evolve(variant.derived(_year), label=variant.design.label) for variant in variants),
         tuple(variant.derived(_memory) for variant in variants),
     )
 

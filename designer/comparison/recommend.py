@@ -145,11 +145,6 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     )
 
 
-def prepare_recommendation(variant: Assessment) -> None:
-    """Compute what only the first in rank is asked for, so that a new order costs nothing."""
-    recommendation_of((variant,) if variant.matrix() else ())
-
-
 def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
     return tuple(question for question in ReasonTopic if question in stored)
 

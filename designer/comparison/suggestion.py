@@ -22,8 +22,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.reshape import shape_of, with_quorum, witness_place
-from designer.requirements.surroundings import with_edited_surroundings
+from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 
@@ -68,33 +67,41 @@ def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
 
 
 class _Cure:
-    """The smallest cure of one variant, sought once for any rivals, prices and boxes."""
+    """The smallest cure of one variant, sought once for any rivals, names, prices and drawing."""
 
     def __init__(self, variant: Assessment) -> None:
-        self._latest = _smallest_cure(variant)
+        cures = ((place, cure) for place, draft in enumerate(_drafts(variant)) if (cure := _tried(variant, draft)))
+        self._place, cure = next(cures, (0, None))
+        self._latest = variant.design, cure
 
     def offer(self, taken: set[str], variant: Assessment) -> Suggestion | None:
-        if (cure := self._latest) is not None:
-            design_id = free_id(cure.based_on, taken)
-            design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
-            design = with_edited_surroundings(design, design, variant.design)
-            self._latest = cure = replace(cure, assessment=cure.assessment.carried_over(design, variant.prices))
+        base, known = self._latest
+        if known is None:
+            return None
+        cure = known if base is variant.design else _described(variant, _drafts(variant)[self._place])
+        design_id = free_id(cure.based_on, taken)
+        design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
+        cure = replace(cure, assessment=known.assessment.carried_over(design, variant.prices))
+        self._latest = variant.design, cure
         return cure
 
 
-def _smallest_cure(variant: Assessment) -> Suggestion | None:
+def _drafts(variant: Assessment) -> list[_Draft]:
     drafts = (
         sized
-        for mediated in _with_mediator(_Draft(variant.design))
-        for voted in _with_quorum(mediated)
+        for place, mediated in enumerate(_with_mediator(_Draft(variant.design)))
+        for voted in _with_quorum(mediated, variant.derived(_quorum_shapes, place))
         for sized in _with_memory(voted)
         if sized.changes
     )
-    for draft in sorted(drafts, key=lambda draft: len(draft.changes)):
-        if _survives_known_failures(variant, draft.design):
-            suggestion = _described(variant, draft)
-            if suggestion.assessment.meets_targets and set(suggestion.assessment.errors) <= set(variant.errors):
-                return suggestion
+    return sorted(drafts, key=lambda draft: len(draft.changes))
+
+
+def _tried(variant: Assessment, draft: _Draft) -> Suggestion | None:
+    if _survives_known_failures(variant, draft.design):
+        suggestion = _described(variant, draft)
+        if suggestion.assessment.meets_targets and set(suggestion.assessment.errors) <= set(variant.errors):
+            return suggestion
     return None
 
 
@@ -125,16 +132,23 @@ def _with_mediator(draft: _Draft) -> Iterator[_Draft]:
         yield draft.then(mediated, (msg_in("variant with", "a mediator"), msg("a mediator at a third site")))
 
 
-def _with_quorum(draft: _Draft) -> Iterator[_Draft]:
+def _with_quorum(draft: _Draft, shapes: Sequence[Shape]) -> Iterator[_Draft]:
     yield draft
-    design = draft.design
+    for shape in shapes:
+        changed = with_quorum(draft.design, shape)
+        yield draft.then(changed, *_quorum_changes(draft.design, changed))
+
+
+def _quorum_shapes(variant: Assessment, place: int) -> list[Shape]:
+    """Return the witnesses and votes to try on the draft at this place of :func:`_with_mediator`."""
+    design = list(_with_mediator(_Draft(variant.design)))[place].design
     pool_lacks_witness = design.pool_nodes and design.witness is None
     if len(voting_sites(design)) < 2 and not pool_lacks_witness:
-        return
+        return []
     try:
         present = shape_of(design)
     except DesignerError:
-        return
+        return []
     advice = failover_advice(design)
     outside = present.witness if present.witness is WitnessPlace.CLOUD else WitnessPlace.THIRD
     shapes = (
@@ -142,10 +156,7 @@ def _with_quorum(draft: _Draft) -> Iterator[_Draft]:
         replace(present, witness=outside, silent_primary=0, silent_secondary=0),
         present if advice is None else advice.shape,
     )
-    for shape in dict.fromkeys(shapes):
-        if shape != present:
-            changed = with_quorum(design, shape)
-            yield draft.then(changed, *_quorum_changes(design, changed))
+    return [shape for shape in dict.fromkeys(shapes) if shape != present]
 
 
 def _quorum_changes(before: Design, after: Design) -> Iterator[tuple[Message, Message]]:

@@ -310,24 +310,3 @@ def _ends(process_id: int) -> bool:
             return True
         time.sleep(0.02)
     return False
-
-
-def _tell_and_wait(answer: Path, tell: Callable[[object], None]) -> str:
-    tell("first")
-    while not answer.exists():
-        report_progress(0.5)
-        time.sleep(0.01)
-    return "last"
-
-
-@pytest.mark.parametrize("heavy", [False, True], ids=["thread", "process"])
-def test_an_interim_result_arrives_while_the_job_runs(qtbot: QtBot, tmp_path: Path, *, heavy: bool) -> None:
-    runner, taker, told, answer = TaskRunner(), Taker(), [], tmp_path / "answer"
-    try:
-        runner.submit("rows", partial(_tell_and_wait, answer), taker.take, interim=told.append, heavy=heavy)
-        qtbot.waitUntil(lambda: told == ["first"], timeout=30_000)
-        assert taker.outcomes == []
-    finally:
-        answer.touch()
-    qtbot.waitUntil(lambda: taker.outcomes == [JobOutcome(value="last")], timeout=30_000)
-    runner.shutdown()

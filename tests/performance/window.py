@@ -5,19 +5,25 @@ of them. Processor time from the input until nothing is left to do: picture, pan
 median and the 95th percentile. ``--panel NAME`` brings another panel to the front.
 
 The rows of Compare and "If this fails" are elapsed time on the sample of 120 VMs, with the program's own threads and
-worker process, so they need an idle machine. Compare is measured once, when it is first opened.
+worker processes, so they need an idle machine. Compare is measured once, when it is first opened, and divided by the
+time of ``geocluster compare``, which prints the same overview and recommendation. By then the window has checked the
+first variant, and its workers have imported the code but computed nothing; ``--cold`` ends them first.
 """
 
 import argparse
 import gc
 import shutil
+import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from functools import partial
+from importlib.util import find_spec
+from itertools import compress
 from pathlib import Path
 from statistics import median
 from time import perf_counter, process_time, sleep
+from timeit import repeat
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, QSettings, Qt
 from PySide6.QtGui import QMouseEvent
@@ -46,6 +52,7 @@ from tests.support.immediate import ImmediateExecutor
 ROUNDS = 21
 SAMPLE = Path(__file__).parents[2] / "samples" / "active-active.geocluster"
 _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
+_MOMENTS = ("first rows", "failures", "overview", "hidden tabs")
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
@@ -151,7 +158,8 @@ class Desk:
 class SampleDesk:
     """A window of 1366 by 768 pixels with the sample, whose jobs run in the background."""
 
-    def __init__(self, application: QApplication, folder: Path) -> None:
+    def __init__(self, application: QApplication, folder: Path, *, is_cold: bool) -> None:
+        self._is_cold = is_cold
         preferences = Preferences(QSettings(str(folder / "sample.ini"), QSettings.Format.IniFormat))
         self.tasks = TaskRunner()
         self.space = Workspace(application, preferences, self.tasks, recovery_folder=folder)
@@ -161,11 +169,13 @@ class SampleDesk:
         _wait_until(lambda: self.space.window.each.guide.failures.cards[0].outcome.text() != "")
 
     def rows(self) -> Iterator[tuple[str, Callable[[], list[float]]]]:
+        for moment in _MOMENTS:
+            yield f"compare: {moment}", lambda moment=moment: [self._comparing[moment]]
+        yield "compare: the command", lambda: self._command
+        for moment in _MOMENTS[-2:]:
+            yield f"compare: {moment}, % of it", lambda at=moment: [100 * self._comparing[at] / median(self._command)]
         yield "if this fails: the edit stands", lambda: sorted(edit for edit, _ in self._edits)
         yield "if this fails: the cards follow", lambda: sorted(cards for _, cards in self._edits)
-        yield "compare: first rows", lambda: [self._comparing[OverviewTopic.HARDWARE]]
-        yield "compare: failures", lambda: [self._comparing[OverviewTopic.SITE]]
-        yield "compare: all rows", lambda: [self._comparing[OverviewTopic.DOWNTIME]]
 
     def tidy(self) -> None:
         _rest(1)
@@ -189,18 +199,30 @@ class SampleDesk:
 
     @cached_property
     def _comparing(self) -> dict[str, float]:
-        """By topic, when its row was painted with figures."""
+        """When each of the ``_MOMENTS`` was painted."""
+        if self._is_cold:
+            self.tasks._executors.shutdown()
+        _rest(3)
         start, times = perf_counter(), {}
 
-        def note_rows() -> bool:
-            for row in self.space.window.pages.compare.overview.table.facts.rows:
-                if row.cells[1].hint:
-                    times.setdefault(row.key, (perf_counter() - start) * 1000)
-            return OverviewTopic.DOWNTIME in times
+        def note_moments() -> bool:
+            page = self.space.window.pages.compare
+            known = {row.key for row in page.overview.table.facts.rows if row.cells[1].hint}
+            is_whole = OverviewTopic.DOWNTIME in known and page.card.name.text()
+            reached = (OverviewTopic.HARDWARE in known, OverviewTopic.SITE in known, is_whole, not page.is_stale)
+            _settle()
+            for moment in compress(_MOMENTS, reached):
+                times.setdefault(moment, (perf_counter() - start) * 1000)
+            return len(times) == len(_MOMENTS)
 
         self.space.controller.set_mode(Mode.COMPARE)
-        _wait_until(note_rows)
+        _wait_until(note_moments)
         return times
+
+    @cached_property
+    def _command(self) -> list[float]:
+        run = partial(subprocess.check_output, [sys.executable, "-m", "designer", "compare", str(SAMPLE)])
+        return sorted(1000 * seconds for seconds in repeat(run, "pass", repeat=3, number=1))
 
 
 def _wait_until(is_done: Callable[[], bool]) -> None:
@@ -272,6 +294,7 @@ def main(arguments: list[str]) -> None:
     parser.add_argument("words", nargs="*")
     parser.add_argument("--panel", choices=sides, default="problems")
     parser.add_argument("--node-gib", type=int, help="memory of each node; by default one could carry all VMs")
+    parser.add_argument("--cold", action="store_true", help="Compare has to start its workers")
     asked = parser.parse_args(arguments)
     application = QApplication(["geocluster", "-style", "fusion"])
     gc.disable()  # as in the program, which collects between events
@@ -280,10 +303,11 @@ def main(arguments: list[str]) -> None:
         desk.space.window.panels.show_panel(sides[asked.panel], asked.panel)
         print(f"{sum(1 for _ in desk.design.elements())} elements; ms: median / 95 of 100")
         _print_rows(desk, asked.words)
-        sample = SampleDesk(application, Path(folder))
+        sample = SampleDesk(application, Path(folder), is_cold=asked.cold)
         _print_rows(sample, asked.words)
         sample.tasks.shutdown()
 
 
 if __name__ == "__main__":
+    __spec__ = find_spec("designer.__main__")  # as in the program, or each worker would import this module and Qt
     main(sys.argv[1:])

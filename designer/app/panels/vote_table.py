@@ -7,6 +7,7 @@ from functools import partial
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from designer.analysis.single_verdicts import rows_of
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.layouts import column, grows, row
 from designer.app.runtime.background import JobOutcome
@@ -27,7 +28,6 @@ from designer.resilience.cluster.votes import (
     witness_vote_configured,
 )
 from designer.resilience.evaluation.matrix import Row
-from designer.resilience.evaluation.matrix import row as row_of
 
 _NARROW = 1100
 _SITE, _OUTCOME = 1, 3
@@ -189,10 +189,10 @@ def _evaluate_failures(design: Design) -> _Failures:
     rows = []
     for cluster in voting_clusters(design):
         for event in _events(cluster):
-            row = row_of(design, event)
+            row = rows_of(design)(event)
             if cluster is not design:
                 title = msg("{name}: {value}", name=cluster.cluster.name, value=row.title)
-                verdict = replace(row.verdict, quorum=row_of(cluster, event).verdict.quorum)
+                verdict = replace(row.verdict, quorum=rows_of(cluster)(event).verdict.quorum)
                 row = replace(row, title=title, verdict=verdict)
             rows.append((event, row))
     return design, tuple(rows)

@@ -8,13 +8,13 @@ import os
 import traceback
 from collections.abc import Callable
 from concurrent.futures import BrokenExecutor, CancelledError, Executor, Future, ThreadPoolExecutor
-from dataclasses import replace
+from contextlib import suppress
 from functools import cache, partial
 from itertools import count
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from weakref import ReferenceType, ref
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 from shiboken6 import isValid
 
 from designer.base.errors import DesignerError
@@ -22,14 +22,14 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 
 if TYPE_CHECKING:
-    from multiprocessing.queues import Queue
-
     from designer.app.runtime.worker import Board
 
 _LOG = logging.getLogger(__name__)
 Result = TypeVar("Result")
 _CANCELLED = "cancelled"
-_POLL_MS = 25
+MOST_WORKERS = 4
+_NO_PROCESS = (OSError, ImportError, NotImplementedError)
+"""Raised where the system gives no process or no semaphore."""
 
 
 @record
@@ -54,7 +54,6 @@ class _Delivery:
     outcome: JobOutcome[Any]
     broken: Executor | None = None
     """The executor whose process has died, if any."""
-    is_interim: bool = False
 
 
 class _Dispatcher(QObject):
@@ -83,41 +82,39 @@ def _dispatcher() -> _Dispatcher:
 
 
 class _Executors:
-    """The thread pool and the process pool, created lazily."""
+    """The thread pool and the worker processes, created lazily."""
 
     def __init__(self, short: Executor | None, long: Executor | None) -> None:
         self._short = short
-        self._long = long
-        self._board: Board | None = None
-        self._interims: Queue[tuple[int, object]] | None = None
+        self.workers = {} if long is None else {0: long}
+        self._boards: list[Board] = []
+        """Those of dropped workers stay, since these may still be finishing a job."""
         self._numbers = count(1)
         self.has_processes = long is None
-        self.listeners: dict[int, Callable[[object], None]] = {}
-        """By job number, who receives the interim results from the worker process."""
 
-    def executor(self, *, heavy: bool) -> Executor:
-        """Return the process pool for heavy jobs, otherwise the thread pool."""
+    def executor(self, *, heavy: bool, worker: int = 0) -> Executor:
+        """Return a worker's process pool for heavy jobs, otherwise the thread pool."""
         if heavy:
-            if self._long is None:
+            worker = worker if self.has_processes else 0
+            if worker not in self.workers:
                 from concurrent.futures import ProcessPoolExecutor  # noqa: PLC0415 - loads multiprocessing
                 from multiprocessing import get_context  # noqa: PLC0415 - slow to import
 
                 from designer.app.runtime.worker import BOARD_SIZE, begin  # noqa: PLC0415 - used with the process pool only
 
                 kind = get_context("spawn")
-                self._board = kind.RawArray("d", BOARD_SIZE)
-                self._interims = kind.Queue()
-                self._long = ProcessPoolExecutor(1, kind, initializer=begin, initargs=(self._board, self._interims))
-            return self._long
+                board = kind.RawArray("d", BOARD_SIZE)
+                self.workers[worker] = ProcessPoolExecutor(1, kind, initializer=begin, initargs=(board,))
+                self._boards.append(board)
+            return self.workers[worker]
         if self._short is None:
             self._short = ThreadPoolExecutor(max_workers=2, thread_name_prefix="checks")
         return self._short
 
     def use_thread(self) -> None:
         """Run heavy jobs on a thread of this process, where they report no progress and cannot be interrupted."""
-        self._board = self._interims = None
         self.has_processes = False
-        self._long = ThreadPoolExecutor(max_workers=1, thread_name_prefix="heavy")
+        self.workers[0] = ThreadPoolExecutor(max_workers=1, thread_name_prefix="heavy")
 
     def number(self) -> int:
         """Return a new job number, which identifies a heavy job's progress."""
@@ -125,46 +122,28 @@ class _Executors:
 
     def job_progress(self, number: int) -> float | None:
         """Return a heavy job's progress, 0 to 1; None unless it is running."""
-        return self._board[1] if self._board is not None and self._board[0] == number else None
-
-    def teller(self, number: int, listener: Callable[[object], None]) -> Callable[[object], None]:
-        """Return the function through which a heavy job reaches the listener."""
-        from designer.app.runtime.worker import report_interim  # noqa: PLC0415 - used with the process pool only
-
-        if self._interims is None:  # the executor was supplied, and works in this process
-            return listener
-        self.listeners[number] = listener
-        return partial(report_interim, number)
-
-    def read_interims(self) -> None:
-        """Pass on what the worker process has sent, dropping what nobody waits for."""
-        while self._interims is not None and not self._interims.empty():
-            number, value = self._interims.get()
-            if number in self.listeners:
-                self.listeners[number](value)
+        return next((board[1] for board in self._boards if board[0] == number), None)
 
     def request_cancel(self, number: int) -> None:
         """Ask a heavy job to cancel."""
-        if self._board is not None:
+        for board in self._boards:
             from designer.app.runtime.worker import cancel_job  # noqa: PLC0415 - used with the process pool only
 
-            cancel_job(self._board, number)
+            cancel_job(board, number)
 
-    def drop(self, broken: Executor) -> None:
-        """Discard a broken executor, so that the next job creates a new one."""
-        if broken is self._long:
-            self._long = None
-        if broken is self._short:
+    def drop(self, executor: Executor) -> None:
+        """Let an executor end after its jobs, so that the next job creates a new one."""
+        self.workers = {worker: other for worker, other in self.workers.items() if other is not executor}
+        if executor is self._short:
             self._short = None
-        broken.shutdown(wait=False)
+        executor.shutdown(wait=False)
 
     def shutdown(self) -> None:
         """Drop the jobs that have not started."""
-        for executor in (self._short, self._long):
+        for executor in (self._short, *self.workers.values()):
             if executor is not None:
                 executor.shutdown(wait=False, cancel_futures=True)
-        self._short = self._long = None
-        self._interims = None  # the worker may end in the middle of a message
+        self._short, self.workers = None, {}
 
 
 class TaskRunner(QObject):
@@ -185,15 +164,11 @@ class TaskRunner(QObject):
         super().__init__(parent)
         self._executors = _Executors(short, long)
         self._shares_executors = False
-        self._second: TaskRunner | None = None
         self._tickets: dict[str, int] = {}
         self._names: dict[str, Message] = {}
         self._numbers: dict[str, int] = {}
         self._lasting: set[str] = set()
         self._waiting: dict[str, Callable[[JobOutcome[Any]], None]] = {}
-        self._watching: dict[str, Callable[[Any], None]] = {}
-        self._poll = QTimer(self, interval=_POLL_MS)
-        self._poll.timeout.connect(self._read_interims)
 
     def beside(self) -> "TaskRunner":
         """Return a runner that shares the executors but has its own channels, for another project."""
@@ -202,35 +177,39 @@ class TaskRunner(QObject):
         other.faulted.connect(self.faulted)
         return other
 
-    def second_worker(self) -> "TaskRunner | None":
-        """Return a runner with a process of its own, which lives from its first heavy job until it is shut down.
+    @property
+    def most_workers(self) -> int:
+        """The number of heavy jobs that can run side by side. The system shares the cores among them."""
+        return MOST_WORKERS if self._executors.has_processes and (os.cpu_count() or 1) > 1 else 1
 
-        None with a single core, or where heavy jobs do not run in a process.
-        """
-        if not self._executors.has_processes or (os.cpu_count() or 1) < 2:
-            return None
-        if self._second is None:
-            self._second = TaskRunner(parent=self)
-            self._second.faulted.connect(self.faulted)
-            self._second.task_changed.connect(self._announce)
-        return self._second
+    def start_workers(self, number: int, module: str) -> None:
+        """Start those of the first workers that do not run yet, and let them import the module of their jobs."""
+        for worker in set(range(number)).difference(self._executors.workers):
+            from designer.app.runtime.worker import preload  # noqa: PLC0415 - used with the process pool only
+
+            with suppress(*_NO_PROCESS):  # the first job reports it
+                self._executors.executor(heavy=True, worker=worker).submit(preload, module)
+
+    def end_further_workers(self) -> None:
+        """Free the memory of all workers but the first, once their jobs have ended."""
+        for worker in self._executors.workers.keys() - {0}:
+            self._executors.drop(self._executors.workers[worker])
 
     def submit(  # noqa: PLR0913 - the options are keywords
         self,
         channel: str,
-        job: Callable[..., Result],
+        job: Callable[[], Result],
         done: Callable[[JobOutcome[Result]], None],
         *,
-        interim: Callable[[Any], None] | None = None,
         name: Message | None = None,
         heavy: bool = False,
         lasts: bool = False,
+        worker: int = 0,
     ) -> None:
         """Start ``job`` on the channel; ``done`` receives its outcome unless a newer job supersedes it.
 
         Use :func:`functools.partial` to bind values to a module-level function. ``name`` appears in the status bar. A
-        superseded heavy job is cancelled, unless ``lasts`` is set (for writing files). With ``interim``, the job is
-        called with a function, whose arguments ``interim`` receives on this thread until the job ends or is superseded.
+        superseded heavy job is cancelled, unless ``lasts`` is set (for writing files). Each ``worker`` is a process.
         """
         self._tickets[channel] = self._tickets.get(channel, 0) + 1
         self._waiting[channel] = done
@@ -243,16 +222,14 @@ class TaskRunner(QObject):
             self._lasting.add(channel)
         if heavy:
             self._numbers[channel] = self._executors.number()
-        if interim is not None:
-            self._watching[channel] = interim
         try:
-            self._start(channel, job)
-        except (OSError, ImportError, NotImplementedError) as error:  # the system gives no process or no semaphore
+            self._start(channel, job, worker)
+        except _NO_PROCESS as error:
             if not heavy or not self._executors.has_processes:
                 raise
             _LOG.warning("no worker process, so heavy jobs run on a thread: %s", error)
             self._executors.use_thread()
-            self._start(channel, job)
+            self._start(channel, job, worker)
 
     def forget(self, channel: str) -> None:
         """Abandon the channel's job; its outcome will not be delivered."""
@@ -270,8 +247,6 @@ class TaskRunner(QObject):
         """Cancel the job that the status bar names, even a lasting one; its callback receives a refusal."""
         channel = next(reversed(self._names), None)
         if channel is None:
-            if self._second is not None:
-                self._second.cancel_shown()
             return
         done = self._waiting.get(channel)
         self._lasting.discard(channel)
@@ -281,8 +256,6 @@ class TaskRunner(QObject):
 
     def shown_progress(self) -> float | None:
         """Return the progress of the job that the status bar names, if it reports any."""
-        if not self._names and self._second is not None:
-            return self._second.shown_progress()
         return self.job_progress(next(reversed(self._names), ""))
 
     def is_busy(self, channel: str) -> bool:
@@ -304,18 +277,12 @@ class TaskRunner(QObject):
             self._executors.shutdown()
         self._tickets = {channel: ticket + 1 for channel, ticket in self._tickets.items()}
         self._waiting.clear()
-        self._watching.clear()
 
     def deliver(self, delivery: _Delivery) -> None:
         """Call the job's callback on the GUI thread, if it is still the newest of its channel."""
         if delivery.broken is not None:
             self._executors.drop(delivery.broken)
         if self._tickets.get(delivery.channel) != delivery.ticket:
-            return
-        if delivery.is_interim:
-            interim = self._watching.get(delivery.channel)
-            if interim is not None and not _is_receiver_deleted(interim):
-                interim(delivery.outcome.value)
             return
         done = self._waiting.pop(delivery.channel)
         self._mark_idle(delivery.channel)
@@ -326,11 +293,9 @@ class TaskRunner(QObject):
             self.faulted.emit(delivery.outcome.fault)
         done(delivery.outcome)
 
-    def _start(self, channel: str, job: Callable[..., object]) -> None:
+    def _start(self, channel: str, job: Callable[[], object], worker: int) -> None:
         heavy = channel in self._numbers
-        executor = self._executors.executor(heavy=heavy)
-        if channel in self._watching:
-            job = partial(job, self._teller(channel))
+        executor = self._executors.executor(heavy=heavy, worker=worker)
         if heavy:
             from designer.app.runtime.worker import run_numbered  # noqa: PLC0415 - used with the process pool only
 
@@ -339,57 +304,22 @@ class TaskRunner(QObject):
             future = executor.submit(job)
         except BrokenExecutor:
             self._executors.drop(executor)
-            executor = self._executors.executor(heavy=heavy)
+            executor = self._executors.executor(heavy=heavy, worker=worker)
             future = executor.submit(job)
         ticket = self._tickets[channel]
         future.add_done_callback(_Callback(_dispatcher().arrived.emit, ref(self), channel, ticket, executor))
 
-    def _announce(self) -> None:
-        self.task_changed.emit(self._shown_name())
-
-    def _shown_name(self) -> Message | None:
-        """Return the name of this runner's newest job, or else that of its second worker."""
-        if not self._names and self._second is not None:
-            return self._second._shown_name()  # noqa: SLF001 - same class
-        return next(reversed(self._names.values()), None)
-
-    def _teller(self, channel: str) -> Callable[[object], None]:
-        """Return the function to which the channel's newest job passes its interim results."""
-        address = _Delivery(ref(self), channel, self._tickets[channel], JobOutcome(), is_interim=True)
-        tell = partial(_tell, _dispatcher().arrived.emit, address)
-        if channel not in self._numbers:
-            return tell
-        self._poll.start()
-        return self._executors.teller(self._numbers[channel], tell)
-
-    def _read_interims(self) -> None:
-        self._executors.read_interims()
-        if not self._executors.listeners:
-            self._poll.stop()
-
-    def _release(self, channel: str) -> int | None:
-        """Stop following the channel's job, and return its number if it is heavy."""
-        self._watching.pop(channel, None)
-        number = self._numbers.pop(channel, None)
-        if number is not None:
-            self._executors.listeners.pop(number, None)
-        return number
-
     def _cancel(self, channel: str) -> None:
         """Cancel the channel's heavy job, unless it must run to completion."""
-        number = self._release(channel)
+        number = self._numbers.pop(channel, None)
         if number is not None and channel not in self._lasting:
             self._executors.request_cancel(number)
         self._lasting.discard(channel)
 
     def _mark_idle(self, channel: str) -> None:
-        self._release(channel)
+        self._numbers.pop(channel, None)
         if self._names.pop(channel, None) is not None:
-            self._announce()
-
-
-def _tell(emit: Callable[[object], None], address: _Delivery, value: object) -> None:
-    emit(replace(address, outcome=JobOutcome(value=value)))
+            self.task_changed.emit(next(reversed(self._names.values()), None))
 
 
 def _is_receiver_deleted(done: Callable[..., None]) -> bool:

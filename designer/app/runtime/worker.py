@@ -1,25 +1,23 @@
 """The worker process for heavy jobs: progress and cancellation. Imports no GUI code, so it starts quickly.
 
 The worker writes its job number and progress to shared memory. The GUI writes the numbers of cancelled jobs there; a
-cancelled job ends when it next reports progress, or else when a watching thread interrupts it. Interim results
-travel through a queue.
+cancelled job ends when it next reports progress, or else when a watching thread interrupts it.
 """
 
+import gc
 import os
 import signal
 from _thread import interrupt_main
 from collections.abc import Callable, MutableSequence
 from concurrent.futures import CancelledError
+from importlib import import_module
 from multiprocessing import parent_process
 from multiprocessing.connection import wait
 from threading import Thread
 from time import sleep
 from traceback import walk_stack
 from types import FrameType
-from typing import TYPE_CHECKING, TypeVar
-
-if TYPE_CHECKING:
-    from multiprocessing.queues import Queue
+from typing import TypeVar
 
 Result = TypeVar("Result")
 Board = MutableSequence[float]
@@ -27,17 +25,16 @@ Board = MutableSequence[float]
 _CANCEL_SLOTS = 16
 """Size of the ring buffer of cancelled jobs, indexed by job number."""
 BOARD_SIZE = 2 + _CANCEL_SLOTS
+_GC_THRESHOLDS = (50_000, 100)
+"""As on the command line: results hold few cycles."""
 _WATCH_S = 0.25
 _BOARDS: list[Board] = []
 """The shared memory of this worker; empty in the GUI process."""
-_QUEUES: "list[Queue[tuple[int, object]]]" = []
-"""Likewise, its queue of job numbers and interim results."""
 
 
-def begin(board: Board, interims: "Queue[tuple[int, object]]") -> None:
+def begin(board: Board) -> None:
     """Initialise the worker process."""
-    interims.cancel_join_thread()  # unread results must not delay the exit
-    _QUEUES.append(interims)
+    gc.set_threshold(*_GC_THRESHOLDS)
     _BOARDS.append(board)
     signal.signal(signal.SIGINT, _end_cancelled_job)
     Thread(target=_watch, args=(board,), name="watch-cancellation", daemon=True).start()
@@ -68,10 +65,9 @@ def report_progress(share: float) -> None:
             raise CancelledError
 
 
-def report_interim(number: int, value: object) -> None:
-    """Send an interim result of the job with this number to the GUI process."""
-    for queue in _QUEUES:
-        queue.put((number, value))
+def preload(module: str) -> None:
+    import_module(module)
+    gc.freeze()  # what the imports made stays, so no collection needs to search it
 
 
 def cancel_job(board: Board, number: int) -> None:

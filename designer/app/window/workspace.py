@@ -16,6 +16,7 @@ from designer.app.document.autosave import Autosave, find_unsaved_work, move_to_
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_watch import FileWatch
 from designer.app.document.live_checks import LiveChecks
+from designer.app.modes.compare.workers import start_workers
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.context import AppContext, build_context
 from designer.app.services.notices import Notice, NoticeSeverity
@@ -70,6 +71,7 @@ class Workspace(QObject):
         self._rebuild_soon = QTimer(self, singleShot=True)
         self._rebuild_soon.timeout.connect(self._on_appearance_changed)
         self.watch.changed_outside.connect(self._on_changed_outside)
+        self.controller.findings_changed.connect(self._prepare_comparison)
         self.watch.gone.connect(self._on_file_gone)
         preferences.changed.connect(self._follow_preference)
         QGuiApplication.styleHints().colorSchemeChanged.connect(self._follow_system)
@@ -322,6 +324,10 @@ class Workspace(QObject):
     def _on_changed_outside(self) -> None:
         self.window.files.external.report_changed()
         self.recovery.write_quietly()
+
+    def _prepare_comparison(self) -> None:
+        if not self.controller.judgement.is_stale:
+            start_workers(self._tasks, self.controller.project.designs)
 
     def _on_file_gone(self) -> None:
         self.window.files.external.report_missing()

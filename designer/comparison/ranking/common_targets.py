@@ -9,9 +9,11 @@ from operator import attrgetter
 from typing import TypeVar
 
 from designer.assessment.assess import Assessment
+from designer.assessment.targets import TargetCheck
 from designer.base.grouping import multimap
+from designer.base.texts import Message
 from designer.model.design import Design
-from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets, Targets
+from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
 from designer.model.requirements import MOST_TIERS, Tier, TierTargets
 from designer.model.tiers import tier_of, tier_targets
 from designer.requirements.vms import VmKey, by_name
@@ -40,16 +42,19 @@ def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
         if tiers is not None:
             strictest = strictest.evolve(requirements=strictest.requirements.evolve(tiers=tiers))
         if members or strictest != variant.design.cluster:
-            judged = variant.derived(_with_cluster, strictest, members)
-            variant.stated_targets, variant.errors = judged.stated_targets, judged.errors
+            strictest = strictest.evolve(costs=Costs())  # so that the answer outlasts a new price
+            variant.stated_targets, variant.errors = variant.derived(_with_cluster, strictest, members)
     return held
 
 
-def _with_cluster(variant: Assessment, cluster: ClusterSettings, members: _Members) -> Assessment:
+def _with_cluster(
+    variant: Assessment, cluster: ClusterSettings, members: _Members
+) -> tuple[tuple[TargetCheck, ...], tuple[Message, ...]]:
     design, tiers = variant.design.evolve(cluster=cluster), dict(members)
     if tiers:
         design = design.evolve(vms=tuple(vm.evolve(tier=tiers[key]) for key, vm in by_name(design.vms).items()))
-    return Assessment(design, variant.reliability)
+    judged = Assessment(design, variant.reliability)
+    return judged.stated_targets, judged.errors
 
 
 def _have_different_tiers(designs: Sequence[Design]) -> bool:

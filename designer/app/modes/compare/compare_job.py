@@ -1,32 +1,64 @@
 """The background jobs that compare variants. They import no widgets, so that they can run in a worker process."""
 
 from collections.abc import Callable, Sequence
-from copy import deepcopy
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
-from designer.comparison.overview import Overview, overview_of
-from designer.comparison.recommend import prepare_recommendation
-from designer.comparison.summary.key_rows import KeyRow, rows_before_downtime
+from designer.comparison.compare import Ranking, rank, tabulate
+from designer.comparison.overview import overview_of
+from designer.comparison.ranking.order import can_be_ranked
+from designer.comparison.recommend import recommendation_of
+from designer.comparison.suggestion import suggestion_for
+from designer.comparison.summary.key_rows import key_caveats, key_rows, rows_before_downtime
 from designer.model.project import Project
 
+Stage = Callable[[Assessment], object]
+"""Leaves in an assessment what the next part of the page will ask it for."""
 
-def compare_all(
-    project: Project, variants: Sequence[Assessment], early: Callable[[tuple[KeyRow, ...]], None]
-) -> Overview:
-    """Compare the variants, and leave each with what it needs to rank first at other prices."""
-    early(rows_before_downtime(variants))
-    compared = overview_of(project, variants, report_progress)
+
+def carry_over(project: Project, variants: Sequence[Assessment]) -> list[Assessment]:
+    return [variant.carried_over(project.design(variant.design.id), project.prices) for variant in variants]
+
+
+def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Sequence[Assessment]:
     for variant in variants:
-        prepare_recommendation(variant)
-    return compared
-
-
-def assess_share(
-    project: Project, variants: Sequence[Assessment], early: Callable[[Sequence[Assessment]], None]
-) -> Sequence[Assessment]:
-    """Assess some of the compared variants; ``early`` receives them once they can answer the first rows."""
-    for variant in variants:
-        _ = variant.errors, variant.site_switch, variant.link_need  # whether these are shown depends on the others
-    compare_all(project, variants, lambda _rows: early(deepcopy(variants)))  # a thread sends them while this goes on
+        report_progress(progress)
+        stage(variant)
     return variants
+
+
+def for_failure_rows(variant: Assessment) -> None:
+    _ = variant.errors, variant.site_switch, variant.link_need  # whether these are shown depends on the others
+    rows_before_downtime((variant,))
+
+
+def for_ranking(variant: Assessment) -> None:
+    key_rows(Ranking((variant,), None, None))
+    if variant.meets_targets:
+        _for_first_place(variant)
+
+
+def for_suggestion(variant: Assessment) -> None:
+    """Needed only if no variant meets its targets."""
+    _for_first_place(variant)
+    if can_be_ranked(variant):
+        key_rows(Ranking((variant,), None, suggestion_for((variant,))), with_suggestion=True)
+
+
+def for_details(variant: Assessment) -> None:
+    """Serve the other tabs, and a ranking at other prices."""
+    overview_of(tabulate((variant,)))
+    _for_first_place(variant)
+
+
+def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Rank the variants, and compute what the overview reads, so that the GUI thread need not."""
+    ranking = rank(project, variants)
+    key_rows(ranking, with_suggestion=True)
+    key_caveats(ranking)
+    return ranking
+
+
+def _for_first_place(variant: Assessment) -> None:
+    if can_be_ranked(variant):
+        recommendation_of((variant,))

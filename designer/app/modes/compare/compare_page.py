@@ -1,6 +1,6 @@
 """The Compare page: up to four variants side by side, with an overview, its details and a recommendation."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
@@ -26,8 +26,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, page_style, plain_area, push_button, separator
+from designer.assessment.assess import Assessment
 from designer.base.texts import msg, msg_in
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.overview import Overview
 from designer.comparison.ranking.order import ranked
 from designer.comparison.summary.key_rows import OverviewTopic, first_rows
@@ -76,6 +77,8 @@ class ComparePage(QWidget):
         self._controller = controller
         self._context = context
         self._comparison: Comparison | None = None
+        self._ranking: Ranking | None = None
+        """None while the overview is incomplete or stale."""
         self._chosen: tuple[str, ...] = ()
         self._is_stale = True
         self._focus_later: FactTable | None = None
@@ -84,6 +87,7 @@ class ComparePage(QWidget):
         self._build()
         self._comparer = Comparer(context.tasks, self)
         self._comparer.rows_known.connect(self.overview.show_rows)
+        self._comparer.ranked.connect(self._on_ranked)
         self._comparer.finished.connect(self._on_result)
         self._controller.document_changed.connect(self._on_document_changed)
         self._controller.document_opened.connect(self._reset)
@@ -295,6 +299,14 @@ class ComparePage(QWidget):
         has_figures = self._comparison is not None or self.tabs.currentWidget() is self.overview
         self._results.setCurrentWidget(self.tabs if has_figures else self.waiting)
 
+    def _on_ranked(self, ranking: Ranking) -> None:
+        self._ranking = ranking
+        self.overview.show_comparison(ranking)
+        self.card.setEnabled(True)
+        self.card.show_comparison(ranking)
+        if self.player.is_open and self.player.played is None:  # it has waited for the ranking
+            self.play_deciding()
+
     def _on_result(self, outcome: JobOutcome[Overview]) -> None:
         if outcome.value is None:
             reason = (
@@ -303,9 +315,10 @@ class ComparePage(QWidget):
             self._state.setText(self._context.text(reason))
             self._progress.hide()
             self.again.setVisible(outcome.is_cancelled)
-            self.overview.abandon()
-            self.player.stop()
-            self.card.clear(reason)
+            if self._ranking is None:
+                self.overview.abandon()
+                self.player.stop()
+                self.card.clear(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
                 self.waiting.set_text(self._context, title, reason)
@@ -313,7 +326,6 @@ class ComparePage(QWidget):
         comparison = self._comparison = outcome.value.comparison
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
-        self.overview.show_comparison(comparison)
         self.failures.show_comparison(comparison)
         self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
@@ -321,9 +333,6 @@ class ComparePage(QWidget):
         designs = [column.design for column in comparison.columns]
         self.differences.show_designs(designs)
         self.memory.show_memory(designs, outcome.value.memory)
-        self.card.show_comparison(comparison)
-        if self.player.is_open and self.player.played is None:  # it has waited for the ranking
-            self.play_deciding()
 
     def _ask_targets(self, design_id: str) -> None:
         self._controller.show_design(design_id)
@@ -340,8 +349,7 @@ class ComparePage(QWidget):
             return False
         if self._debounce.isActive() or not self.again.isHidden():
             self.refresh()
-        comparison = None if self._is_stale else self._comparison
-        self.player.play(designs, None if comparison is None else deciding_event(comparison.assessments))
+        self.player.play(designs, None if self._ranking is None else deciding_event(self._ranking.assessments))
         return True
 
     def _play_failure(self, event: str) -> None:
@@ -361,7 +369,7 @@ class ComparePage(QWidget):
         self._comparer.stop()
         self.player.stop()
         self.tabs.setCurrentWidget(self.overview)
-        self._comparison = None
+        self._comparison = self._ranking = None
         self._choose_all_ids()
         self._list_variants()
         self._is_stale = True
@@ -395,18 +403,18 @@ class ComparePage(QWidget):
         self._list_variants()
         self._invalidate()
 
-    def _make_room_for(self, design_id: str) -> None:
+    def _make_room_for(self, design_id: str, variants: Sequence[Assessment]) -> None:
         """Let a variant from the card replace the one that ranks last, if all columns are taken."""
-        if design_id not in self._chosen and self._comparison is not None:
-            kept = ranked(self._comparison.assessments)[:-1]
+        if design_id not in self._chosen:
+            kept = ranked(variants)[:-1]
             self.choose((*(variant.design.id for variant in kept), design_id))
 
     def _on_document_changed(self, change: DocumentChange) -> None:
         self.player.stop()
         self.overview.table.heads.show_star(change.after.recommended)
         if not _affects_results(change):
-            if self._comparison is not None and not self._is_stale:
-                self.card.show_comparison(self._comparison)
+            if self._ranking is not None:
+                self.card.show_comparison(self._ranking)
             return
         if (
             not _affects_results(change, apart_from="prices")
@@ -414,6 +422,7 @@ class ComparePage(QWidget):
             and not self._is_stale
         ):
             self._is_stale = True  # the old figures stay in sight, since ranking again takes a moment only
+            self._ranking = None
             self._comparer.start(change.after, self._designs())
             return
         before, after = (
@@ -437,6 +446,7 @@ class ComparePage(QWidget):
 
     def _show_stale(self, *, stale: bool) -> None:
         self._is_stale = stale
+        self._ranking = None if stale else self._ranking
         self.again.hide()
         tables = (self.overview.table, self.failures.table, self.criteria.table)
         if stale and any(table.hasFocus() for table in tables):

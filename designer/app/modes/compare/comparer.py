@@ -1,105 +1,113 @@
-"""Compares variants in the background: on two cores if they are large, and without assessing any of them twice."""
+"""Compares variants in the background, in the order in which the page shows the results."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Generator, Sequence
 from functools import partial
+from itertools import chain
+from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from designer.app.modes.compare.compare_job import assess_share, compare_all
-from designer.app.runtime.background import JobOutcome, TaskRunner
+from designer.app.modes.compare import compare_job
+from designer.app.modes.compare.workers import worker_count
+from designer.app.runtime.background import MOST_WORKERS, JobOutcome, TaskRunner
 from designer.assessment.assess import Assessment, assess
+from designer.base.record import evolve
 from designer.base.texts import msg
-from designer.comparison.overview import Overview
+from designer.comparison.compare import in_detail
+from designer.comparison.overview import overview_of
 from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.model.design import Design
 from designer.model.project import Project
 
 CHANNEL = "comparison"
+_CHANNELS = (CHANNEL, *(f"{CHANNEL} {worker}" for worker in range(1, MOST_WORKERS)))
 _NAME = msg("Comparing the variants")
-_MANY_VMS = 150
-"""Above this many VMs the variants are assessed in worker processes, to keep the window responsive."""
+_Steps = Generator[tuple[Sequence[Callable[[], object]], bool], Any, None]
+"""Yields jobs that run side by side, with whether they are heavy, and receives their results."""
 
 
 class Comparer(QObject):
-    """Keeps the last assessment of each variant until its design or the reliability figures change."""
+    """Keeps the last assessment of each variant while it holds. Large variants get a process each."""
 
     rows_known = Signal(object)
     """Carries the rows of the overview as they stand before the annual downtime."""
+    ranked = Signal(object)
+    """Carries the :class:`Ranking`, which completes the overview and the recommendation."""
     finished = Signal(object)
-    """Carries the :class:`JobOutcome` with the :class:`Overview`, or with the reason why there is none."""
+    """Carries the :class:`JobOutcome` with the :class:`Overview` for the other tabs, or with why there is none."""
 
     def __init__(self, tasks: TaskRunner, parent: QObject) -> None:
         super().__init__(parent)
         self._tasks = tasks
-        self._second = tasks.second_worker()
-        self._project = Project()
-        self._designs: Sequence[Design] = ()
         self._kept: dict[str, Assessment] = {}
-        self._early: dict[str, Assessment] = {}
+        self._steps: _Steps | None = None
+        self._results: list[object] = []
+        self._job_count = 0
 
     def start(self, project: Project, designs: Sequence[Design]) -> None:
         """Compare these designs of the project, discarding any computation in progress."""
         self.stop()
-        self._project, self._designs = project, designs
-        self._kept = {
-            design.id: kept.carried_over(design, project.prices)
-            for design in project.designs
-            if (kept := self._kept.get(design.id)) is not None and _still_holds(kept, design, project)
-        }
-        variants = [self._kept.get(design.id) or assess(design, project) for design in designs]
-        unassessed = [variant for variant in variants if variant.design.id not in self._kept]
-        is_heavy = bool(unassessed) and sum(len(design.vms) for design in designs) > _MANY_VMS
-        if is_heavy and len(unassessed) > 1 and self._second is not None:
-            self._early = dict(self._kept)
-            unassessed.sort(key=lambda variant: -len(variant.design.nodes))
-            self._assess(self._second, unassessed[1:3])  # the largest goes with the smallest of four
-            self._assess(self._tasks, unassessed[:1] + unassessed[3:])
-        else:
-            job = partial(compare_all, project, variants)
-            self._tasks.submit(CHANNEL, job, self._on_compared, interim=self._on_rows, name=_NAME, heavy=is_heavy)
+        self._steps = self._compare(project, designs)
+        self._advance(None)
 
     def stop(self) -> None:
-        """Abandon the computation in progress, and end the second worker."""
-        self._tasks.forget(CHANNEL)
-        if self._second is not None:
-            self._second.forget(CHANNEL)
-            self._second.shutdown()
+        """Abandon the computation in progress."""
+        self._steps = None
+        for channel in _CHANNELS:
+            self._tasks.forget(channel)
 
-    def _assess(self, tasks: TaskRunner, share: Sequence[Assessment]) -> None:
-        job = partial(assess_share, self._project, share)
-        tasks.submit(CHANNEL, job, self._on_assessed, interim=self._on_early, name=_NAME, heavy=True)
-
-    def _on_early(self, share: Sequence[Assessment]) -> None:
-        self._early |= _by_id(share)
-        if all(design.id in self._early for design in self._designs):
-            self._on_rows(rows_before_downtime([self._early[design.id] for design in self._designs]))
-
-    def _on_rows(self, rows: object) -> None:
-        if any(design.id not in self._kept for design in self._designs):  # otherwise all rows follow at once
+    def _compare(self, project: Project, designs: Sequence[Design]) -> _Steps:
+        kept = [self._kept[design.id] for design in project.designs if design.id in self._kept]
+        if kept := [variant for variant in kept if variant.reliability == project.reliability]:
+            (kept,) = yield [partial(compare_job.carry_over, project, kept)], False
+        self._kept = {variant.design.id: variant for variant in kept}
+        self._kept |= {design.id: assess(design, project) for design in designs if design.id not in self._kept}
+        due = [design for design in designs if not self._kept[design.id].has_matrix]
+        workers = worker_count(self._tasks, designs)
+        if due:
+            yield from self._prepare(due, compare_job.for_failure_rows, 0.0, workers)
+            (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
             self.rows_known.emit(rows)
+            yield from self._prepare(due, compare_job.for_ranking, 0.2, workers)
+            if not any(variant.meets_targets for variant in self._assessed(designs)):
+                yield from self._prepare(designs, compare_job.for_suggestion, 0.6, workers)
+        (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
+        self.ranked.emit(ranking)
+        if due:
+            yield from self._prepare(due, compare_job.for_details, 0.8, workers)
+            self._tasks.end_further_workers()
+        ranking = evolve(ranking, assessments=self._assessed(designs))
+        (overview,) = yield [lambda: overview_of(in_detail(ranking))], False
+        self.finished.emit(JobOutcome(overview))
 
-    def _on_assessed(self, outcome: JobOutcome[Sequence[Assessment]]) -> None:
+    def _prepare(self, designs: Sequence[Design], stage: compare_job.Stage, progress: float, workers: int) -> _Steps:
+        """A variant goes to the same worker at each stage, which still has its verdicts."""
+        variants, count = self._assessed(designs), min(workers, len(designs)) or 1
+        jobs = [partial(compare_job.prepare, stage, progress, variants[first::count]) for first in range(count)]
+        shares = yield jobs, bool(workers)
+        self._kept |= {variant.design.id: variant for variant in chain(*shares)}
+
+    def _assessed(self, designs: Sequence[Design]) -> tuple[Assessment, ...]:
+        return tuple(self._kept[design.id] for design in designs)
+
+    def _advance(self, results: list[object] | None) -> None:
+        steps = self._steps
+        assert steps is not None
+        try:
+            jobs, is_heavy = steps.send(results)
+        except StopIteration:
+            return
+        if steps is self._steps:  # unless a signal's receiver has stopped it
+            self._results, self._job_count = [], len(jobs)
+            for worker, job in enumerate(jobs):
+                self._tasks.submit(_CHANNELS[worker], job, self._collect, name=_NAME, heavy=is_heavy, worker=worker)
+
+    def _collect(self, outcome: JobOutcome[Any]) -> None:
         if outcome.value is None:
             self.stop()
+            self._tasks.end_further_workers()
             self.finished.emit(outcome)
             return
-        self._kept |= _by_id(outcome.value)
-        self._early |= self._kept
-        if all(design.id in self._kept for design in self._designs):
-            self.start(self._project, self._designs)
-
-    def _on_compared(self, outcome: JobOutcome[Overview]) -> None:
-        if outcome.value is not None:
-            self._kept |= _by_id(outcome.value.comparison.assessments)
-        self.finished.emit(outcome)
-
-
-def _by_id(variants: Sequence[Assessment]) -> dict[str, Assessment]:
-    return {variant.design.id: variant for variant in variants}
-
-
-def _still_holds(kept: Assessment, design: Design, project: Project) -> bool:
-    if kept.reliability != project.reliability:
-        return False
-    drawn = {"layout": design.layout, "boxes": design.boxes, "arrows": design.arrows}
-    return kept.design is design or kept.design.model_copy(update=drawn) == design
+        self._results.append(outcome.value)
+        if len(self._results) == self._job_count:
+            self._advance(self._results)

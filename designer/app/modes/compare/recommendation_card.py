@@ -15,7 +15,7 @@ from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, sentences
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
 from designer.drawing.graphics.ink import Face, Role
@@ -36,8 +36,8 @@ class RecommendationCard(QWidget):
     play_requested = Signal(str, str)
     """The design id and the event to simulate."""
 
-    variant_added = Signal(str)
-    """The id of the new variant."""
+    variant_added = Signal(str, object)
+    """The id of the new variant, and the assessments that were compared without it."""
 
     prices_asked = Signal()
 
@@ -45,7 +45,7 @@ class RecommendationCard(QWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._comparison: Comparison | None = None
+        self._comparison: Comparison | Ranking | None = None
         self._recommendation: Recommendation | None = None
         self._label = ""
         self._is_presenting = False
@@ -66,7 +66,7 @@ class RecommendationCard(QWidget):
         parts = (self._head, self.name, grows(scroll), self._buttons)
         self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
 
-    def show_comparison(self, comparison: Comparison) -> None:
+    def show_comparison(self, comparison: Comparison | Ranking) -> None:
         self._comparison = comparison
         recommendation = self._recommendation = comparison.recommendation
         clear(self._texts)
@@ -119,8 +119,8 @@ class RecommendationCard(QWidget):
         self.name.setFont(interface_font(18.0 if len(name) <= _SHORT_LABEL else 12.0, Face.SEMIBOLD))
         self.name.setText(name)
 
-    def _show_case(self, comparison: Comparison, recommendation: Recommendation) -> None:
-        designs = [column.design for column in comparison.columns]
+    def _show_case(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
+        designs = [variant.design for variant in comparison.assessments]
         if differences(designs):
             self._add(msg("The variants' requirements differ."), Role.PENDING)
             link = self._link(msg("Open Requirements"), "openRequirements")
@@ -143,7 +143,7 @@ class RecommendationCard(QWidget):
         self._add(choice.reason or msg("No reason is given yet."), Role.TEXT if choice.reason else Role.DIM)
         self._add(choice.paragraph, Role.DIM)
 
-    def _show_advice(self, comparison: Comparison, recommendation: Recommendation) -> None:
+    def _show_advice(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         if (suggestion := comparison.suggestion) is not None:
             head = msg("A small change meets every target")
             self._add_offer(head, suggestion.sentence, suggestion.label, self.add_suggestion)
@@ -222,8 +222,8 @@ class RecommendationCard(QWidget):
         return self.fontMetrics().elidedText(label, Qt.TextElideMode.ElideMiddle, _LINK_NAME_WIDTH).replace("&", "&&")
 
     def _label_of(self, design_id: str) -> str:
-        columns = () if self._comparison is None else self._comparison.columns
-        return next((column.design.label for column in columns if column.design.id == design_id), design_id)
+        variants = () if self._comparison is None else self._comparison.assessments
+        return next((variant.design.label for variant in variants if variant.design.id == design_id), design_id)
 
     def _show_buttons(self) -> None:
         """Offer to recommend the first variant and, once the project has a choice, to record the decision."""
@@ -244,12 +244,13 @@ class RecommendationCard(QWidget):
             self._controller.run(RecommendDesign(self._recommendation.design))
 
     def _add_variant(self, command: Command) -> None:
+        compared = () if self._comparison is None else self._comparison.assessments
         if self._controller.run(command):
             made = self._controller.project.designs[-1]
             self._controller.notify(
                 Notice(msg("“{label}” was added as a variant.", label=made.label), NoticeSeverity.DONE)
             )
-            self.variant_added.emit(made.id)
+            self.variant_added.emit(made.id, compared)
 
     def _ask_decision(self) -> None:
         """Open the decision dialog, prefilled from the comparison."""
@@ -257,7 +258,7 @@ class RecommendationCard(QWidget):
             return
         project = self._controller.project
         chosen = project.recommended or self._recommendation.design
-        if chosen not in {column.design.id for column in self._comparison.columns}:
+        if chosen not in {variant.design.id for variant in self._comparison.assessments}:
             chosen = self._recommendation.design
         here = self._context.translator
         others = (translator(language) for language in LANGUAGES if language != here.language)

@@ -10,6 +10,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import extend, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, Panel, clear
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import msg
@@ -89,7 +90,7 @@ class VariantPictures(QWidget):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Refit on resize, track which view the user is moving, and report double clicks."""
-        if event.type() is QEvent.Type.Resize:
+        if event.type() in {QEvent.Type.Resize, QEvent.Type.Show}:
             self._active_view = None
             if self._fitted:
                 self._fit_later.start()
@@ -144,7 +145,10 @@ class _VariantPicture(Panel):
         super().__init__(padding=1, spacing=0)
         self._context = context
         self.design_id = design_id
-        self._scene = Scene()
+        self._design: Design | None = None
+        self._scene: Scene | None = None
+        self._refresh = LazyRefresh(self)
+        self._refresh.due.connect(self._draw)
         self._signs: tuple[Mapping[str, Sign], str, tuple[Missing, ...]] = {}, "", ()
         self._name = ElidedLabel()
         self._name.setFont(interface_font(10.5, Face.SEMIBOLD))
@@ -158,16 +162,19 @@ class _VariantPicture(Panel):
 
     def show_design(self, design: Design) -> None:
         self._name.setText(design.label)
-        self._scene = scene_of(self._context, design)
-        self._draw()
+        self._design, self._scene = design, None
+        self._refresh.ask()
         self.view.setAccessibleName(self._context.text(msg("Diagram of variant {label}", label=design.label)))
 
     def show_signs(self, elements: Mapping[str, Sign], chosen: str, missing: Sequence[Missing]) -> None:
         if (signs := (dict(elements), chosen, tuple(missing))) != self._signs:
             self._signs = signs
-            self._draw()
+            self._refresh.ask()
 
     def _draw(self) -> None:
+        assert self._design is not None
+        if self._scene is None:
+            self._scene = scene_of(self._context, self._design)
         signs, chosen, missing = self._signs
         self.view.show_scene(marked_differences(self._context.lettering, self._scene, signs, chosen, missing=missing))
 

@@ -1,8 +1,7 @@
-"""Compare assesses a variant once, and large variants in two processes."""
+"""Compare assesses a variant once, and large variants in a process each."""
 
 import concurrent.futures
 import os
-from copy import deepcopy
 from multiprocessing import active_children
 
 import pytest
@@ -10,11 +9,9 @@ from PySide6.QtCore import QObject
 
 from designer.analysis.bom.price_rows import price_rows
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.compare import comparer
-from designer.app.modes.compare.compare_job import assess_share, compare_all
+from designer.app.modes.compare import compare_job, comparer, workers
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
-from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import key_rows
@@ -37,7 +34,7 @@ def project():
 def assessed(monkeypatch):
     """The ids of the designs whose assessment was begun."""
     ids = []
-    monkeypatch.setattr(comparer, "assess", lambda design, project: ids.append(design.id) or assess(design, project))
+    monkeypatch.setattr(compare_job, "rows_before_downtime", lambda variants: ids.append(variants[0].design.id))
     return ids
 
 
@@ -58,7 +55,7 @@ def page(qtbot, controller, context, assessed):
 @pytest.fixture
 def in_processes(qapp, monkeypatch):
     """A comparer to which every design is large, its runner, and the outcomes."""
-    monkeypatch.setattr(comparer, "_MANY_VMS", 0)
+    monkeypatch.setattr(workers, "_MANY_VMS", 0)
     monkeypatch.setattr(os, "cpu_count", lambda: 2)
     tasks, owner, outcomes = TaskRunner(), QObject(), []
     comparing = comparer.Comparer(tasks, owner)
@@ -87,15 +84,6 @@ def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
 
 
-def test_an_assessment_from_another_process_needs_no_availability_model_again(project):
-    variants = deepcopy(assess_share(project, [assess(design, project) for design in project.designs], len))
-    downtime_of.cache_clear()
-
-    compare_all(project, variants, len)
-
-    assert downtime_of.cache_info().misses == 0
-
-
 def test_other_reliability_figures_assess_every_variant_again(page, controller, assessed):
     controller.run(SetPartFigures(TypedFigures(kind=PartKind.SERVER, mttf_h=(1e4, 1e5, 1e6), mttr_h=(1.0, 2.0, 3.0))))
     page.refresh()
@@ -104,19 +92,22 @@ def test_other_reliability_figures_assess_every_variant_again(page, controller, 
 
 
 @pytest.mark.slow
-def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbot, in_processes, project, assessed):
+def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbot, in_processes, project):
     comparing, tasks, outcomes = in_processes
     before, early = set(active_children()), []
     comparing.rows_known.connect(early.append)
 
+    workers.start_workers(tasks, project.designs)
+    started = set(active_children()) - before
+    downtime_of.cache_clear()
     comparing.start(project, project.designs)
-    workers = set(active_children()) - before
+    assert set(active_children()) - before == started
     qtbot.waitUntil(lambda: bool(outcomes), timeout=100_000)
 
-    assert (len(workers), len(assessed), len(early)) == (2, 2, 1)
+    assert (len(started), len(early), downtime_of.cache_info().misses) == (2, 1, 0)
     assert conclusions(outcomes[0].value.comparison) == conclusions(compare(project))
     tasks.shutdown()
-    qtbot.waitUntil(lambda: not workers & set(active_children()), timeout=100_000)
+    qtbot.waitUntil(lambda: not started & set(active_children()), timeout=100_000)
 
 
 @pytest.mark.slow

@@ -1,6 +1,7 @@
 """The overview shows its rows as they become known. The tests hold the job, so that nothing depends on timing."""
 
 from concurrent.futures import Executor, Future
+from functools import partial
 
 import pytest
 from PySide6.QtWidgets import QApplication
@@ -25,7 +26,7 @@ UNKNOWN_AT_FIRST = [
 
 
 class Held(Executor):
-    """Runs the oldest job when told to, and keeps back its outcome."""
+    """Runs jobs when told to."""
 
     def __init__(self):
         self.jobs = []
@@ -35,10 +36,15 @@ class Held(Executor):
         return self.jobs[-1][0]
 
     def work(self):
-        """Return the function that delivers the outcome."""
-        future, job = self.jobs.pop(0)
-        value = job()
-        return lambda: future.set_result(value)
+        """Run the two jobs that lead to the next part of the page. Return the function that runs the rest."""
+        self.run(2)
+        return partial(self.run, 100)
+
+    def run(self, count):
+        for _ in range(count):
+            if self.jobs:
+                future, job = self.jobs.pop(0)
+                future.set_result(job())
 
 
 @pytest.fixture
@@ -134,10 +140,20 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
 
 
 def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held, controller):
+    held.run(1)
     controller.run(SetVote("two-plus-one", "p2", 0))
     assert not page.overview.isEnabled()
     page.refresh()
 
-    held.work()()
+    held.run(1)
 
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
+
+
+def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their_cancelling(page, held, tasks):
+    while not page.card.name.text():
+        held.run(1)
+    tasks.cancel_shown()
+
+    assert (page.comparison, saying(page, "Not compared")) == (None, [])
+    assert (page.card.isEnabled(), bool(page.card.name.text())) == (True, True)

@@ -14,7 +14,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, show_or_hide
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Ranking
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, design_caveats, key_caveats, key_rows
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
@@ -58,8 +58,8 @@ class OverviewPanel(QWidget):
         self.setLayout(column(line, grows(self.table), self.footnote, spacing=UNIT))
         self.set_presenting(presenting=False)
 
-    def show_comparison(self, comparison: Comparison) -> None:
-        designs, suggestion = [column.design for column in comparison.columns], comparison.suggestion
+    def show_comparison(self, comparison: Ranking) -> None:
+        designs, suggestion = [variant.design for variant in comparison.assessments], comparison.suggestion
         suggested = None
         if suggestion is not None:
             suggested = suggestion.design.model_copy(update={"id": "", "label": self._context.text(suggestion.label)})

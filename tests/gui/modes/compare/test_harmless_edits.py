@@ -1,0 +1,114 @@
+"""An edit that cannot change a result evaluates no failure, and leaves the results that a new start would give."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QObject
+
+from designer.analysis import renaming
+from designer.analysis.run import analyse
+from designer.app.modes.compare.comparer import Comparer
+from designer.comparison.overview import overview
+from designer.comparison.summary.if_this_fails import if_this_fails
+from designer.comparison.summary.key_rows import key_caveats, key_rows
+from designer.editing.commands.elements import renamed
+from designer.editing.next_steps import next_steps
+from designer.model.layout import Layout
+from designer.model.note import Note
+from designer.model.project import Project
+from designer.model.requirements import Tier
+from designer.persistence.files import load
+from designer.planning.blueprint import Blueprint
+from designer.resilience.evaluation import verdict
+from tests.support.blueprints import built
+
+SAMPLES = sorted((Path(__file__).parents[4] / "samples").glob("*.geocluster"))
+
+
+def with_other_names(design):
+    """Reverse the alphabetical order too, in case it breaks a tie."""
+
+    def other(element):
+        return element.evolve(name=f"Z{999 - names.index(element.name)}")
+
+    kinds = ("sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches")
+    names = sorted({element.name for kind in kinds for element in getattr(design, kind)})
+    return design.evolve(**{kind: tuple(map(other, getattr(design, kind))) for kind in kinds})
+
+
+EDITS = (
+    with_other_names,
+    lambda design: design.evolve(label=f"New {design.label}", description="Described"),
+    lambda design: design.evolve(notes=(Note(id="new-note", text="Noted"),), layout=Layout()),
+    lambda design: design.evolve(nodes=tuple(node.evolve(cost=900.0) for node in design.nodes)),
+    lambda design: design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(other=5.0))),
+)
+
+
+@pytest.fixture
+def evaluated(monkeypatch):
+    failures, newly_down = [], verdict.newly_down
+    monkeypatch.setattr(verdict, "newly_down", lambda *given: failures.append(given[-1]) or newly_down(*given))
+    return failures
+
+
+@pytest.fixture
+def compared(tasks):
+    owner, outcomes = QObject(), []
+    comparer = Comparer(tasks, owner)
+    comparer.finished.connect(outcomes.append)
+    yield lambda project: comparer.start(project, project.designs) or outcomes.pop().value
+    owner.deleteLater()
+
+
+def shown(result):
+    table = result.comparison
+    rows = key_rows(table, with_suggestion=True), key_caveats(table)
+    return *rows, table.criteria, table.failures, table.recommendation, table.suggestion, result.years, result.memory
+
+
+def beside_the_diagram(design):
+    return analyse(design), if_this_fails(design), next_steps(design)
+
+
+def afresh(project, monkeypatch):
+    monkeypatch.setattr(renaming, "new_names", lambda *_designs: None)
+    return Project.model_validate_json(project.model_dump_json())
+
+
+@pytest.mark.parametrize(
+    "path", [pytest.param(it, id=it.stem, marks=() if it.stem == "lan-cut" else pytest.mark.slow) for it in SAMPLES]
+)
+def test_names_notes_positions_and_prices_evaluate_no_failure(path, compared, evaluated, monkeypatch):
+    project = load(path)
+    compared(project)
+    beside_the_diagram(project.designs[-1])
+    evaluated.clear()
+
+    for edit in EDITS:
+        project = project.evolve(designs=tuple(map(edit, project.designs)))
+        beside, page = beside_the_diagram(project.designs[-1]), shown(compared(project))
+        assert evaluated == [], EDITS.index(edit)
+
+    project = afresh(project, monkeypatch)
+    assert beside == beside_the_diagram(project.designs[-1])
+    assert page == shown(overview(project, [design.id for design in project.designs]))
+    assert evaluated
+
+
+@pytest.mark.parametrize("spelled", [str, str.swapcase])
+def test_a_name_that_is_an_error_reaches_the_ranking(compared, spelled):
+    design = built(Blueprint(1, 1, vms=1))
+    twins = renamed(design, "s1", spelled(design.name_of("p1")))
+
+    results = [compared(Project(designs=(it,))).comparison.assessments[0] for it in (design, twins, design)]
+
+    assert ["Duplicate node name" in map(str, it.errors) for it in results] == [False, True, False]
+
+
+def test_a_tier_keeps_the_name_that_it_shared_with_a_vm():
+    design = built(Blueprint(1, 1, vms=1))
+    requirements = design.cluster.requirements.evolve(tiers=(Tier(name=design.vms[0].name),))
+    design = design.evolve(cluster=design.cluster.evolve(requirements=requirements))
+
+    assert renaming.new_names(design, renamed(design, design.vms[0].id, "Other")) is None
