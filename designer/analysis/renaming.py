@@ -85,7 +85,7 @@ def _renamed(value: Any, names: Mapping[str, str], *, is_name: bool = False) -> 
         return {key: _renamed(item, names) for key, item in value.items()}
     if type(value) is Message:
         params = [(key, _renamed(param, names, is_name=key not in _NOT_NAMES)) for key, param in value.params]
-        return evolve(value, params=tuple(params))
+        return evolve(value, params=tuple(params)) if params else value
     if worded := _worded_fields(value.__class__):
         return evolve(value, **{key: _renamed(getattr(value, key), names, is_name=holds) for key, holds in worded})
     return cache(lambda argument: _renamed(value(argument), names)) if callable(value) else value

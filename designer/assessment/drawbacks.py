@@ -70,7 +70,7 @@ def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
             effect.is_harmful
             or effect.planned_off_count
             or exceeds_rto(design, effect)
-            or (on_site is not None and effect is on_site.effect)
+            or (on_site is not None and effect == on_site.effect)
         )
     ]
     harms = [*_harms(design, WorstCase(tuple(effect for _, effect in struck)))] if struck else []

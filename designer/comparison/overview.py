@@ -7,6 +7,7 @@ from designer.assessment.assess import Assessment, assess
 from designer.base.record import evolve, record
 from designer.comparison.annual_downtime import AnnualDowntime, yearly
 from designer.comparison.compare import Comparison, comparison_of
+from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.comparison.summary.key_rows import KeyRow, rows_before_downtime
 from designer.model.project import Project
 
@@ -18,6 +19,7 @@ class Overview:
     comparison: Comparison
     years: tuple[AnnualDowntime, ...]
     memory: tuple[tuple[MemoryAfter, ...], ...]
+    failures: Sequence[FailureGroup] = ()
 
 
 def overview(
@@ -43,6 +45,7 @@ def overview_of(comparison: Comparison) -> Overview:
         comparison,
         tuple(evolve(variant.derived(_year), label=variant.design.label) for variant in variants),
         tuple(variant.derived(_memory) for variant in variants),
+        failure_groups([(column.design, column.rows) for column in comparison.columns]),
     )
 
 

@@ -326,7 +326,7 @@ class ComparePage(QWidget):
         comparison = self._comparison = outcome.value.comparison
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
-        self.failures.show_comparison(comparison)
+        self.failures.show_comparison(comparison, outcome.value.failures)
         self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
         self.cost.show_comparison(comparison)

@@ -1,6 +1,7 @@
 """An edit that cannot change a result evaluates no failure, and leaves the results that a new start would give."""
 
 from pathlib import Path
+from string import ascii_letters, digits
 
 import pytest
 from PySide6.QtCore import QObject
@@ -22,6 +23,7 @@ from designer.planning.blueprint import Blueprint
 from designer.resilience.evaluation import verdict
 from tests.support.blueprints import built
 
+MIRRORED = str.maketrans(ascii_letters + digits, ascii_letters[::-1] + digits[::-1])
 SAMPLES = sorted((Path(__file__).parents[4] / "samples").glob("*.geocluster"))
 
 
@@ -29,10 +31,9 @@ def with_other_names(design):
     """Reverse the alphabetical order too, in case it breaks a tie."""
 
     def other(element):
-        return element.evolve(name=f"Z{999 - names.index(element.name)}")
+        return element.evolve(name=element.name.translate(MIRRORED))
 
     kinds = ("sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches")
-    names = sorted({element.name for kind in kinds for element in getattr(design, kind)})
     return design.evolve(**{kind: tuple(map(other, getattr(design, kind))) for kind in kinds})
 
 

@@ -158,7 +158,7 @@ class DifferencePanel(QWidget):
 
     def _show(self) -> None:
         pair = self._pair()
-        if pair is None:
+        if pair is None or not self.isVisible():
             return
         self.baselines.show_side(next((side for side in pair if side.baseline), None))
         diff = difference(pair[0].design, pair[1].design)
@@ -168,7 +168,7 @@ class DifferencePanel(QWidget):
             self._context.tasks.forget(CHANNEL)
         self._difference = diff
         self._fill(pair, diff)
-        if self._impact is None and not diff.is_empty and self.isVisible():
+        if self._impact is None and not diff.is_empty:
             job = partial(consequences, self._controller.project, pair[0].design, pair[1].design)
             self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"))
         self._emit_markers()

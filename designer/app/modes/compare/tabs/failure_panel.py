@@ -1,5 +1,7 @@
 """The Failures tab: the outcome of every failure in every variant, with explanations and playback."""
 
+from collections.abc import Sequence
+
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
@@ -14,7 +16,7 @@ from designer.assessment.effects import effect_of
 from designer.assessment.targets import exceeds_rto
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
-from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
+from designer.comparison.summary.failure_groups import FailureGroup
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import Row
@@ -49,9 +51,8 @@ class FailurePanel(QWidget):
         extend(self.why.buttons, self.play_all, self.play)
         self.setLayout(column(grows(self._room), self.why, spacing=0))
 
-    def show_comparison(self, comparison: Comparison) -> None:
+    def show_comparison(self, comparison: Comparison, groups: Sequence[FailureGroup]) -> None:
         self._designs = [column.design for column in comparison.columns]
-        groups = failure_groups([(column.design, column.rows) for column in comparison.columns])
         self._groups = {group.key: group for group in groups}
         self.table.show_columns(self._context.text(msg("Failure")), self._designs, [*map(self._row, groups)])
         self._room.fit()
