@@ -5,6 +5,7 @@ Only the newest result of each channel is delivered. Never pass a widget, a QObj
 
 import logging
 import os
+import sys
 import traceback
 from collections.abc import Callable
 from concurrent.futures import BrokenExecutor, CancelledError, Executor, Future, ThreadPoolExecutor
@@ -28,6 +29,8 @@ _LOG = logging.getLogger(__name__)
 Result = TypeVar("Result")
 _CANCELLED = "cancelled"
 MOST_WORKERS = 4
+_SWITCH_S = 0.0005
+"""How long a busy job may keep the GIL each time that Qt calls into Python. The default is ten times as long."""
 _NO_PROCESS = (OSError, ImportError, NotImplementedError)
 """Raised where the system gives no process or no semaphore."""
 
@@ -108,6 +111,7 @@ class _Executors:
                 self._boards.append(board)
             return self.workers[worker]
         if self._short is None:
+            sys.setswitchinterval(_SWITCH_S)
             self._short = ThreadPoolExecutor(max_workers=2, thread_name_prefix="checks")
         return self._short
 

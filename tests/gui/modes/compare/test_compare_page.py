@@ -170,8 +170,9 @@ def test_while_nothing_is_computed_yet_the_page_says_what_it_is_waiting_for(page
     assert page.waiting.isVisible()
     assert not page.failures.isVisible()
 
-    job, options = held.pop()
-    submit(*job, **options)
+    while held:
+        job, options = held.pop()
+        submit(*job, **options)
     QApplication.processEvents()
 
     assert not page.waiting.isVisible()
