@@ -70,7 +70,7 @@ def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Desi
 
 @memoize(same=is_same_to_rules)
 def _names_in(design: Design) -> tuple[str, ...]:
-    designs = (design, *each_cluster(design)) if design.replica else (design,)
+    designs = (design, *each_cluster(design))
     elements = (element for it in designs for name in _FREE_FIELDS for element in getattr(it, name))
     named = (*elements, design.witness, *(it.cluster for it in designs), *design.cluster.requirements.tiers)
     return *(getattr(it, "name", "") for it in named), *cable_routes(design)

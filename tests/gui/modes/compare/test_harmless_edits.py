@@ -68,7 +68,8 @@ def shown(result):
     return *rows, table.criteria, table.failures, table.recommendation, table.suggestion, result.years, result.memory
 
 
-def beside_the_diagram(design):
+def beside_the_diagram(project):
+    design = project.designs[len(project.designs) // 2]
     return analyse(design), if_this_fails(design), next_steps(design)
 
 
@@ -83,16 +84,16 @@ def afresh(project, monkeypatch):
 def test_names_notes_positions_and_prices_evaluate_no_failure(path, compared, evaluated, monkeypatch):
     project = load(path)
     compared(project)
-    beside_the_diagram(project.designs[-1])
+    beside_the_diagram(project)
     evaluated.clear()
 
     for edit in EDITS:
         project = project.evolve(designs=tuple(map(edit, project.designs)))
-        beside, page = beside_the_diagram(project.designs[-1]), shown(compared(project))
+        beside, page = beside_the_diagram(project), shown(compared(project))
         assert evaluated == [], EDITS.index(edit)
 
     project = afresh(project, monkeypatch)
-    assert beside == beside_the_diagram(project.designs[-1])
+    assert beside == beside_the_diagram(project)
     assert page == shown(overview(project, [design.id for design in project.designs]))
     assert evaluated
 
