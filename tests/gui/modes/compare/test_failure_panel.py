@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.services.context import build_context
 from designer.app.widgets.fact_table import CELL_ROLE
+from designer.comparison.overview import overview_of
 from tests.support.shipped import compared
 
 pytestmark = pytest.mark.mostly_slow
@@ -21,7 +22,7 @@ def panel(request, qtbot, preferences, tasks) -> FailurePanel:
     panel.resize(WIDTH_AT_1280, 480)
     with qtbot.waitExposed(panel):
         panel.show()
-    panel.show_comparison(compared("quorum"))
+    panel.show_comparison(compared("quorum"), overview_of(compared("quorum")).failures)
     yield panel
     panel.hide()
 
