@@ -8,10 +8,14 @@ from hypothesis import strategies as st
 from designer.analysis.figures.migration_estimate import Moves
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
+from designer.compat.placement import placed, prospects
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.blueprint import Blueprint, build
+from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation.verdict import evaluate
+from designer.resilience.cluster.storage_affinity import storage_affinity_of
+from designer.resilience.evaluation.verdict import apply_instant, evaluate
+from designer.resilience.failover.placement import surviving_nodes
 from tests.support.designs import changed_all
 from tests.support.mixed_workloads import mixed_workloads
 
@@ -29,6 +33,19 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
         places = {vm.id: node.id for node, load in placement.loads for vm in load}
         assert places == {vm.vm: vm.node for vm in verdict.vms if vm.started}, event
         assert {vm.id for vm in placement.left_out} == set(verdict.not_started), event
+
+
+@given(designs, st.sampled_from(("site:site-p", "node:p1")))
+def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
+    start, instants = at_start(design), parse_target(event, design)
+    case, quorum = apply_instant(design, start, instants[0])
+    ahead = prospects(case, quorum, surviving_nodes(case, quorum, {}))
+    vms = {vm.id: vm.id for vm in design.vms if vm.id not in start.unfit}
+
+    running, _ = placed(design, vms, ahead, bonds=storage_affinity_of(design), has_quorum=bool(quorum.winners))
+
+    places = {vm: node for node, load in running.items() for vm in load}
+    assert places == {vm.vm: vm.node for vm in evaluate(design, instants).vms if vm.started}
 
 
 @given(designs)

@@ -81,9 +81,11 @@ def add_target_options(options: Options) -> None:
     )
     growth = msg("growth of memory, vCPUs and disks (default: {value})", value=usual.growth_percent)
     options.whole("--growth", 0, MOST_GROWTH_PERCENT, metavar="PERCENT", about=growth)
-    ratio = msg("vCPUs per physical core after a site loss (default: {value})", value=Decimal(usual.vcpus_per_core))
+    ratio = msg(
+        "vCPUs per physical core after the worst failure (default: {value})", value=Decimal(usual.vcpus_per_core)
+    )
     options.number("--vcpu-ratio", FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE, metavar="RATIO", about=ratio)
-    headroom = msg("memory that stays free after a site loss (default: {value})", value=usual.headroom_percent)
+    headroom = msg("memory that stays free after the worst failure (default: {value})", value=usual.headroom_percent)
     options.whole("--headroom", 0, MOST_HEADROOM_PERCENT, metavar="PERCENT", about=headroom)
     options.whole("--volumes", 1, MAX_VOLUMES, metavar="N", about=msg("number of CSVs"))
 
