@@ -1,6 +1,6 @@
 """Follow the tutorials in the real window, offscreen, and take their screenshots and the README's.
 
-python packaging/screenshots.py [drawing|article|inventory|readme ...]
+python packaging/screenshots.py [drawing|article|inventory|change|readme ...]
 
 Controls are found by the labels that the tutorials name, so a step that no longer works stops the script.
 """
@@ -31,7 +31,6 @@ from PySide6.QtWidgets import (
     QComboBox,
     QFileDialog,
     QLineEdit,
-    QPushButton,
     QTabBar,
     QWidget,
 )
@@ -58,6 +57,7 @@ class User:
     def __init__(self, application: QApplication, folder: Path) -> None:
         preferences = Preferences(QSettings(str(folder / "settings.ini"), QSettings.Format.IniFormat))
         preferences.theme, preferences.language = Theme.LIGHT, "en"
+        preferences.last_folder = str(folder)
         self.folder = folder
         self._tasks = TaskRunner(ImmediateExecutor(), ImmediateExecutor())
         self._workspace = Workspace(application, preferences, self._tasks, recovery_folder=folder / "recovery")
@@ -72,12 +72,6 @@ class User:
 
     def click(self, label: str) -> None:
         buttons = (button for button in self._visible(QAbstractButton) if button.isEnabled())
-        _first((button for button in buttons if label in _names(button)), label).click()
-        self._settle()
-
-    def push(self, label: str) -> None:
-        """Click the push button with this label, where the mode switch has the same."""
-        buttons = (button for button in self._visible(QPushButton) if button.isEnabled() and not button.isCheckable())
         _first((button for button in buttons if label in _names(button)), label).click()
         self._settle()
 
@@ -110,6 +104,12 @@ class User:
         field.selectAll()
         QTest.keyClicks(field, text)
         field.editingFinished.emit()
+        self._settle()
+
+    def enter(self, text: str) -> None:
+        """Type where the focus is, and press Enter."""
+        for key in f"{text}\r":
+            QTest.keyClicks(QApplication.focusWidget() or self.window, key)
         self._settle()
 
     def choose(self, label: str, entry: str) -> None:
@@ -177,8 +177,8 @@ class User:
         return [widget for widget in front.findChildren(kind) if widget.isVisible()]
 
     def _settle(self) -> None:
-        for _ in range(4):  # a long job may use up one wait, and its result starts further timers
-            QTest.qWait(_SETTLE_MS // 4)
+        for _ in range(10):  # a long job may use up one wait, and its result starts further timers
+            QTest.qWait(_SETTLE_MS // 10)
 
 
 def _with_palette(image: Image.Image) -> Image.Image:
@@ -295,6 +295,26 @@ def inventory(user: User) -> None:
     user.with_file("plan/hld.docx", user.click, "Export")
 
 
+def change(user: User) -> None:
+    user.click("sample:active-active")
+    user.click("Export")
+    user.click("Low-level design")
+    user.click("Issue as version")
+    user.type("Folder", "Client/1.0")
+    user.with_file("Client/1.0/hld.pdf", user.click, "Export")
+    user.click("Requirements")
+    user.type("Growth", "50\r")
+    for label in ("Resize…", "Resize", "Compare", "Enter prices…"):
+        user.click(label)
+    user.enter("52000")
+    for label in ("Confirm all", "Close", "Export", "Issue as version"):
+        user.click(label)
+    user.type("Folder", "Client/1.1")
+    user.shoot("change-export")
+    user.with_file("Client/1.1/hld.pdf", user.click, "Export")
+    user.with_file("changed.geocluster", user.menu, "Save")
+
+
 def readme(user: User) -> None:
     user.click("sample:active-active")
     user.click("Close message")
@@ -310,7 +330,7 @@ def _application() -> QApplication:
 
 
 def main(names: list[str]) -> None:
-    walks = {walk.__name__: walk for walk in (drawing, article, inventory, readme)}
+    walks = {walk.__name__: walk for walk in (drawing, article, inventory, change, readme)}
     application = _application()
     collector = Collector(application)
     for name in names or walks:

@@ -12,6 +12,7 @@ from tests.e2e.test_readme import plain, shown
 _WRITTEN = {
     "article": {"migration.html": b"<!doctype html", "cluster.pdf": b"%pdf-"},
     "inventory": {"plan.docx": b"pk"},
+    "change": {"1.0/hld.pdf": b"%pdf-", "1.1/hld.pdf": b"%pdf-"},
 }
 
 

@@ -1,1 +1,1 @@
-"""The least costly sound variant of each architecture (docs/proposal.md)."""
+"""The least costly sound variant of each architecture (docs/sizing.md#proposed-variants)."""

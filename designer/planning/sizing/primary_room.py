@@ -1,4 +1,4 @@
-"""Which VMs a stretched cluster can keep at its primary site without larger nodes there (docs/sizing.md)."""
+"""Which VMs a stretched cluster can keep at its primary site without larger nodes there (docs/tiers.md)."""
 
 from collections.abc import Iterable, Mapping
 

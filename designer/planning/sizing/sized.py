@@ -1,4 +1,4 @@
-"""The one function that sizes a design (docs/new-cluster.md)."""
+"""The one function that sizes a design (docs/sizing.md)."""
 
 from collections.abc import Collection
 from enum import StrEnum

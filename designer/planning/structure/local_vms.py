@@ -1,4 +1,4 @@
-"""Take the second site away from VMs, and give it back (docs/sizing.md)."""
+"""Take the second site away from VMs, and give it back (docs/tiers.md)."""
 
 from collections.abc import Set as AbstractSet
 
