@@ -16,6 +16,7 @@ from designer.analysis.availability.logic.symmetry import is_negligible, most_do
 from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, Verdicts, asymmetric_nodes
 from designer.analysis.availability.patching import Patching
 from designer.analysis.availability.standby import NO_RESCUE, Standby
+from designer.analysis.single_verdicts import verdicts_of
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
@@ -76,11 +77,14 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
 
     The exact unavailability and the importance measures are 0 and there are no pairs; :func:`completed` adds them.
     """
-    study = Study(design, reliability, assumptions)
+    study, cluster = Study(design, reliability, assumptions), each_cluster(design)[0]
+    wiring = study.structure.wiring
+    singles = (wiring.losses_when({variable.id}) for variable in wiring.variables if variable.has_single_cause)
+    study.structure.judge.adopt(cluster, {losses: verdicts_of(cluster)(losses) for losses in singles})
     availability = Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
-        single_points=study.explained(single_points(study.lived, study.probabilities(), each_cluster(design)[0])),
+        single_points=study.explained(single_points(study.lived, study.probabilities(), cluster)),
         pairs=(),
         assumptions=study.assumptions,
         study=study,
@@ -258,7 +262,7 @@ class Study:
         design = with_current_votes(self._design)
         if design == self.structure.judge.design:
             return self.structure
-        return derive_structure(design, self.structure.wiring, abridged=self._abridged)
+        return derive_structure(design, self.structure.wiring, abridged=self._abridged, like=self.structure.judge)
 
     def _yearly(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
         """Return the annual downtime and each variable's contribution to it, excluding patching."""

@@ -15,6 +15,7 @@ from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.frequencies import DowntimeKind, rates_by
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level, instants_of, level_of, skeleton_of
+from designer.analysis.availability.logic.survivors import survivors_key
 from designer.analysis.availability.markov import explore, stationary
 from designer.analysis.availability.outages import ALL_YEAR, Minutes
 from designer.base.errors import DesignerError
@@ -22,11 +23,12 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.replica.clusters import clusters_of
-from designer.resilience.cluster.condition import Condition, at_start
-from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by
+from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss
+from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by, newly_down
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
-from designer.resilience.cluster.votes import count_votes, initial_votes, settled_votes
-from designer.resilience.evaluation.verdict import evaluate, evaluate_vms
+from designer.resilience.cluster.votes import Votes, count_votes, initial_votes, settled_votes
+from designer.resilience.evaluation.verdict import evaluate, recover_vms
+from designer.topology.down import Down
 
 MOST_DOWN = 2
 _MOST_VARIABLES = 48
@@ -117,6 +119,18 @@ class _Outcomes:
     is_stopped: bool
 
 
+@dataclass(frozen=True, eq=False)
+class _Failure:
+    """A state's losses, whatever the votes: the skeleton's ``case`` after the ``earlier`` ones.
+
+    ``contact`` stands for all failures that leave the same partitions and ways to the witness.
+    """
+
+    earlier: tuple[Instant, ...]
+    case: Case
+    contact: Down
+
+
 class _Transitions:
     """Transitions of the Markov chain, with the evaluator's cached verdict for each state."""
 
@@ -136,10 +150,15 @@ class _Transitions:
         self.first: _ClusterState = (frozenset(), 0)
         self._skeleton = skeleton_of(self.judge.design)
         self._alike: dict[object, _Outcomes] = {}
-        self._losses = cache(lambda struck: study.structure.losses(struck.__contains__))
-        self.moves_from = cache(lambda state: tuple(self._moves_of(state)))
-        self._settled = cache(self._votes_after)
+        self._by_survivors: dict[object, _Outcomes] = {}
+        self._by_contact: dict[object, Down] = {}
         self._conditions: dict[tuple[int, _Voting, tuple[Instant, ...]], Condition] = {}
+        failure = cache(self._failure_of)
+        self._failure = cache(lambda struck: failure(study.structure.losses(struck.__contains__)))
+        self.moves_from = cache(lambda state: tuple(self._moves_of(state)))
+        self._contact = cache(self._first_with_contact_of)
+        self._quorum = cache(lambda votes, down: count_votes(self._design, self._votes[votes], down))
+        self._settled = cache(self._votes_after)
         self._verdicts = cache(self._verdict_of)
 
     def _moves_of(self, state: _ClusterState) -> Iterator[tuple[_ClusterState, float]]:
@@ -148,21 +167,29 @@ class _Transitions:
         for at, (_, fails, repaired) in self.rates.items():
             if at in struck or len(struck) < self._most_down:
                 then = struck ^ {at}
-                yield (then, self._settled(votes, self._losses(then))), repaired if at in struck else fails
+                yield (then, self._settled(votes, self._failure(then).contact)), repaired if at in struck else fails
 
     def outcomes(self, struck: _Failed, votes: _Voting) -> "_Outcomes":
-        return self._verdicts(votes, self._losses(struck))
+        return self._verdicts(votes, self._failure(struck))
 
     def is_stopped(self, struck: _Failed, votes: _Voting) -> bool:
         """Whether some VM needs a repair or manual intervention."""
         return self.outcomes(struck, votes).is_stopped
 
-    def _votes_after(self, votes: _Voting, losses: tuple[Loss, ...]) -> _Voting:
+    def _failure_of(self, losses: tuple[Loss, ...]) -> _Failure:
+        design = self._skeleton
+        *earlier, last = instants_of(design, losses)
+        before = self._before(design, 0, tuple(earlier))
+        case = case_of_loss(design, before, before.down.plus(newly_down(design, before.down, last)))
+        return _Failure(tuple(earlier), case, self._contact(down_by(design, losses)))
+
+    def _first_with_contact_of(self, down: Down) -> Down:
+        anyone = Votes((), 1, tuple(self._design.node_ids))
+        return self._by_contact.setdefault(count_votes(self._skeleton, anyone, down).standings, down)
+
+    def _votes_after(self, votes: _Voting, down: Down) -> _Voting:
         """Return the current votes after dynamic quorum has adjusted them; unchanged without quorum."""
-        if not self._adjusts_votes:
-            return votes
-        down = down_by(self._design, losses)
-        living = count_votes(self._design, self._votes[votes], down).living
+        living = self._quorum(votes, down).living if self._adjusts_votes else ()
         if not living:
             return votes
         settled = settled_votes(self._design, living, down)
@@ -170,30 +197,43 @@ class _Transitions:
             self._votes.append(settled)
         return self._votes.index(settled)
 
-    def _verdict_of(self, votes: _Voting, losses: tuple[Loss, ...]) -> _Outcomes:
+    def _verdict_of(self, votes: _Voting, failure: _Failure) -> _Outcomes:
+        quorum = self._quorum(votes, self._contact(failure.case.down))
+        key = failure.earlier, self._votes[votes].members, survivors_key(failure.case, quorum)
+        if key not in self._by_survivors:
+            self._by_survivors[key] = self._outcomes_of(votes, failure)
+        return self._by_survivors[key]
+
+    def _outcomes_of(self, votes: _Voting, failure: _Failure) -> _Outcomes:
         """Evaluate all VMs once per set of states that affect the skeleton alike and leave equal nodes."""
         design = self.judge.design
-        key: object = (votes, losses)
+        key: object = (votes, failure)
         if self._skeleton is not design:
-            sample = self._evaluate(self._skeleton, votes, losses)
+            sample = self._evaluate(self._skeleton, votes, failure)
             is_calm = all(vm.outcome in _UNMOVED for vm in sample)
-            living = () if is_calm else count_votes(design, self._votes[votes], down_by(design, losses)).living
+            living = () if is_calm else self._quorum(votes, failure.contact).living
             key = (
                 tuple((vm.outcome, vm.rto_us) for vm in sample),
                 tuple(sorted((node.site, node.available_mib) for node in map(design.node, living))),
             )
         if key not in self._alike:
-            vms = self._evaluate(design, votes, losses)
+            vms = self._evaluate(design, votes, failure)
             self._alike[key] = _Outcomes(vms, not STOPPED.isdisjoint(self.judge.levels_of(vms).values()))
         return self._alike[key]
 
-    def _evaluate(self, design: Design, votes: _Voting, losses: tuple[Loss, ...]) -> tuple[VmVerdict, ...]:
-        *earlier, last = instants_of(design, losses)
-        key = (len(design.vms), votes, tuple(earlier))
+    def _evaluate(self, design: Design, votes: _Voting, failure: _Failure) -> tuple[VmVerdict, ...]:
+        before, down = self._before(design, votes, failure.earlier), failure.case.down
+        return recover_vms(case_of_loss(design, before, down), self._quorum(votes, self._contact(down)))
+
+    def _before(self, design: Design, votes: _Voting, earlier: tuple[Instant, ...]) -> Condition:
+        key = (len(design.vms), votes, earlier)
         if key not in self._conditions:
-            before = evaluate(design, earlier).after if earlier else at_start(design)
+            if votes:
+                before = self._before(design, 0, earlier)
+            else:
+                before = evaluate(design, earlier).after if earlier else at_start(design)
             self._conditions[key] = replace(before, votes=self._votes[votes])
-        return evaluate_vms(design, self._conditions[key], last)
+        return self._conditions[key]
 
 
 class _RecoveryPhases:

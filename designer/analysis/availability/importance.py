@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
-from designer.analysis.availability.logic.states import STOPPED
+from designer.analysis.availability.logic.states import STOPPED, instants_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.record import record
@@ -15,6 +15,7 @@ from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn, first_verdicts
+from designer.resilience.evaluation.vote_texts import tie_break_text
 
 _RACE = msg("The sites race for the witness, and this is the worse ending; the annual downtime counts the usual one.")
 
@@ -102,14 +103,21 @@ def _is_planned(structure: Structure, design: Design, at: int) -> bool:
 
 
 def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]:
-    """Return, by variable, the worse ending of each single failure that only the evaluator finds to leave VMs down."""
+    """Return, by variable, the verdicts of the rules that explain a single point of failure.
+
+    That is the worse ending where only the evaluator finds VMs down. The model knows no tie-break that is uncertain.
+    """
     endings = {}
     for at, variable in enumerate(structure.wiring.variables):
-        if variable.has_single_cause and not _stops_alone(structure, at):
-            verdict = verdicts_of(design)(structure.losses({at}.__contains__))
-            if left_down(ending := worse_ending(verdict)):
-                race = _RACE if verdict.branches else None
-                endings[at] = replace(ending, reason=sentences(race, ending.reason))
+        if variable.has_single_cause:
+            losses = structure.wiring.losses_when({variable.id})
+            verdict = verdicts_of(design)(losses)
+            if not _stops_alone(structure, at):
+                if left_down(ending := worse_ending(verdict)):
+                    race = _RACE if verdict.branches else None
+                    endings[at] = replace(ending, reason=sentences(race, ending.reason))
+            elif instants_of(design, losses) == (losses,) and tie_break_text(design, verdict.quorum) is None:
+                endings[at] = verdict
     return endings
 
 
@@ -139,8 +147,8 @@ def pairs(
     if follows is None:
         return tuple(_cause(structure, ids, -weight) for weight, ids in cut_sets[:most])
     reduced = structure.reduced(follows)
-    in_turn = _in_turn(follows)
-    sieve = None if reduced is follows else _in_turn(reduced)
+    in_turn = _in_turn(follows, verdicts_of(follows))
+    sieve = None if reduced is follows else _in_turn(reduced, first_verdicts(reduced))
     causes = (
         _cause(structure, ids, -weight) if len(ids) == 1 else _sequential_cause(structure, ids, -weight, in_turn)
         for weight, ids in cut_sets
@@ -149,9 +157,7 @@ def pairs(
     return tuple(islice((cause for cause in causes if cause is not None), most))
 
 
-def _in_turn(design: Design) -> _InTurn:
-    """Return an evaluator of two failures in turn, which evaluates each first failure once."""
-    verdict_of = first_verdicts(design)
+def _in_turn(design: Design, verdict_of: Callable[[Instant], Verdict]) -> _InTurn:
     return lambda first, second: evaluate_in_turn(design, (first, second), verdict_of)
 
 

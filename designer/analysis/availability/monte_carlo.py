@@ -76,7 +76,8 @@ class _Simulation:
         structure = study.structure
         is_even = all(row.block is not None for row in structure.rows)
         self._alias = Canonicalizer(structure.blocks if is_even else (), structure.wiring)
-        self._judge = StateEvaluator(structure.reduced(structure.judge.design))
+        reduced = structure.reduced(structure.judge.design)
+        self._judge = structure.judge if reduced is structure.judge.design else StateEvaluator(reduced)
         self._by_losses: dict[tuple[Loss, ...], bool] = {}
         self._deep: dict[int, bool] = {}
         self._known = np.full(1 << _PLACE_BITS, _UNKNOWN, dtype=np.uint8)

@@ -17,6 +17,7 @@ from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, ins
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import Moves
+from designer.analysis.single_verdicts import verdicts_of
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
 from designer.base.record import record
@@ -27,7 +28,7 @@ from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms, first_verdicts
 from designer.resilience.failover.options import is_started_by_hand
 from designer.topology.down import Down
 
@@ -73,6 +74,7 @@ class Patching:
         self._ways = Moves(design)
         self._names = [variable.id for variable in structure.wiring.variables]
         self._start = at_start(design)
+        self._first_verdict = verdicts_of(design) if self._draining is design else first_verdicts(self._draining)
         self._block_of = {node_id: block for block in structure.blocks for node_id in block.nodes}
         self._further_of: dict[str, tuple[tuple[int, _Stops], ...]] = {}
         nodes = [name for name in self._names if name in design.node_ids] if self._vms else []
@@ -135,12 +137,9 @@ class Patching:
         )
 
     def _drained(self, loss: Loss) -> Verdict:
-        """Evaluate a node's absence. The votes are adjusted first only if its plain failure would stop something.
-
-        Plain failures start from one condition, and so share what is known about the storage.
-        """
+        """Evaluate a node's absence. The votes are adjusted first only if its plain failure would stop something."""
         others = tuple(node.id for node in self._design.nodes if node.id != loss.id)
-        failed = evaluate(self._draining, ((loss,),), self._start)
+        failed = self._first_verdict((loss,))
         if failed.quorum.living == others and _STOPS.isdisjoint(map(level_of, failed.vms)):
             return failed
         votes = settled_votes(self._design, others, Down(nodes=frozenset({loss.id})))

@@ -43,6 +43,7 @@ __all__ = [
     "evaluate_next",
     "evaluate_vms",
     "first_verdicts",
+    "recover_vms",
 ]
 
 
@@ -79,7 +80,11 @@ def evaluate_vms(
     """Return only the VMs' verdicts, without settling, path pauses, explanation or the other ending of a race."""
     if design.replica is not None:
         return _evaluate_from(design, before, (instant,), earlier).vms
-    case, quorum = apply_instant(design, before, instant)
+    return recover_vms(*apply_instant(design, before, instant), earlier)
+
+
+def recover_vms(case: Case, quorum: Quorum, earlier: tuple[VmVerdict, ...] = ()) -> tuple[VmVerdict, ...]:
+    """Do what :func:`evaluate_vms` does after :func:`apply_instant`."""
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
     return _excused(case, tuple(map(worst_of, earlier, vms)) if earlier else vms)
 

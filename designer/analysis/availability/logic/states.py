@@ -4,18 +4,19 @@ Votes count as configured, regardless of past membership. A failed replication l
 later failures find a stale copy. A failed array or fabric takes its links down at the same instant.
 """
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable, Mapping
 from enum import IntEnum
 
+from designer.analysis.availability.logic.survivors import survivors_key
 from designer.model.design import Design
 from designer.model.policy import QuorumMode
 from designer.model.tiers import is_from_backup
-from designer.resilience.cluster.condition import at_start
+from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, VmVerdict
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
-from designer.resilience.cluster.votes import initial_votes, uses_dynamic_votes, witness_vote_configured
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms
+from designer.resilience.cluster.votes import Quorum, initial_votes, uses_dynamic_votes, witness_vote_configured
+from designer.resilience.evaluation.verdict import Verdict, apply_instant, evaluate, recover_vms
 
 
 class Level(IntEnum):
@@ -67,16 +68,17 @@ def level_of(vm: VmVerdict) -> Level:
 class StateEvaluator:
     """Runs the failure evaluator on one design with static votes.
 
-    VMs that cannot run as designed are excluded: they are down whatever fails.
+    VMs that cannot run as designed are excluded: they are down whatever fails. Results are shared with the
+    evaluator ``like``, whose design may differ in its votes only.
     """
 
-    def __init__(self, design: Design) -> None:
+    def __init__(self, design: Design, like: "StateEvaluator | None" = None) -> None:
         self.design = _with_static_votes(design)
         self._start = at_start(self.design)
         self.vms = tuple(vm for vm in self.design.vms if vm.id not in self._start.idle)
         self._counted = frozenset(vm.id for vm in self.vms)
         self.from_backup = frozenset(vm.id for vm in self.vms if is_from_backup(design, vm))
-        self._stops: dict[tuple[Loss, ...], bool] = {}
+        self.known: dict[Hashable, tuple[VmVerdict, ...]] = like.known if like else {}
         self._after_links: dict[Instant, Verdict] = {}
 
     def verdict(self, losses: Iterable[Loss]) -> Verdict:
@@ -84,14 +86,25 @@ class StateEvaluator:
         return evaluate(self.design, instants_of(self.design, losses), self._start)
 
     def outcomes(self, losses: Iterable[Loss]) -> tuple[VmVerdict, ...]:
-        """Return only the VMs' part of :meth:`verdict`. Failed replication links are evaluated once."""
+        """Return verdicts with the levels and times of :meth:`verdict`. Failed replication links are evaluated once."""
         *earlier, last = instants_of(self.design, losses)
-        if not earlier:
-            return evaluate_vms(self.design, self._start, last)
-        if earlier[0] not in self._after_links:
-            self._after_links[earlier[0]] = evaluate(self.design, earlier, self._start)
-        first = self._after_links[earlier[0]]
-        return evaluate_vms(self.design, first.after, last, () if first.outcome is Outcome.N else first.vms)
+        before, worst, links = self._start, tuple[VmVerdict, ...](), None
+        if earlier:
+            if earlier[0] not in self._after_links:
+                self._after_links[earlier[0]] = evaluate(self.design, earlier, before)
+            first = self._after_links[earlier[0]]
+            before, worst, links = first.after, () if first.outcome is Outcome.N else first.vms, (self, *earlier)
+        case, quorum = apply_instant(self.design, before, last)
+        key = _key(case, quorum, links)
+        if key not in self.known:
+            self.known[key] = recover_vms(case, quorum, worst)
+        return self.known[key]
+
+    def adopt(self, design: Design, verdicts: Mapping[Instant, Verdict]) -> None:
+        """Take over the verdicts of first failures in a design that differs in its votes only."""
+        start = at_start(design)
+        for instant, verdict in verdicts.items():
+            self.known[_key(*apply_instant(design, start, instant), None)] = verdict.vms
 
     def levels(self, verdict: Verdict) -> dict[str, Level]:
         """Return the level of every included VM, in design order."""
@@ -102,10 +115,11 @@ class StateEvaluator:
 
     def is_stopped(self, losses: Iterable[Loss]) -> bool:
         """Whether the top event holds: some VM needs a repair or manual intervention."""
-        standing = tuple(losses)
-        if standing not in self._stops:
-            self._stops[standing] = not STOPPED.isdisjoint(self.levels_of(self.outcomes(standing)).values())
-        return self._stops[standing]
+        return not STOPPED.isdisjoint(self.levels_of(self.outcomes(losses)).values())
+
+
+def _key(case: Case, quorum: Quorum, history: Hashable) -> Hashable:
+    return history, case.before.votes.members, case.before.idle, survivors_key(case, quorum)
 
 
 def skeleton_of(design: Design) -> Design:

@@ -199,8 +199,10 @@ class Structure:
         return tuple(cases)
 
 
-def derive_structure(design: Design, wiring: Wiring, *, abridged: bool = False) -> Structure:
+def derive_structure(
+    design: Design, wiring: Wiring, *, abridged: bool = False, like: StateEvaluator | None = None
+) -> Structure:
     """Derive the structure function, with votes as configured. For ``abridged`` see :class:`.Connectivity`."""
-    judge = StateEvaluator(design)
+    judge = StateEvaluator(design, like)
     shared = SharedBdds(judge, wiring, abridged=abridged)
     return Structure(judge, wiring, shared.diagram, shared)

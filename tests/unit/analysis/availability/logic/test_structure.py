@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from designer.analysis.availability.logic.components import wire
 from designer.analysis.availability.logic.limits import MOVED
-from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of
+from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of, level_of
 from designer.analysis.availability.logic.structure import derive_structure
 from designer.assets.reliability import reliability
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
@@ -34,6 +34,10 @@ def structure_of(design):
     return derive_structure(design, wire(design, reliability()))
 
 
+def timed(vms):
+    return [(level_of(vm), vm.rto_us) for vm in vms]
+
+
 def assert_agrees(derived, states):
     """In each of the states, which are sets of variables that are down.
 
@@ -47,6 +51,7 @@ def assert_agrees(derived, states):
         losses = derived.losses(state.__contains__)
         if losses not in asked:
             asked[losses] = derived.judge.verdict(losses)
+            assert timed(derived.judge.outcomes(losses)) == timed(asked[losses].vms), losses
         verdict = asked[losses]
         levels = derived.judge.levels(verdict)
         stopped = bool(STOPPED & set(levels.values()))
