@@ -25,6 +25,7 @@ from designer.analysis.availability.logic.frequencies import (
     ShortestPaths,
     VectorPasses,
     crossings,
+    probability_in,
     quotient,
 )
 from designer.analysis.availability.logic.states import Level
@@ -186,23 +187,29 @@ class Outages:
     @cached_property
     def below(self) -> Passes:
         """One pass over the conditions of all crossings."""
-        return Passes(self.lived.diagram, {crossing.when for group in self._groups for crossing in group.crossings})
+        return Passes(self.lived.diagram, self.conditions)
+
+    @cached_property
+    def conditions(self) -> dict[int, int]:
+        """The distinct conditions of all crossings, numbered."""
+        distinct = {crossing.when for group in self._groups for crossing in group.crossings}
+        return {when: at for at, when in enumerate(distinct)}
 
     @property
     def size(self) -> int:
         """How many values :meth:`minutes` holds at once."""
         stranded = (2 * len(group.passes.rows) for group in self._stranded)
-        return len(self.below.rows) + max(*stranded, *(len(group.passes.rows) for group in self._groups))
+        return len(self.conditions) + max(*stranded, *(len(group.passes.rows) for group in self._groups))
 
     @cached_property
     def _wide_below(self) -> VectorPasses:
-        return VectorPasses(self.below)
+        return VectorPasses(self.below, list(map(self.below.place, self.conditions)))
 
     def minutes(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
         """Return the annual downtime and each variable's contribution. ``quick`` uses numpy."""
         down = [rate.down for rate in rates]
         count = len(self.lived.judge.vms)
-        below = self._wide_below.values(down) if quick else self.below.values(down, (0.0, 1.0))
+        below = self._wide_below.values(down) if quick else list(map(probability_in(self.lived.diagram, down), self.conditions))
         whole, shares = Minutes(unjudged=MINUTES_PER_YEAR * self.lived.limits.error), [0.0] * len(rates)
         for stranded in self._stranded:
             for at, repair, manual in stranded.minutes(rates):
@@ -297,10 +304,10 @@ class _Group:
     @cached_property
     def _indices(self) -> dict[DowntimeKind, tuple[tuple[int, int, int], ...]]:
         """For each transition, the indices of the trigger, its BDD node and the condition below it."""
-        below = self.year.below
+        conditions = self.year.conditions
         return {
             change: tuple(
-                (movers.index(crossing.variable), self.passes.place(crossing.node), below.place(crossing.when))
+                (movers.index(crossing.variable), self.passes.place(crossing.node), conditions[crossing.when])
                 for crossing in self.crossings
                 if crossing.change is change
             )

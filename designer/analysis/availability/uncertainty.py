@@ -21,7 +21,7 @@ _Z_95 = 1.6448536269514722
 """The 95th percentile of the standard normal distribution."""
 _MOST_FIGURES = 20_000_000
 """Values held in memory at once, about 160 MB."""
-_MOST_AT_ONCE = 200
+_MOST_AT_ONCE = 500
 """Samples in a batch; more would cost much memory and save little time."""
 
 

@@ -4,10 +4,8 @@ A function is a node index. Indices below :data:`TERMINALS` are terminals; 0 and
 have smaller indices than their parents, so traversals are plain loops. A true variable means a failure.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from functools import cache
-from itertools import product, starmap
-from operator import ne
 
 TERMINALS = 6
 FALSE, TRUE = 0, 1
@@ -31,11 +29,12 @@ class Bdd:
         self._ite_cache: dict[tuple[int, int, int], int] = {}
         self._and_cache: dict[tuple[int, int], int] = {}
         self._or_cache: dict[tuple[int, int], int] = {}
-        self._crossed_caches: dict[object, dict[tuple[int, int], int]] = {}
+        self._xor_cache: dict[tuple[int, int], int] = {}
+        self._renamed: dict[tuple[int, ...], dict[int, int]] = {}
 
     def clear_caches(self) -> None:
         """Free the results of past operations, which take more memory than the nodes."""
-        for known in (self._ite_cache, self._and_cache, self._or_cache, self._crossed_caches):
+        for known in (self._ite_cache, self._and_cache, self._or_cache, self._xor_cache, self._renamed):
             known.clear()
 
     def down(self, variable: int) -> int:
@@ -131,6 +130,24 @@ class Bdd:
             self._or_cache[key] = node
         return node
 
+    def differ(self, first: int, second: int) -> int:
+        """Exclusive OR of Boolean functions."""
+        if first == second:
+            return FALSE
+        if first > second:
+            first, second = second, first
+        if first == FALSE:
+            return second
+        key = (first, second)
+        node = self._xor_cache.get(key)
+        if node is None:
+            low, high = self.low, self.high
+            top_a, top_b = self.variable[first], self.variable[second]
+            at, a0, a1 = (top_a, low[first], high[first]) if top_a <= top_b else (top_b, first, first)
+            b0, b1 = (low[second], high[second]) if top_b == at else (second, second)
+            node = self._xor_cache[key] = self.node(at, self.differ(a0, b0), self.differ(a1, b1))
+        return node
+
     def every(self, functions: Iterable[int]) -> int:
         """AND of all functions; true if there are none. Folds from the last, which is cheapest in variable order."""
         conjunction = TRUE
@@ -164,35 +181,25 @@ class Bdd:
 
     def crossed(self, first: int, second: int, pairs: frozenset[tuple[int, int]]) -> int:
         """Return the BDD for "the terminals of the two functions form one of ``pairs``"."""
-        if pairs not in self._crossed_caches:
-            ends = product(range(TERMINALS), range(TERMINALS))
-            self._crossed_caches[pairs] = {pair: int(pair in pairs) for pair in ends}
-        known = self._crossed_caches[pairs]
-        return self._crossed(first, second, known, must_differ=all(starmap(ne, pairs)))
+        return self.some(self.both(self.among(first, {a})[first], self.among(second, {b})[second]) for a, b in pairs)
 
-    def _crossed(self, first: int, second: int, known: dict[tuple[int, int], int], *, must_differ: bool) -> int:
-        if must_differ and first == second:
-            return FALSE
-        key = (first, second)
-        node = known.get(key)
-        if node is None:
-            low, high = self.low, self.high
-            top_a, top_b = self.variable[first], self.variable[second]
-            at, a0, a1 = (top_a, low[first], high[first]) if top_a <= top_b else (top_b, first, first)
-            b0, b1 = (low[second], high[second]) if top_b == at else (second, second)
-            works = self._crossed(a0, b0, known, must_differ=must_differ)
-            node = known[key] = self.node(at, works, self._crossed(a1, b1, known, must_differ=must_differ))
-        return node
+    def among(self, function: int, terminals: Container[int]) -> Mapping[int, int]:
+        """Return the BDD for "it ends in one of these terminals", for every node of the function."""
+        return self._all_renamed(function, tuple(int(terminal in terminals) for terminal in range(TERMINALS)))
 
     def with_terminals(self, function: int, renamed: Sequence[int]) -> int:
         """Replace each terminal ``t`` with ``renamed[t]``."""
-        return self.all_with_terminals(function, renamed)[function]
+        return self._all_renamed(function, tuple(map(int, renamed)))[function]
 
-    def all_with_terminals(self, function: int, renamed: Sequence[int]) -> dict[int, int]:
-        """Return :meth:`with_terminals` for every node of the function."""
-        done: dict[int, int] = dict(enumerate(renamed))
-        for node in self.reached([function]):
-            done[node] = self.node(self.variable[node], done[self.low[node]], done[self.high[node]])
+    def _all_renamed(self, function: int, renamed: tuple[int, ...]) -> dict[int, int]:
+        done = self._renamed.setdefault(renamed, dict(enumerate(renamed)))
+
+        def rename(node: int) -> int:
+            if node not in done:
+                done[node] = self.node(self.variable[node], rename(self.low[node]), rename(self.high[node]))
+            return done[node]
+
+        rename(function)
         return done
 
     def with_few(self, function: int, sets: Sequence[range], most: int) -> int:

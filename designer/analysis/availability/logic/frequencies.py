@@ -4,10 +4,10 @@ All passes are sums of products and accept arrays as well as scalars. Transition
 function is not coherent, so a repair that stops a VM counts like a failure.
 """
 
-from collections.abc import Collection, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from enum import Enum
 from itertools import pairwise
-from math import inf, log
+from math import inf, log, prod
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
@@ -18,6 +18,9 @@ from designer.base.record import record
 if TYPE_CHECKING:
     import numpy as np
     from numpy.typing import NDArray
+
+_SAMPLES_AT_ONCE = 25
+"""So few that the nodes of one variable stay in the processor's cache."""
 
 
 class DowntimeKind(Enum):
@@ -83,6 +86,19 @@ def _gate(gate: Gate, down: Mapping[str, float]) -> tuple[float, list[tuple[str,
     return value, slopes
 
 
+def probability_in(diagram: Bdd, down: list[float]) -> Callable[[int], float]:
+    """Return a function that gives the probability of a Boolean BDD, and remembers those of its nodes."""
+    known = {FALSE: 0.0, TRUE: 1.0}
+
+    def probability(node: int) -> float:
+        if node not in known:
+            chance = down[diagram.variable[node]]
+            known[node] = chance * probability(diagram.high[node]) + (1.0 - chance) * probability(diagram.low[node])
+        return known[node]
+
+    return probability
+
+
 class Passes:
     """Topological order of BDD nodes for bottom-up and top-down passes.
 
@@ -145,16 +161,18 @@ class Passes:
 class VectorPasses:
     """Vectorised :meth:`Passes.values`, with identical results: all nodes of a variable in one numpy step.
 
-    Results have a row per node and, if the probabilities are arrays of samples, a column per sample.
+    Results have a row per node and, if the probabilities are arrays of samples, a column per sample. With ``kept``
+    they have only the rows at these places.
     """
 
-    def __init__(self, passes: Passes) -> None:
+    def __init__(self, passes: Passes, kept: Sequence[int] | None = None) -> None:
         import numpy as np  # noqa: PLC0415 - numpy is slow to import and only what-if runs need it
 
         rows = np.array(passes.rows, dtype=np.int64).reshape(-1, 3)
         variables, lows, highs = rows.T.copy()
         ends = [*(np.flatnonzero(np.diff(variables)) + 1).tolist(), len(rows)] if len(rows) else []
         self._size = TERMINALS + len(rows)
+        self._kept = np.arange(self._size) if kept is None else np.array(kept, dtype=np.int64)
         self._blocks = tuple(
             (int(variables[begin]), begin + TERMINALS, end + TERMINALS, lows[begin:end], highs[begin:end])
             for begin, end in pairwise([0, *ends])
@@ -164,12 +182,21 @@ class VectorPasses:
         """Return the probability of every node, indexed by :meth:`Passes.place`."""
         import numpy as np  # noqa: PLC0415 - as above
 
-        values = np.zeros((self._size, *max(map(np.shape, down), default=())))
+        shape = max(map(np.shape, down), default=())
+        samples = np.array(np.broadcast_arrays(*down) if shape else down).reshape(len(down), prod(shape))
+        width = min(prod(shape), _SAMPLES_AT_ONCE)
+        values, kept = np.zeros((self._size, width)), np.empty((len(self._kept), prod(shape)))
         values[TRUE] = 1.0
-        for variable, begin, end, lows, highs in self._blocks:
-            struck = down[variable]
-            values[begin:end] = struck * values[highs] + (1.0 - struck) * values[lows]
-        return values
+        for start in (*range(0, prod(shape) - width, width), prod(shape) - width):
+            struck = samples[:, start : start + width]
+            works = 1.0 - struck
+            for variable, begin, end, lows, highs in self._blocks:
+                failed, working = values.take(highs, axis=0), values.take(lows, axis=0)
+                failed *= struck[variable]
+                working *= works[variable]
+                np.add(failed, working, out=values[begin:end])
+            kept[:, start : start + width] = values[self._kept]
+        return kept.reshape(len(kept), *shape)
 
 
 @record
@@ -186,27 +213,19 @@ def crossings(
     diagram: Bdd, root: int, changes: tuple[DowntimeKind, ...], left_out: Container[int] = ()
 ) -> tuple[Crossing, ...]:
     """Find every node at which a single variable triggers one of the transitions, except those ``left_out``."""
-    nodes, edges = diagram.reached([root]), []
-    occurring = {child for node in nodes for child in (diagram.low[node], diagram.high[node]) if child < TERMINALS}
-    coarse = {change: diagram.all_with_terminals(root, _merged_levels(change, occurring)) for change in changes}
-    for node in nodes:
-        if diagram.variable[node] in left_out:
+    nodes, edges = [node for node in diagram.reached([root]) if diagram.variable[node] not in left_out], []
+    for change in changes:
+        # A recovery leads from some levels to another; a wait begins or ends at the border of its levels.
+        after = diagram.among(root, {level for source, level in change.value if source is Level.RUNS})
+        if after[root] == FALSE:
             continue
-        for change, seen in coarse.items():
-            when = diagram.crossed(seen[diagram.low[node]], seen[diagram.high[node]], change.value)
-            if when != FALSE:
+        is_wait = change in {DowntimeKind.MANUAL, DowntimeKind.OUT}
+        before = after if is_wait else diagram.among(root, {source for source, _ in change.value})
+        combine = diagram.differ if is_wait else diagram.both
+        for node in nodes:
+            if (when := combine(before[diagram.low[node]], after[diagram.high[node]])) != FALSE:
                 edges.append(Crossing(node, diagram.variable[node], change, when))
     return tuple(edges)
-
-
-def _merged_levels(change: DowntimeKind, occurring: Collection[int]) -> list[int]:
-    """Map each level to the first that the transition does not tell from it, which makes most BDDs much smaller."""
-    first: dict[object, int] = {}
-    pairs = change.value
-    roles = (
-        (level, tuple(((level, other) in pairs, (other, level) in pairs) for other in occurring)) for level in Level
-    )
-    return [first.setdefault(role, level) if level in occurring else level for level, role in roles]
 
 
 def likeliest_states(

@@ -7,9 +7,9 @@ single failure, and then about the likeliest other states. The probability of th
 from collections.abc import Callable, Mapping
 
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
-from designer.analysis.availability.logic.bdd import FALSE, TRUE
+from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.cells import Cells, State
-from designer.analysis.availability.logic.frequencies import ShortestPaths, rates_by
+from designer.analysis.availability.logic.frequencies import ShortestPaths, probability_in, rates_by
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
 from designer.base.lazy import cached_property
@@ -64,7 +64,7 @@ class Limits:
         base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in shared.wiring.parts}
         self.down = [rates_by(variable, base).down for variable in shared.wiring.variables]
         self._paths = ShortestPaths(self._diagram, self.down)
-        self._probabilities = {FALSE: 0.0, TRUE: 1.0}
+        self._probability = probability_in(self._diagram, self.down)
         self.judged: dict[int, JudgedCell] = {}
         self.error = 0.0
 
@@ -120,11 +120,3 @@ class Limits:
     def _time_at(self, cell: JudgedCell, levels: Mapping[str, Level], counted: frozenset[Level]) -> float:
         """Return the share of all VMs' time that is spent in the cell at one of the ``counted`` levels."""
         return self._probability(cell.states) * sum(map(counted.__contains__, levels.values())) / len(cell.unlimited)
-
-    def _probability(self, function: int) -> float:
-        if function not in self._probabilities:
-            diagram = self._diagram
-            down = self.down[diagram.variable[function]]
-            failed, working = self._probability(diagram.high[function]), self._probability(diagram.low[function])
-            self._probabilities[function] = down * failed + (1.0 - down) * working
-        return self._probabilities[function]
