@@ -209,7 +209,11 @@ class Outages:
         """Return the annual downtime and each variable's contribution. ``quick`` uses numpy."""
         down = [rate.down for rate in rates]
         count = len(self.lived.judge.vms)
-        below = self._wide_below.values(down) if quick else list(map(probability_in(self.lived.diagram, down), self.conditions))
+        below = (
+            self._wide_below.values(down)
+            if quick
+            else list(map(probability_in(self.lived.diagram, down), self.conditions))
+        )
         whole, shares = Minutes(unjudged=MINUTES_PER_YEAR * self.lived.limits.error), [0.0] * len(rates)
         for stranded in self._stranded:
             for at, repair, manual in stranded.minutes(rates):

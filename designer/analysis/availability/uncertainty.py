@@ -59,7 +59,7 @@ def uncertainty(study: Study, *, samples: int = DEFAULT_SAMPLES, seed: int = SEE
         return Range(0.0, 0.0)
     scores = {kind: chance.standard_normal((2, samples)) for kind in kinds}
     others = chance.standard_normal((2, samples))
-    fitting = max(1, _MOST_FIGURES // study.size)  # every BDD node holds one value per sample
+    fitting = max(1, _MOST_FIGURES // study.size)
     batches = ceil(samples / min(fitting, _MOST_AT_ONCE))
     step = ceil(samples / batches)
     parts = [slice(start, start + step) for start in range(0, samples, step)]

@@ -110,7 +110,6 @@ class Passes:
         self._places = places = {node: at for at, node in enumerate((*range(TERMINALS), *nodes))}
         variable, low, high = diagram.variable, diagram.low, diagram.high
         self.rows = tuple([(variable[node], places[low[node]], places[high[node]]) for node in nodes])
-        self._rows_of: dict[int, tuple[tuple[int, int, int], ...]] = {}
 
     def place(self, node: int) -> int:
         """Return a node's index in the result lists."""
@@ -149,13 +148,8 @@ class Passes:
 
     def slope(self, variable: int, reach: list[float], values: list[float]) -> float:
         """Return the derivative by one variable's probability."""
-        if variable not in self._rows_of:
-            rows = enumerate(self.rows, TERMINALS)
-            self._rows_of[variable] = tuple((at, low, high) for at, (tested, low, high) in rows if tested == variable)
-        slope = 0.0
-        for at, low, high in self._rows_of[variable]:
-            slope = slope + reach[at] * (values[high] - values[low])
-        return slope
+        rows = zip(self.rows, reach[TERMINALS:], strict=True)
+        return sum(here * (values[high] - values[low]) for (tested, low, high), here in rows if tested == variable)
 
 
 class VectorPasses:
@@ -179,7 +173,7 @@ class VectorPasses:
         )
 
     def values(self, down: list[float]) -> "NDArray[np.float64]":
-        """Return the probability of every node, indexed by :meth:`Passes.place`."""
+        """Return the probability of the kept nodes; by default of all, indexed by :meth:`Passes.place`."""
         import numpy as np  # noqa: PLC0415 - as above
 
         shape = max(map(np.shape, down), default=())
@@ -222,9 +216,8 @@ def crossings(
         is_wait = change in {DowntimeKind.MANUAL, DowntimeKind.OUT}
         before = after if is_wait else diagram.among(root, {source for source, _ in change.value})
         combine = diagram.differ if is_wait else diagram.both
-        for node in nodes:
-            if (when := combine(before[diagram.low[node]], after[diagram.high[node]])) != FALSE:
-                edges.append(Crossing(node, diagram.variable[node], change, when))
+        whens = ((node, combine(before[diagram.low[node]], after[diagram.high[node]])) for node in nodes)
+        edges += [Crossing(node, diagram.variable[node], change, when) for node, when in whens if when != FALSE]
     return tuple(edges)
 
 

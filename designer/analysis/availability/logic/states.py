@@ -86,18 +86,23 @@ class StateEvaluator:
         return evaluate(self.design, instants_of(self.design, losses), self._start)
 
     def outcomes(self, losses: Iterable[Loss]) -> tuple[VmVerdict, ...]:
-        """Return verdicts with the levels and times of :meth:`verdict`. Failed replication links are evaluated once."""
+        """Return verdicts with the levels and times of :meth:`verdict`."""
+        return self._recovered(*self._applied(losses))
+
+    def _applied(self, losses: Iterable[Loss]) -> tuple[Case, Quorum, Instant]:
+        """Return the last case, its votes, and the replication links that failed before, which are evaluated once."""
         *earlier, last = instants_of(self.design, losses)
-        before, worst, links = self._start, tuple[VmVerdict, ...](), None
-        if earlier:
-            if earlier[0] not in self._after_links:
-                self._after_links[earlier[0]] = evaluate(self.design, earlier, before)
-            first = self._after_links[earlier[0]]
-            before, worst, links = first.after, () if first.outcome is Outcome.N else first.vms, (self, *earlier)
-        case, quorum = apply_instant(self.design, before, last)
-        key = _key(case, quorum, links)
+        if not earlier:
+            return *apply_instant(self.design, self._start, last), ()
+        if earlier[0] not in self._after_links:
+            self._after_links[earlier[0]] = evaluate(self.design, earlier, self._start)
+        return *apply_instant(self.design, self._after_links[earlier[0]].after, last), earlier[0]
+
+    def _recovered(self, case: Case, quorum: Quorum, links: Instant) -> tuple[VmVerdict, ...]:
+        key = _key(case, quorum, (self, links) if links else None)
         if key not in self.known:
-            self.known[key] = recover_vms(case, quorum, worst)
+            first = self._after_links.get(links)
+            self.known[key] = recover_vms(case, quorum, first.vms if first and first.outcome is not Outcome.N else ())
         return self.known[key]
 
     def adopt(self, design: Design, verdicts: Mapping[Instant, Verdict]) -> None:
@@ -115,7 +120,10 @@ class StateEvaluator:
 
     def is_stopped(self, losses: Iterable[Loss]) -> bool:
         """Whether the top event holds: some VM needs a repair or manual intervention."""
-        return not STOPPED.isdisjoint(self.levels_of(self.outcomes(losses)).values())
+        case, quorum, links = self._applied(losses)
+        if not quorum.living and any(self.design.group_of(vm.id) for vm in self.vms):
+            return True
+        return not STOPPED.isdisjoint(self.levels_of(self._recovered(case, quorum, links)).values())
 
 
 def _key(case: Case, quorum: Quorum, history: Hashable) -> Hashable:

@@ -7,24 +7,32 @@ from designer.model.array import LunPair
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.representatives import pair_classes
-from designer.storage.pair import COPYING, R2_WRITABLE
+from designer.storage.access import replicates_until_regroup
+from designer.storage.lookup import kind_of
+from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
 from designer.topology.links import nodes_without_uplink
 
 
 def survivors_key(case: Case, quorum: Quorum) -> Hashable:
     """Return a key that is equal for component failures of one condition that give each VM the same level and time.
 
-    With quorum only the members count. Where a copy or a live migration takes part, every link does.
+    Nodes without quorum count only if they can run a VM or write beside an automatic takeover. Where a copy or a
+    live migration takes part, every link counts.
     """
-    design, down = case.design, case.down
-    is_plain = quorum.living and len(design.groups) == len(design.vms)
+    design, down, storage, luns = case.design, case.down, case.base, _distinct_luns(case.prior)
+    volumes = tuple((storage.replicates(lun), storage.sides(lun)) for lun in luns)
+    apart = tuple(
+        replicates_until_regroup(design, down, lun)
+        for lun in luns
+        if lun.r2 and kind_of(design, lun).has_one_source
+        if not (storage.replicates(lun) and case.before.pair(lun.id).state in REPLICATING_STATES)
+    )
+    is_plain = quorum.living and not apart and len(design.groups) == len(design.vms)
     partitions = (quorum.living,) if is_plain else tuple(standing.nodes for standing in quorum.standings)
     nodes = [node_id for partition in partitions for node_id in partition]
-    luns, storage = _distinct_luns(case.prior), case.base
     stores = tuple(map(storage.arrays_at_paths, nodes))
-    volumes = tuple((storage.replicates(lun), storage.sides(lun)) for lun in luns)
     is_special = _is_unsettled(case.prior) or not set(nodes_without_uplink(design, down)).isdisjoint(nodes)
-    return quorum.living, quorum.needed_witness, partitions, stores, volumes, is_special and down
+    return quorum.living, quorum.needed_witness, partitions, stores, volumes, apart, is_special and down
 
 
 @memoize()

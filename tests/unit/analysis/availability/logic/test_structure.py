@@ -59,7 +59,7 @@ def assert_agrees(derived, states):
         value = derived.diagram.value
         found = {vm: value(root, state.__contains__) for root, vms in derived.levels for vm in vms}
         assert found == levels, named
-        assert value(derived.stopped, state.__contains__) == stopped, named
+        assert value(derived.stopped, state.__contains__) == stopped == derived.judge.is_stopped(losses), named
 
 
 def small_states(count, depth):
