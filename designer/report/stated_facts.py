@@ -66,6 +66,14 @@ def text_warnings(project: Project, design: Design) -> Iterator[Message]:
     if count := len(removals(project)) + sum(not holds for holds in _only_records(project, design).values()):
         yield left_out_text(count)
     yield from doubts(project)
+    labels = sorted((variant.label for variant in project.designs), key=len, reverse=True)
+    named = re.findall(rf"(?<!\w)(?:{'|'.join(map(re.escape, labels))})(?!\w)", project.document.decision_asked)
+    if any(named) and design.label not in named:
+        yield msg(
+            "The decision requested names {other}, but the document describes {label}.",
+            other=named[0],
+            label=design.label,
+        )
 
 
 def _only_records(project: Project, design: Design) -> dict[str, bool]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import groupby, islice
 
 from designer.analysis.bom.costs import marked_as_example, money_text
 from designer.analysis.bom.parts import FABRIC, MEDIATOR, PartGroup
@@ -153,8 +153,8 @@ def _losses(variant: Assessment, rivals: Sequence[Assessment]) -> Iterator[Messa
     savings = (
         (rival, claim) for rival in rivals if standing(rival) <= standing(variant) for claim in _savings(rival, variant)
     )
-    for rival, claim in (*claims, *islice(savings, 1)):
-        yield msg("in favour of {label}: it {claim}", label=rival.design.label, claim=claim)
+    for label, own in groupby((*claims, *islice(savings, 1)), key=lambda pair: pair[0].design.label):
+        yield msg("in favour of {label}: it {claim}", label=label, claim=tuple(claim for _, claim in own))
 
 
 def _left_off(variant: Assessment, rival: Assessment) -> Message:

@@ -135,3 +135,16 @@ def test_an_old_count_of_vms_is_dropped_from_a_description():
 
 def test_the_name_of_a_format_is_no_reason():
     assert all(is_source(known.product) for known in FORMATS)
+
+
+@pytest.mark.parametrize(
+    ("asked", "warns"),
+    [("Approve 2+2 Replica.", True), ("Approve 2+2, not 2+2 Replica.", False), ("Approve 12+2 Replicas.", False)],
+)
+def test_a_decision_that_names_only_another_variant_draws_a_warning(asked, warns):
+    design = build(Blueprint(2, 2)).evolve(label="2+2")
+    project = Project(designs=(design, design.evolve(id="other", label="2+2 Replica")))
+    project = project.evolve(document=project.document.evolve(decision_asked=asked))
+
+    warning = "The decision requested names 2+2 Replica, but the document describes 2+2."
+    assert [*map(str, text_warnings(project, design))] == [warning] * warns
