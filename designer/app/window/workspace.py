@@ -16,8 +16,8 @@ from designer.app.document.autosave import Autosave, find_unsaved_work, move_to_
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_watch import FileWatch
 from designer.app.document.live_checks import LiveChecks
-from designer.app.modes.compare.workers import start_workers
 from designer.app.runtime.background import TaskRunner
+from designer.app.runtime.compare_workers import start_workers
 from designer.app.services.context import AppContext, build_context
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.preferences import Preferences

@@ -28,7 +28,7 @@ def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Se
 
 
 def for_failure_rows(variant: Assessment) -> None:
-    _ = variant.errors, variant.site_switch, variant.link_need  # whether these are shown depends on the others
+    _ = variant.errors, variant.site_switch, variant.link_need, variant.site_then_node  # shown beside some rivals only
     rows_before_downtime((variant,))
 
 

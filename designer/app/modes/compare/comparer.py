@@ -8,8 +8,8 @@ from typing import Any
 from PySide6.QtCore import QObject, Signal
 
 from designer.app.modes.compare import compare_job
-from designer.app.modes.compare.workers import worker_count
 from designer.app.runtime.background import MOST_WORKERS, JobOutcome, TaskRunner
+from designer.app.runtime.compare_workers import worker_count
 from designer.assessment.assess import Assessment, assess
 from designer.base.record import evolve
 from designer.base.texts import msg

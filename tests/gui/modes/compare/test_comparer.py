@@ -9,8 +9,9 @@ from PySide6.QtCore import QObject
 
 from designer.analysis.bom.price_rows import price_rows
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.compare import compare_job, comparer, workers
+from designer.app.modes.compare import compare_job, comparer
 from designer.app.modes.compare.compare_page import ComparePage
+from designer.app.runtime import compare_workers
 from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
 from designer.comparison.compare import compare
@@ -55,7 +56,7 @@ def page(qtbot, controller, context, assessed):
 @pytest.fixture
 def in_processes(qapp, monkeypatch):
     """A comparer to which every design is large, its runner, and the outcomes."""
-    monkeypatch.setattr(workers, "_MANY_VMS", 0)
+    monkeypatch.setattr(compare_workers, "_MANY_VMS", 0)
     monkeypatch.setattr(os, "cpu_count", lambda: 2)
     tasks, owner, outcomes = TaskRunner(), QObject(), []
     comparing = comparer.Comparer(tasks, owner)
@@ -97,7 +98,7 @@ def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbo
     before, early = set(active_children()), []
     comparing.rows_known.connect(early.append)
 
-    workers.start_workers(tasks, project.designs)
+    compare_workers.start_workers(tasks, project.designs)
     started = set(active_children()) - before
     downtime_of.cache_clear()
     comparing.start(project, project.designs)

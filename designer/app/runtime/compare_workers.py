@@ -17,4 +17,4 @@ def worker_count(tasks: TaskRunner, designs: Sequence[Design]) -> int:
 def start_workers(tasks: TaskRunner, designs: Sequence[Design]) -> None:
     """Start the processes ahead of a comparison, since starting takes about as long as assessing a variant."""
     if len(designs) > 1:
-        tasks.start_workers(worker_count(tasks, designs), f"{__package__}.compare_job")
+        tasks.start_workers(worker_count(tasks, designs), "designer.app.modes.compare.compare_job")
