@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import cache
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
@@ -83,42 +84,34 @@ def single_points(
     The structure function takes a race as won by its default side, and ignores memory. With the ``design``, a failure
     also counts if its worse ending leaves VMs down, as it does for the rules and the targets.
     """
-    endings = {} if design is None else _harmful_endings(structure, design)
-    variables = structure.wiring.variables
-    cut_sets: list[_RankedCutSet] = [
-        (-down[variable.id], (at,))
-        for at, variable in enumerate(variables)
-        if at in endings or (_stops_alone(structure, at) and variable.has_single_cause)
-        if design is None or not _is_planned(structure, design, at)
-    ]
-    return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, cut_sets))
+    cut_sets, endings = list[_RankedCutSet](), dict[int, Verdict | None]()
+    is_stopped = cache(structure.judge.is_stopped)
+    for at, variable in enumerate(structure.wiring.variables):
+        if not variable.has_single_cause:
+            continue
+        losses = structure.wiring.losses_when({variable.id})
+        endings[at] = _ending(design, losses, is_stopped=is_stopped(losses)) if design else None
+        if (endings[at] or is_stopped(losses)) and not (design and _is_planned(structure, design, losses)):
+            cut_sets.append((-down[variable.id], (at,)))
+    return tuple(_cause(structure, ids, -weight, endings[ids[0]]) for weight, ids in _by_event(structure, cut_sets))
 
 
-def _is_planned(structure: Structure, design: Design, at: int) -> bool:
+def _is_planned(structure: Structure, design: Design, losses: Instant) -> bool:
     """Whether the failure leaves down only VMs that stay off as planned."""
     if not structure.judge.from_backup:
         return False
-    ending = worse_ending(verdicts_of(design)(structure.losses({at}.__contains__)))
+    ending = worse_ending(verdicts_of(design)(losses))
     return bool(ending.left_out) and not left_down(ending)
 
 
-def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]:
-    """Return, by variable, the verdicts of the rules that explain a single point of failure.
-
-    That is the worse ending where only the evaluator finds VMs down. The model knows no tie-break that is uncertain.
-    """
-    endings = {}
-    for at, variable in enumerate(structure.wiring.variables):
-        if variable.has_single_cause:
-            losses = structure.wiring.losses_when({variable.id})
-            verdict = verdicts_of(design)(losses)
-            if not _stops_alone(structure, at):
-                if left_down(ending := worse_ending(verdict)):
-                    race = _RACE if verdict.branches else None
-                    endings[at] = replace(ending, reason=sentences(race, ending.reason))
-            elif instants_of(design, losses) == (losses,) and tie_break_text(design, verdict.quorum) is None:
-                endings[at] = verdict
-    return endings
+def _ending(design: Design, losses: Instant, *, is_stopped: bool) -> Verdict | None:
+    """Return the rules' verdict if it explains why the model stops VMs, or else a worse ending that leaves VMs down."""
+    verdict = verdicts_of(design)(losses)
+    if is_stopped:
+        is_same = instants_of(design, losses) == (losses,) and tie_break_text(design, verdict.quorum) is None
+        return verdict if is_same else None
+    ending, race = worse_ending(verdict), _RACE if verdict.branches else None
+    return replace(ending, reason=sentences(race, ending.reason)) if left_down(ending) else None
 
 
 def pairs(

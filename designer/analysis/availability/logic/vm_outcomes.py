@@ -142,7 +142,7 @@ class ReplicationCase:
         self.arbitration = self.shared.arbitration(self.before.votes)
         self.storage = StorageOptions(self.shared.net, self.before, cut)
         self._start_cache: dict[object, _StartConditions] = {}
-        self._unaffected_cache: dict[object, int] = {}
+        self._level_cache: dict[object, int] = {}
         self._redirect_cache: dict[object, int] = {}
         self._owners_cache: dict[object, frozenset[str]] = {}
 
@@ -157,14 +157,16 @@ class ReplicationCase:
 
     def level_without_limits(self, vm: VirtualMachine) -> int:
         """Return one VM's level function, ignoring memory and other limits."""
-        return self._at_least_initial(vm.id, self._level(vm))
+        key = self._place_key(vm)
+        if key not in self._level_cache:
+            level = self._level(vm)
+            if earlier := self.earlier.get(vm.id):  # what the link failures caused is the least
+                level = self.diagram.with_terminals(level, [max(terminal, earlier) for terminal in Level])
+            self._level_cache[key] = level
+        return self._level_cache[key]
 
-    def _at_least_initial(self, vm_id: str, level: int) -> int:
-        """Raise the function to at least the level that the initial link failures caused."""
-        earlier = self.earlier.get(vm_id, Level.RUNS)
-        if earlier is Level.RUNS:
-            return level
-        return self.diagram.with_terminals(level, [max(terminal, earlier) for terminal in Level])
+    def _place_key(self, vm: VirtualMachine) -> object:
+        return self.kind_of(vm), vm.is_vm, vm.node, self.before.node_of(vm.id)
 
     def kind_of(self, vm: VirtualMachine) -> object:
         """Return a key that is equal for VMs that differ only in their node."""
@@ -178,7 +180,7 @@ class ReplicationCase:
             return TRUE
         fine = {
             diagram.both(self._available(vm), diagram.negation(self._unreachable(vm))): None
-            for vm in self.shared.judge.vms
+            for vm in {self._place_key(vm): vm for vm in self.shared.judge.vms}.values()
         }
         return diagram.some(diagram.negation(available) for available in fine)
 
@@ -300,12 +302,6 @@ class ReplicationCase:
         group, home = self.design.group_of(vm.id), self.before.node_of(vm.id)
         if home is None:
             return FALSE
-        key = (home, group is None, self.storage.key(vm, group))
-        if key not in self._unaffected_cache:
-            self._unaffected_cache[key] = self._build_unaffected(vm, group, home)
-        return self._unaffected_cache[key]
-
-    def _build_unaffected(self, vm: VirtualMachine, group: ResourceGroup | None, home: str) -> int:
         keeps = self.storage.keeps(vm, group, self.design.node(home)) if vm.luns else TRUE
         if group is None and not needs_cluster(self.design, vm.luns):
             return self.diagram.both(self.lost.up("nodes", home), keeps)
