@@ -59,10 +59,9 @@ def main_job(inside: Runner, folder: Path) -> None:
     geocluster("new", _PROJECT, "--nodes", "2+2", "--witness", "third", "--vms", "4")
     geocluster("check", _PROJECT)
     expect('"completed"' in geocluster("simulate", _PROJECT, "--migrate", "VM-01", "--to", "S1", "--json"), "no move")
-    geocluster("report", _PROJECT, "-o", "trial.pdf")
-    geocluster("report", _PROJECT, "-o", "trial.docx", "--language", "cs")
+    geocluster("export", _PROJECT, "-o", "out", "--language", "cs")
     geocluster("draw", _PROJECT, "-o", "trial.png")
-    for name, start in (("trial.pdf", b"%PDF"), ("trial.docx", b"PK"), ("trial.png", b"\x89PNG")):
+    for name, start in (("out/hld.pdf", b"%PDF"), ("out/lld.docx", b"PK"), ("trial.png", b"\x89PNG")):
         expect((folder / name).read_bytes().startswith(start), f"{name} is not of its type")
 
 

@@ -57,12 +57,12 @@ def check(wine: Wine, *, is_quick: bool) -> None:
 
 def check_installation(wine: Wine, bundle: Path, installer: Path) -> None:
     """Install, do the main job, save from the window, and uninstall."""
-    installed, folder, version = Installation(wine), wine.profile / "Documents/Návrh clusteru", version_of(bundle)
+    installed, folder, version = Installation(wine), wine.profile / "Documents/Návrh řešení", version_of(bundle)
     with step("Silent installation: files, Start menu, file type, PATH"):
         wine.run(installer, "/S", "/ADDTOPATH=1", timeout_s=600)
         installed.check(bundle, version, is_on_path=True)
-    with step("Main job: check, simulate, PDF, Word"):
-        run_main_job(wine, installed.folder, folder, version)
+    with step("Main job in Czech: check, simulate, export"):
+        run_main_job(wine, installed.folder, folder, version, "cs")
     with step("Window: open, save, refuse to install while it runs, quit"):
         open_window(wine, folder / PROJECT, installed.launcher)
         save_as(wine, wine.drive / "saved.geocluster")
@@ -96,15 +96,17 @@ def check_upgrade(wine: Wine, bundle: Path, installer: Path) -> None:
 def check_portable(wine: Wine, bundle: Path) -> Path:
     """Extract the zip and use it; return its Python's folder."""
     with zipfile.ZipFile(make_portable(bundle, DIST)) as archive:
-        archive.extractall(wine.drive / "portable")
-    (program,) = (wine.drive / "portable").iterdir()
-    folder = wine.drive / "portable-work"
+        archive.extractall(wine.drive / "Přenosná verze")
+    (program,) = (wine.drive / "Přenosná verze").iterdir()
+    folder = wine.drive / "Účetní systém"
     with step("Portable zip: main job, availability, picture, window"):
         refuse_stand_ins(program)
-        run_main_job(wine, program, folder, version_of(bundle))
+        run_main_job(wine, program, folder, version_of(bundle), "en")
         for words in (("availability", PROJECT), ("draw", PROJECT, "--design", "two-plus-one", "-o", "picture.png")):
             wine.run(program / "bin/geocluster.exe", *words, folder=folder)
         open_window(wine, folder / PROJECT, program / "geocluster-designer.exe")
+        for key in "ikrod":  # the five modes, which load when first shown
+            wine.host("xdotool", "key", f"ctrl+shift+{key}", "sleep", "4")
         close_window(wine)
     return program / "runtime"
 

@@ -5,15 +5,15 @@ import re
 import time
 import zipfile
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from pypdf import PdfReader
-from tools import ROOT, StepError, pip_install, remove
+from tools import HERE, ROOT, StepError, pip_install, remove
 from wine import Wine
 
 PROJECT = "article.geocluster"
 _LOG = "AppData/Local/Geocluster Designer/Logs/geocluster.log"
-_DESIGN = (PROJECT, "--design", "two-plus-one")
 _TEST_PACKAGES = (
     *("pytest", "pytest-qt", "pytest-timeout", "hypothesis", "pypdf"),
     *("colorama", "iniconfig", "packaging", "pluggy", "pygments", "sortedcontainers"),
@@ -34,23 +34,22 @@ def wait_for(what: str, condition: Callable[[], object], timeout_s: int = 120) -
         time.sleep(0.3)
 
 
-def run_main_job(wine: Wine, program: Path, folder: Path, version: str) -> None:
-    """Check the sample, simulate a migration, and write its document as PDF and Word, all in a new folder."""
-
-    def geocluster(*words: str, codes: tuple[int, ...] = (0,)) -> str:
-        return wine.run(program / "bin/geocluster.exe", *words, codes=codes, folder=folder)
-
+def run_main_job(wine: Wine, program: Path, folder: Path, version: str, language: str) -> None:
+    """Check the sample, simulate a migration and export its documents in a new folder, without UTF-8 mode."""
+    start = (program / "runtime/python.exe", HERE / "in_console.py", wine.windows_path(program / "bin/geocluster.exe"))
+    geocluster = partial(wine.run, *start, folder=folder)
+    design = (PROJECT, "--design", "two-plus-one", "--language", language)
+    word, exported = {"en": "storage", "cs": "úložiště"}[language], folder / "Předání 1"
     folder.mkdir(parents=True)
     expect(geocluster("--version").split() == ["geocluster", version], f"The version is not {version}.")
     geocluster("samples", "--copy", "article", ".")
-    for words in (("check", *_DESIGN), ("simulate", *_DESIGN, "--migrate", "vm-01", "--to", "s1")):
-        output = geocluster(*words, "--json", codes=(0, 1) if words[0] == "check" else (0,))
-        expect(output.startswith("{") and "format" in json.loads(output), f"{words[0]} printed: {output[:2000]}")
-    geocluster("report", PROJECT, "-o", "report.pdf")
-    expect(any("quorum" in page.extract_text() for page in PdfReader(folder / "report.pdf").pages), "The PDF is empty.")
-    geocluster("report", PROJECT, "-o", "report.docx")
-    with zipfile.ZipFile(folder / "report.docx") as document:
-        expect(b"quorum" in document.read("word/document.xml"), "The Word document is empty.")
+    simulated = geocluster("simulate", *design, "--migrate", "vm-01", "--to", "s1", "--json")
+    output = geocluster("export", *design, "-o", exported.name, "--issue", "1.0", timeout_s=600)
+    expect(exported.name in output, f"export printed: {output}")
+    texts = {"check": geocluster("check", *design, codes=(0, 1)), "simulate": str(json.loads(simulated))}
+    texts |= {name: _text_of(exported / name) for name in ("hld.pdf", "lld.docx", "runbook.md", "runbook.ps1")}
+    for name, text in texts.items():
+        expect(word in text.lower(), f"{name} lacks “{word}”: {text[:2000]}")
 
 
 def open_window(wine: Wine, project: Path, *command: str | Path) -> None:
@@ -98,6 +97,12 @@ def run_tests(wine: Wine, runtime: Path) -> str:
         timeout_s=1800,
     )
     return output.strip().splitlines()[-1]
+
+
+def _text_of(path: Path) -> str:
+    if path.suffix == ".pdf":
+        return " ".join(page.extract_text() for page in PdfReader(path).pages)
+    return (zipfile.Path(path, "word/document.xml") if path.suffix == ".docx" else path).read_text(encoding="utf-8")
 
 
 def _activate(wine: Wine, title: str) -> None:
