@@ -62,7 +62,7 @@ def check_installation(wine: Wine, bundle: Path, installer: Path) -> None:
         wine.run(installer, "/S", "/ADDTOPATH=1", timeout_s=600)
         installed.check(bundle, version, is_on_path=True)
     with step("Main job in Czech: check, simulate, export"):
-        run_main_job(wine, installed.folder, folder, version, "cs")
+        run_main_job(wine, installed.folder, folder, version, language="cs")
     with step("Window: open, save, refuse to install while it runs, quit"):
         open_window(wine, folder / PROJECT, installed.launcher)
         save_as(wine, wine.drive / "saved.geocluster")
@@ -101,7 +101,7 @@ def check_portable(wine: Wine, bundle: Path) -> Path:
     folder = wine.drive / "Účetní systém"
     with step("Portable zip: main job, availability, picture, window"):
         refuse_stand_ins(program)
-        run_main_job(wine, program, folder, version_of(bundle), "en")
+        run_main_job(wine, program, folder, version_of(bundle), language="en")
         for words in (("availability", PROJECT), ("draw", PROJECT, "--design", "two-plus-one", "-o", "picture.png")):
             wine.run(program / "bin/geocluster.exe", *words, folder=folder)
         open_window(wine, folder / PROJECT, program / "geocluster-designer.exe")

@@ -34,7 +34,7 @@ def wait_for(what: str, condition: Callable[[], object], timeout_s: int = 120) -
         time.sleep(0.3)
 
 
-def run_main_job(wine: Wine, program: Path, folder: Path, version: str, language: str) -> None:
+def run_main_job(wine: Wine, program: Path, folder: Path, version: str, *, language: str) -> None:
     """Check the sample, simulate a migration and export its documents in a new folder, without UTF-8 mode."""
     start = (program / "runtime/python.exe", HERE / "in_console.py", wine.windows_path(program / "bin/geocluster.exe"))
     geocluster = partial(wine.run, *start, folder=folder)

@@ -142,7 +142,7 @@ def test_a_start_while_the_first_is_still_opening_waits_for_it(
     assert acquire_instance_lock(address)
     shell.open_all((_file(tmp_path, "first"),))
     later = start_at(address, _file(tmp_path, "second"))
-    assert later.stdout.readline() == b"waiting\n"
+    assert later.stdout.readline().rstrip() == b"waiting"
 
     shell.listen(address)
     qtbot.waitUntil(lambda: later.poll() is not None, timeout=_LONG_MS)
@@ -154,7 +154,7 @@ def test_a_start_while_the_first_is_still_opening_waits_for_it(
 def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, start_at) -> None:
     assert acquire_instance_lock(address)
     later = start_at(address)
-    assert later.stdout.readline() == b"waiting\n"
+    assert later.stdout.readline().rstrip() == b"waiting"
 
     release_instance_lock(address)
 
