@@ -5,6 +5,7 @@ from enum import StrEnum
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.storage.racks import site_fault_domains
 
 
 class BuiltInGroup(StrEnum):
@@ -68,3 +69,8 @@ def dialect_of(design: Design) -> Dialect:
     eras = list(Era)
     oldest = min((eras.index(node.os) for node in design.nodes), default=len(eras) - 1)
     return _BY_ERA.get(eras[oldest], Dialect.W2016)
+
+
+def is_site_aware(design: Design, dialect: Dialect) -> bool:
+    """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
+    return dialect is Dialect.W2016 and len(site_fault_domains(design)) > 1

@@ -13,8 +13,8 @@ from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
 from designer.runbook.acceptance.migration import simulate_migration
 from designer.runbook.acceptance.plan import plan_tests, tested_events
-from designer.runbook.dialect import BuiltInGroup, Dialect
-from designer.runbook.procedures.volume_owners import is_site_aware, place_volumes
+from designer.runbook.dialect import BuiltInGroup, Dialect, is_site_aware
+from designer.runbook.procedures.volume_owners import place_volumes
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.storage import Mirrors

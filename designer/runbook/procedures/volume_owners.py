@@ -10,20 +10,14 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.runbook import cmdlets
-from designer.runbook.dialect import Dialect
+from designer.runbook.dialect import Dialect, is_site_aware
 from designer.runbook.steps import RunbookStep
 from designer.runbook.timing.rehearsal import RehearsedMove
 from designer.storage.lookup import kind_of
-from designer.storage.racks import site_fault_domains
 from designer.storage.selection import mirrored_volumes
 from designer.storage.volumes import spread_owners
 
 _SOURCES = ("S46", "S140")
-
-
-def is_site_aware(design: Design, dialect: Dialect) -> bool:
-    """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
-    return dialect is Dialect.W2016 and len(site_fault_domains(design)) > 1
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:

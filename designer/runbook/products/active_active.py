@@ -12,8 +12,7 @@ from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of
 from designer.model.site import Site
-from designer.runbook.dialect import Dialect
-from designer.runbook.procedures.volume_owners import is_site_aware
+from designer.runbook.dialect import Dialect, is_site_aware
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.storage_steps import StorageSteps
