@@ -133,6 +133,7 @@ ACTIVECLUSTER = StorageProduct(
     id="activecluster",
     label="Pure ActiveCluster",
     technology=ReplicationTechnology.ACTIVECLUSTER,
+    mirror_creates_copy=True,
     switching=Switching.BOTH_ACTIVE,
     words=Vocabulary(msg_in("replicated unit", "pod"), _PREFERRED, _OTHER, _states("Online", "Resyncing", "Offline")),
     sources=("S80", "S81"),
@@ -179,6 +180,7 @@ SNAPMIRROR_ACTIVE_SYNC = StorageProduct(
     id="snapmirror-active-sync",
     label="NetApp SnapMirror active sync",
     technology=ReplicationTechnology.SNAPMIRROR_ACTIVE_SYNC,
+    mirror_creates_copy=True,
     switching=Switching.BOTH_ACTIVE,
     words=Vocabulary(
         msg_in("replicated unit", "consistency group"),
@@ -206,6 +208,7 @@ POWERSTORE_METRO = StorageProduct(
     id="powerstore-metro",
     label="Dell PowerStore Metro",
     technology=ReplicationTechnology.POWERSTORE_METRO,
+    mirror_creates_copy=True,
     switching=Switching.BOTH_ACTIVE,
     words=Vocabulary(
         msg_in("replicated unit", "metro volume"),

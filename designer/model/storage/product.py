@@ -137,6 +137,8 @@ class StorageProduct:
     """What follows the node counts in the label of a variant."""
     pooled_sites: frozenset[SiteRole] = frozenset()
     """The sites of an unstretched design whose cluster has Storage Spaces Direct in place of an array."""
+    mirror_creates_copy: bool = False
+    """Whether the runbook's step that mirrors a volume also creates it on the other array."""
 
     @property
     def plain_id(self) -> str:

@@ -53,7 +53,6 @@ class ArrayCommands:
     mediator: tuple[Instruction, ...] = ()
     cloud_mediator: tuple[Instruction, ...] = ()
     mirror: Instruction | None = None
-    mirror_creates_copy: bool = False
     prefer: Instruction | None = None
     prefer_needs_mediator: bool = False
     show: Instruction | None = None
@@ -81,7 +80,6 @@ _PURE = ArrayCommands(
         ),
         references=("S80", "S183"),
     ),
-    mirror_creates_copy=True,
     prefer=Instruction((msg("Set the failover preference of each pod to this array."),), references=("S80",)),
 )
 
@@ -167,7 +165,6 @@ _NETAPP = ArrayCommands(
         ArraySide.THERE,
         ("S180",),
     ),
-    mirror_creates_copy=True,
     prefer=Instruction(
         (msg("The mediator is connected and in quorum, and no volume move or storage failover is running."),),
         "snapmirror failover start -destination-path <SVM-of-{here}>:/cg/{name}\nsnapmirror failover show",
@@ -213,7 +210,6 @@ _POWERSTORE = ArrayCommands(
         (msg("Configure each volume as a metro volume from this array, which makes it the preferred side."),),
         references=("S86",),
     ),
-    mirror_creates_copy=True,
     prefer=Instruction(
         (msg("Modify the role of each metro session so that this array is preferred."),), references=("S86",)
     ),

@@ -20,7 +20,6 @@ from designer.planning.network.routing import Router, planned_networks, router_o
 from designer.replica.links import site_links
 from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.runbook.dialect import Dialect
-from designer.runbook.products.vendor_commands import commands_of
 from designer.runbook.provisioning.addressing import address_points, proposal_step, routing_step
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.switches import fabric_steps, switch_steps
@@ -276,7 +275,7 @@ def _copies(design: Design, lun: LunPair) -> Message:
     )
     if lun.r2 is None:
         return msg("{copies}.", copies=copies)
-    if commands_of(product_of(design, lun).id).mirror_creates_copy:
+    if product_of(design, lun).mirror_creates_copy:
         source = copies[0 if lun.r1.array == lun.writable_array else 1]
         return msg("{copy} only; the step that mirrors the volumes creates the second copy.", copy=source)
     return msg("{copies}; the source is {array}.", copies=copies, array=design.name_of(lun.writable_array))

@@ -176,8 +176,9 @@ class VectorPasses:
         """Return the probability of the kept nodes; by default of all, indexed by :meth:`Passes.place`."""
         import numpy as np  # noqa: PLC0415 - as above
 
-        shape = max(map(np.shape, down), default=())
-        samples = np.array(np.broadcast_arrays(*down) if shape else down).reshape(len(down), prod(shape))
+        shape: tuple[int, ...] = max(map(np.shape, down), default=())
+        rows: Sequence[object] = np.broadcast_arrays(*down) if shape else down
+        samples = np.array(rows).reshape(len(down), prod(shape))
         width = min(prod(shape), _SAMPLES_AT_ONCE)
         values, kept = np.zeros((self._size, width)), np.empty((len(self._kept), prod(shape)))
         values[TRUE] = 1.0
