@@ -95,7 +95,7 @@ def test_a_blind_except_stands_only_where_the_program_ends() -> None:
     found = {
         relative(path)
         for path in SOURCES
-        if "except" in (source := path.read_text(encoding="utf-8"))
+        if re.search(r"except\s*:|Exception", source := path.read_text(encoding="utf-8"))
         for node in ast.walk(ast.parse(source))
         if isinstance(node, ast.ExceptHandler) and is_blind(node) and not passes_on(node)
     }

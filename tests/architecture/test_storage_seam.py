@@ -2,6 +2,7 @@
 
 import ast
 from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -27,6 +28,7 @@ MEMBERS = set(ReplicationTechnology.__members__) - {"ARRAY"}
 IDS = {product.id for product in catalogue.PRODUCTS}
 
 
+@cache
 def sources() -> dict[str, str]:
     return {path.relative_to(PACKAGE).as_posix(): path.read_text("utf-8") for path in PACKAGE.rglob("*.py")}
 

@@ -83,6 +83,7 @@ def test_everything_works_where_qt_is_not_installed(tmp_path: Path) -> None:
     assert (tmp_path / "document.pdf").read_bytes().startswith(b"%PDF")
 
 
+@pytest.mark.slow
 def test_a_reader_that_has_seen_enough_is_no_failure() -> None:
     line = [sys.executable, "-m", "designer", "schema"]
     with subprocess.Popen(line, stdout=subprocess.PIPE, stderr=subprocess.PIPE, cwd=ROOT) as process:

@@ -70,7 +70,7 @@ def test_a_file_replaced_by_force_stays_when_the_answer_cannot_be_given(folder: 
     assert names(folder) == ["plan.geocluster"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("redirection", NO_ANSWER)
 def test_a_picture_needs_no_standard_output(folder: Path, redirection: str) -> None:
     assert shell(folder, "draw plan.geocluster -o plan.svg", redirection).returncode == 0
@@ -91,7 +91,7 @@ def test_files_are_written_though_the_reader_of_the_answer_has_left(folder: Path
     assert names(folder) == ["other.geocluster", "plan.geocluster"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("redirection", NOT_HEARD)
 @pytest.mark.parametrize(
     ("words", "code"),

@@ -13,6 +13,8 @@ from designer.model.workload import FurtherKind, FurtherResource, ResourceSettin
 from tests.support.scripts import design, fails, moves, repairs, script
 from tests.support.shipped import sample_project
 
+LARGE = ("active-active", "stretch-or-replicate")
+
 
 @cache
 def shipped() -> dict[str, tuple[Design, Scenario]]:
@@ -40,7 +42,7 @@ def trace(timeline: Timeline) -> str:
 
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(name, marks=pytest.mark.slow if name.startswith("active-active") else ()) for name in shipped()],
+    [pytest.param(name, marks=pytest.mark.slow if name.startswith(LARGE) else ()) for name in shipped()],
 )
 def test_a_shipped_scenario_runs_as_before(name, golden):
     timeline = run(*shipped()[name])

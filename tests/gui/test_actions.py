@@ -89,7 +89,7 @@ def test_every_action_has_a_menu_entry_or_a_key_and_is_in_the_palette(
     assert [one for one, text in spoken.items() if window._context.text(text) not in found] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("side", "name"), [(side, name) for side, titles in PANELS.items() for name in titles])
 def test_a_panel_comes_up_by_its_name_and_takes_the_keyboard(
     open_window: Callable[[Project], MainWindow], side: str, name: str

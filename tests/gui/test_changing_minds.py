@@ -7,6 +7,7 @@ from collections import defaultdict
 from copy import deepcopy
 from functools import cache
 
+import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
@@ -263,6 +264,7 @@ class ChangingMinds(RuleBasedStateMachine):
         assert not self.controller.session.can_undo
 
 
+@pytest.mark.slow
 def test_variants_stay_on_one_basis():
     run_state_machine_as_test(ChangingMinds, settings=settings(stateful_step_count=20))
 

@@ -33,6 +33,7 @@ def test_typing_leaves_what_fits_by_name_or_meaning(context, qtbot) -> None:
     assert _shown(dialog) == ["RPO"]
 
 
+@pytest.mark.slow
 def test_the_search_of_everything_explains_a_word(
     open_window: Callable[[Project], MainWindow], project: Project
 ) -> None:
@@ -47,6 +48,7 @@ def test_the_search_of_everything_explains_a_word(
     dialog.close()
 
 
+@pytest.mark.slow
 def test_shift_f1_explains_what_is_selected(open_window: Callable[[Project], MainWindow], project: Project) -> None:
     window = open_window(project)
     window._controller.select(("lun-01",))

@@ -27,6 +27,7 @@ def _heading_at_top(viewer: ManualViewer) -> str:
     return viewer.page.textCursor().block().text()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("mode", "page"), [("design", "window.md"), ("simulate", "animation.md")])
 def test_f1_opens_the_page_of_the_mode(open_window, project, mode, page) -> None:
     window = open_window(project)
@@ -35,6 +36,7 @@ def test_f1_opens_the_page_of_the_mode(open_window, project, mode, page) -> None
     assert window.findChild(ManualViewer).address == page
 
 
+@pytest.mark.slow
 def test_back_and_forward_restore_the_place(viewer) -> None:
     viewer.visit("rules.md#qu01")
     assert _heading_at_top(viewer) == "QU01"
@@ -50,6 +52,7 @@ def test_back_and_forward_restore_the_place(viewer) -> None:
     assert not viewer.forward.isEnabled()
 
 
+@pytest.mark.slow
 def test_find_on_a_page_and_on_all(viewer) -> None:
     viewer.visit()
     QTest.keyClicks(viewer.field, "geocluster des")

@@ -104,6 +104,7 @@ def test_a_page_for_other_paper_is_shrunk_to_the_sheet_and_not_cut(qapp, tmp_pat
     assert area.width() / area.height() == pytest.approx(842 / 1191, rel=0.001)
 
 
+@pytest.mark.slow
 def test_a_variant_alone_is_documented_from_its_menu(open_window: OpenWindow, qtbot: QtBot, monkeypatch) -> None:
     ordered = []
     monkeypatch.setattr(

@@ -96,7 +96,6 @@ def _offered(shell: Shell) -> RecoveryDialog:
     return next(widget for widget in shell.shown.window.findChildren(RecoveryDialog) if widget.isVisible())
 
 
-@pytest.mark.quick
 def test_restored_work_gets_a_tab_of_its_own(shell: Shell, folder: Path, tmp_path: Path) -> None:
     _left_behind(folder, "2+1")
     shell.open_all((_saved(tmp_path, "moravia"),))

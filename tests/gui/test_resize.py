@@ -83,6 +83,7 @@ def test_one_step_resizes_all_that_are_too_small_and_shrinks_nothing(show_cards,
     assert controller.project is before
 
 
+@pytest.mark.slow
 def test_the_menu_shrinks_the_shown_variant_if_none_is_too_small(open_window, workspace):
     window = open_window(Project(designs=(one_site(3, 512), one_site(4, 512))))
 

@@ -314,7 +314,6 @@ def test_an_earlier_version_is_compared_and_opened_beside_the_present_one(shell:
     assert load(path).designs[0].node("p1").name == "HV-2"
 
 
-@pytest.mark.quick
 def test_a_file_changed_by_another_program_is_noticed_and_not_overwritten_unasked(shell: Shell, file_of) -> None:
     path = file_of("shared")
     shell.open_all((path,))

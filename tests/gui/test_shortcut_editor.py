@@ -60,6 +60,7 @@ def test_keys_that_were_taken_away_are_free_for_another_action(dialog, context) 
     assert _keys(context, "file.export_pdf") == ["Ctrl+E"]
 
 
+@pytest.mark.slow
 def test_new_keys_hold_at_once_and_the_page_stays_open(open_window, project, qtbot) -> None:
     window = open_window(project)
     window.actions_set.trigger("help.shortcuts")

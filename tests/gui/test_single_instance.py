@@ -113,6 +113,7 @@ def test_the_file_of_a_second_start_becomes_a_tab_of_the_window_that_is_open(
     assert not shell.shown.window.isMinimized()
 
 
+@pytest.mark.slow
 def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
     shell: Shell, address: str, later_start, tmp_path
 ) -> None:
@@ -126,6 +127,7 @@ def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
     assert shell.shown is shell.workspaces[1]
 
 
+@pytest.mark.slow
 def test_a_file_that_cannot_be_opened_is_told_in_the_window(shell: Shell, address: str, later_start, tmp_path) -> None:
     shell.open_all((_file(tmp_path, "first"),))
     shell.listen(address)
@@ -136,6 +138,7 @@ def test_a_file_that_cannot_be_opened_is_told_in_the_window(shell: Shell, addres
     assert "gone.geocluster" in str(shell.shown.window.strip.notice.message)
 
 
+@pytest.mark.slow
 def test_a_start_while_the_first_is_still_opening_waits_for_it(
     shell: Shell, address: str, start_at, qtbot: QtBot, tmp_path: Path
 ) -> None:

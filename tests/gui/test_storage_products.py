@@ -99,6 +99,7 @@ def test_wrong_node_counts_are_explained(wizard, typed, reason):
     assert not wizard.confirm.isEnabled()
 
 
+@pytest.mark.sweep
 @TODAY
 def test_every_element_is_listed_and_shown_in_its_products_words(qtbot, controller, context, inspector, product):
     controller.adopt(project_on(product), None)
@@ -163,6 +164,7 @@ def test_a_csv_shows_how_full_it_is(controller, inspector):
     assert inspector.row("writable").label.text() == "Preferred side"
 
 
+@pytest.mark.slow
 def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace):
     before = project_on(ACTIVECLUSTER)
     window = open_window(before)
@@ -180,6 +182,7 @@ def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace)
     assert workspace.controller.project == before
 
 
+@pytest.mark.slow
 def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, workspace):
     window, controller = open_window(project_on(STORAGE_REPLICA)), workspace.controller
     window.actions_set.trigger("variant.new")
@@ -275,6 +278,7 @@ def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizar
     popup.reject()
 
 
+@pytest.mark.slow
 def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     paths = [row.spec.path for row in inspector.rows if row.spec.path.startswith("generic_arrays.")]
@@ -290,6 +294,7 @@ def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller,
     assert products_of(controller.design) == (ACTIVE_ACTIVE,)
 
 
+@pytest.mark.slow
 def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wizard):
     wizard.counts.setText("3+3, 3+2 replica, 3+0")
 

@@ -97,6 +97,7 @@ def test_what_a_person_does_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot
     qtbot.waitUntil(lambda: window.tour.step == 2, timeout=_WAIT_MS)
 
 
+@pytest.mark.slow
 def test_escape_ends_the_tour_and_it_is_not_offered_again(shell: Shell, qtbot: QtBot, preferences) -> None:
     shell.open_all(())
     shell.offer_tour()
@@ -110,6 +111,7 @@ def test_escape_ends_the_tour_and_it_is_not_offered_again(shell: Shell, qtbot: Q
     assert window.tour.step is None
 
 
+@pytest.mark.slow
 def test_it_is_not_offered_to_whoever_came_with_a_file_and_then_leaves_that_file_alone(
     shell: Shell, qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -140,6 +142,7 @@ def test_the_tour_goes_on_in_another_language(shell: Shell, qtbot: QtBot, prefer
     assert "za dvě minuty" in card.accessibleName()
 
 
+@pytest.mark.slow
 def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     window = _seen(shell).window
@@ -156,6 +159,7 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     assert _seen(shell).controller.design.sites == ()
 
 
+@pytest.mark.slow
 def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_nothing(
     shell: Shell, qtbot: QtBot
 ) -> None:
@@ -175,6 +179,7 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     assert [part for part in shown if part.property("kind") == "primary"] == [window.pages.welcome.empty]
 
 
+@pytest.mark.slow
 def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
     shell: Shell, qtbot: QtBot, preferences: Preferences, tmp_path: Path
 ) -> None:
@@ -210,6 +215,7 @@ def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: S
     assert (window.canvas.tool_name, window.tour.step) == ("select", 1)
 
 
+@pytest.mark.slow
 def test_the_card_waits_outside_compare(shell: Shell) -> None:
     shell.open_all(())
     window = _seen(shell).window
@@ -222,6 +228,7 @@ def test_the_card_waits_outside_compare(shell: Shell) -> None:
         assert window.findChild(TourCard).isVisible() is (mode is Mode.DESIGN)
 
 
+@pytest.mark.slow
 def test_an_unsaved_design_of_the_users_ends_the_offer(shell: Shell, project: Project) -> None:
     shell.open_all(())
     shell.offer_tour()

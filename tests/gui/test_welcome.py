@@ -159,6 +159,7 @@ def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, wit
     assert asked.args[0].endswith("Kolín záloha.geocluster")
 
 
+@pytest.mark.slow
 def test_pinning_keeps_the_filter_and_the_row(qtbot, with_recent):
     page = with_recent
     page.recent_filter.setText("kolin")
@@ -171,6 +172,7 @@ def test_pinning_keeps_the_filter_and_the_row(qtbot, with_recent):
     assert page.recent.currentItem().text().startswith("Kolín")
 
 
+@pytest.mark.slow
 def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
     page.empty.setFocus()
 

@@ -178,7 +178,6 @@ def test_each_mode_shows_its_page_and_leaves_the_document_alone(
     assert workspace.controller.project is project
 
 
-@pytest.mark.quick
 def test_language_and_theme_change_without_restart_and_keep_the_document(
     open_window: Show, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -241,7 +240,6 @@ def test_closing_with_changes_may_throw_them_away(open_window: Show, workspace: 
     assert not window.isVisible()
 
 
-@pytest.mark.quick
 def test_findings_follow_what_is_typed(open_window: Show, workspace: Workspace) -> None:
     window = open_window(article())
     assert "ST01" in {finding.rule for finding in workspace.controller.judgement.findings}
@@ -410,7 +408,6 @@ def test_a_file_that_is_no_project_is_refused_in_one_sentence(
     assert "broken.geocluster" in str(window.strip.notice.message)
 
 
-@pytest.mark.quick
 def test_saving_marks_the_document_clean_and_remembers_the_file(
     open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
 ) -> None:

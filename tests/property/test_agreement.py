@@ -116,7 +116,7 @@ def test_they_agree_on_every_offered_storage_product(design: Design, data: st.Da
     assert differences(design, data.draw(st.sampled_from(events_of(design))), bound_us=rto_bound_us(design)) == []
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.slow
 @pytest.mark.parametrize("spread", [False, True])
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_their_times_are_equal_on_the_default_design_of_every_product(product: StorageProduct, *, spread: bool) -> None:
@@ -137,6 +137,7 @@ def test_they_agree_on_any_two_failures_at_once_or_in_turn(
     assert differences(design, data.draw(st.sampled_from("+>")).join(both), bound_us=rto_bound_us(design)) == []
 
 
+@pytest.mark.slow
 @given(st.sampled_from(tuple(SWITCHED)), st.data())
 def test_they_agree_on_any_two_failures_of_a_design_with_switches(name: str, data: st.DataObject) -> None:
     design = SWITCHED[name]()
@@ -152,6 +153,7 @@ def one_or_two_failures(design: Design) -> st.SearchStrategy[str]:
     return st.sampled_from(events_of(design)) | st.builds(str.join, st.sampled_from("+>"), both)
 
 
+@pytest.mark.slow
 @given(
     st.sampled_from(((2, 2), (2, 4), (3, 2), (3, 3), (4, 3), (5, 3))),
     st.sampled_from((WitnessPlace.CLOUD, WitnessPlace.NONE)),

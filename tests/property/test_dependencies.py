@@ -1,5 +1,6 @@
 """Random dependency graphs under random faults: order, legality and the end of every run."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -85,6 +86,7 @@ def runs(draw: st.DrawFn) -> tuple[Design, Scenario]:
     return design, Scenario(id="drawn", name="Drawn", movement=draw(st.none() | movement), actions=actions)
 
 
+@pytest.mark.slow
 @given(runs())
 def test_no_promise_is_broken_and_every_run_ends(drawn):
     design, scenario = drawn
@@ -95,6 +97,7 @@ def test_no_promise_is_broken_and_every_run_ends(drawn):
     assert timeline.end.procedures == ()
 
 
+@pytest.mark.slow
 @given(runs())
 def test_what_is_online_rests_on_what_is_online(drawn):
     """Asked of the model's expression itself, not through the engine's own order."""

@@ -91,6 +91,7 @@ def recovery_times_s(design: Design) -> dict[str, float]:
     return {row.event: (row.verdict.rto_us or 0) / 1e6 for row in matrix(design)}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("product", "seed"), cases("activecluster", "s2d-campus", "srdf-ce"))
 def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: int) -> None:
     chance, era = random.Random(f"{product.id}{seed}"), product.usual_era
@@ -108,6 +109,7 @@ def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: 
     assert recovery_times_s(project.design(DESIGN)) == pytest.approx(recovery_times_s(wizards), abs=3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("product", "seed"), cases("srdf-ce"))
 def test_no_half_drawn_design_is_a_dead_end(product: StorageProduct, seed: int) -> None:
     chance = random.Random(f"{product.id}{seed}")
@@ -121,6 +123,7 @@ def test_no_half_drawn_design_is_a_dead_end(product: StorageProduct, seed: int) 
         assert [error.rule for error in errors(finished(project))] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("product", "seed"), cases("s2d-campus"))
 def test_the_platform_can_change_at_any_time(product: StorageProduct, seed: int) -> None:
     chance = random.Random(f"{product.id}{seed}")

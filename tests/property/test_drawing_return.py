@@ -31,6 +31,7 @@ NONSENSE = st.recursive(
 _BEYOND_XML = re.compile("[^\t\n\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 
 
+@pytest.mark.sweep(every=7)
 @KINDS
 @pytest.mark.parametrize("name", sample_names())
 def test_the_designs_of_the_samples_come_back(name: str, kind: str) -> None:
@@ -52,6 +53,7 @@ def test_any_design_comes_back(project, kind: str) -> None:
         _comes_back(_writable(design), kind)
 
 
+@pytest.mark.slow
 @given(data=st.data())
 def test_whatever_is_typed_beside_a_shape_makes_a_design_or_is_refused(data) -> None:
     file = fromstring(diagram(full_project().designs[0], "drawio"))

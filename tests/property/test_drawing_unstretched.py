@@ -67,6 +67,7 @@ def assert_unstretched(design: Design) -> None:
             assert set(group.possible_owners) == set(group.preferred_owners) == {n.id for n in design.nodes_in(site)}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_any_order_gives_a_whole_design_and_none_is_a_dead_end(shape: tuple[int, int], seed: int) -> None:
@@ -121,6 +122,7 @@ def random_edit(design: Design, chance: random.Random):
     )
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
@@ -155,6 +157,7 @@ def test_one_site_takes_no_second() -> None:
         AddElement(DESIGN, ElementKind.SITE, wired=True).apply(drawn(3, 0))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [

@@ -151,6 +151,7 @@ def test_the_same_script_gives_the_same_run(drawn):
     assert run(design, scenario).fingerprint == run(design, scenario).fingerprint
 
 
+@pytest.mark.slow
 @given(runs())
 def test_what_is_told_is_consistent(drawn):
     design, scenario = drawn

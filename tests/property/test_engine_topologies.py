@@ -3,6 +3,7 @@
 Random faults, repairs and movements on them break no promise; whatever struck, once all is repaired the cluster lives.
 """
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -130,6 +131,7 @@ def test_no_promise_is_ever_broken_and_every_run_ends(drawn):
     assert timeline.outcome in RunOutcome
 
 
+@pytest.mark.slow
 @given(runs(mended=True))
 def test_once_everything_is_repaired_the_cluster_lives_and_every_vm_runs_or_says_what_it_waits_for(drawn):
     design, scenario = drawn

@@ -25,7 +25,7 @@ def test_run_and_matrix_start_the_same_vms_on_the_same_nodes(seed):
         assert running_on(ran(of, None, fails(event))) == {vm: node for vm, node in places if node}, event
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=35)
 @pytest.mark.parametrize("event", ["node:p1", "array:array-p"])
 @pytest.mark.parametrize("seed", range(60, 120))
 def test_a_run_ends_and_keeps_its_promises_however_odd_the_vms(seed, event):

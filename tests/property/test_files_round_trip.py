@@ -63,6 +63,7 @@ def test_a_changed_byte_is_told_or_harmless(place, byte):
     assert project is None or decode(encode(project), "again") == project
 
 
+@pytest.mark.slow
 @given(data=st.binary(max_size=300) | st.text(max_size=300).map(str.encode))
 def test_any_other_bytes_are_unreadable(data):
     with pytest.raises(ProjectUnreadable):

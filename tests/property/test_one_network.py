@@ -5,7 +5,7 @@ The tests read the printed tables, as a builder does.
 
 import re
 from collections import Counter
-from functools import cache
+from functools import cache, lru_cache
 from itertools import product
 from random import Random
 from types import SimpleNamespace
@@ -65,19 +65,20 @@ def table(section, caption: str) -> Table:
     return next(block for block in walk((section,)) if isinstance(block, Table) and str(block.caption) == caption)
 
 
+@lru_cache(maxsize=4)
 def rows(design: Design, caption: str) -> list[list[str]]:
     listed = cable_list(design) if caption == "Cable schedule" else table(cabling_section(design), caption)
     return [list(map(said, row)) for row in listed.rows]
 
 
-def ordered(studied: SimpleNamespace, heading: str) -> list[list[str]]:
+def bill_of(studied: SimpleNamespace) -> dict[str, list[list[str]]]:
     groups: dict[str, list[list[str]]] = {}
     for row in table(materials_section(studied), "Equipment, links and licences").rows:
         if isinstance(row, GroupRow):
             group = groups.setdefault(said(row.text), [])
         else:
             group.append(list(map(said, row)))
-    return groups[heading]
+    return groups
 
 
 def split_at_the_sites(design: Design) -> tuple[list[list[str]], list[list[str]]]:
@@ -96,12 +97,13 @@ def numbers(text: str) -> list[int]:
     return [number for run in runs for number in range(run[0], run[-1] + 1)]
 
 
+@pytest.mark.sweep(every=16)
 @pytest.mark.parametrize("case", CASES)
 def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches(case):
-    studied = analysed(case)
+    bill = bill_of(studied := analysed(case))
     between, local = split_at_the_sites(studied.design)
     circuits, witness_paths = [], 0
-    for count, item, where in ordered(studied, "Links"):
+    for count, item, where in bill["Links"]:
         if "witness" in item:
             witness_paths += int(count)
         else:
@@ -109,20 +111,21 @@ def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches
             assert len(ends) == int(count)
             circuits += [(end, item.rpartition(", ")[2]) for end in ends]
     cables = Counter()
-    for count, item, _ in ordered(studied, "Cables"):
+    for count, item, _ in bill["Cables"]:
         cables["Fibre Channel" in item, item.rpartition(", ")[2]] += int(count)
 
     assert sorted(circuits) == sorted((f"{row[1]} – {row[3]}", row[5]) for row in between) != []
     assert witness_paths == len({row[3] for row in local if "witness" in row[6]})
     assert cables == Counter((row[3].startswith("FC "), row[5]) for row in local)
-    assert sum(int(row[0]) for row in ordered(studied, "Switches")) == len(rows(studied.design, "Switches"))
-    ethernet = [row[1] for row in ordered(studied, "Switches") if row[1].startswith("Ethernet")]
+    assert sum(int(row[0]) for row in bill["Switches"]) == len(rows(studied.design, "Switches"))
+    ethernet = [row[1] for row in bill["Switches"] if row[1].startswith("Ethernet")]
     assert all(any(row[5] in item for item in ethernet) for row in local if row[3].startswith("Switch "))
     if studied.design.uses_iscsi:
-        assert not any("HBA" in row[1] for row in ordered(studied, "Servers"))
+        assert not any("HBA" in row[1] for row in bill["Servers"])
         assert not any(row[0].startswith("FC ") for row in rows(studied.design, "Switches"))
 
 
+@pytest.mark.sweep(every=16)
 @pytest.mark.parametrize("case", CASES)
 def test_the_acceptance_tests_name_ports_cables_and_vlans_that_exist(case):
     design = (studied := analysed(case)).design

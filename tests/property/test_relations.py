@@ -71,7 +71,7 @@ def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
     assert after["lost_s"] == before["lost_s"] >= 600 - paused_s
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=35)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize(
     ("part", "setting", "short", "long"),
@@ -105,7 +105,7 @@ def test_the_resiliency_period_adds_to_the_rto_of_a_node_where_windows_has_it(se
         assert added == 0
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep(every=20)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("collection", ["nodes", "vms"])
 def test_reordering_changes_no_worst_case(seed, collection):
@@ -120,7 +120,7 @@ def test_reordering_changes_no_worst_case(seed, collection):
 
 
 @pytest.mark.parametrize(("era", "volumes"), [(Era.W2008R2SP1, 0), (Era.W2022, 2)])
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rto_of_a_site_is_the_same_in_every_output(era, volumes, geocluster):
     design = uneven(build(Blueprint(2, 2, WitnessPlace.THIRD, vms=5, era=era)), Random(0))
     design = on_volumes(design, volumes) if volumes else design

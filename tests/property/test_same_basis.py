@@ -39,7 +39,7 @@ def criteria_of(design):
     return {criterion.id: criterion.cells[0].value for criterion in compare(Project(designs=(design,))).criteria}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", PRODUCTS)
 def test_more_vms_on_the_same_hosts_never_lower_their_total_downtime(product):
     chance = Random(product)
@@ -52,7 +52,7 @@ def test_more_vms_on_the_same_hosts_never_lower_their_total_downtime(product):
         assert after.error < after.total / 50
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("vms", [6, 102])
 @pytest.mark.parametrize("product", PRODUCTS)
 def test_the_order_of_elements_changes_no_figure(product, vms):

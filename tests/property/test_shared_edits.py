@@ -3,6 +3,7 @@
 from contextlib import suppress
 from functools import cache
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -25,6 +26,7 @@ def asks_for_a_difference(command):
     return isinstance(command, ImportDesign | SwapSiteRoles) or getattr(command, "path", "") == "role"
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_variants_that_agreed_still_agree(data):
     project = start(3)

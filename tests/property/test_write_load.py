@@ -38,6 +38,7 @@ def _needed_mbit(design):
     return link_need(design, demand_of(design)).mbit
 
 
+@pytest.mark.sweep(every=11)
 @pytest.mark.parametrize("vms", [6, 35, 110])
 @pytest.mark.parametrize("product", _TWO_SITES, ids=lambda product: product.id)
 def test_more_writes_never_need_a_smaller_link(product, vms):

@@ -9,14 +9,15 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 from tests.support.pictures import RULER
 
 
 def cabled(nodes: int, product: StorageProduct, layout: NetworkLayout | None = NetworkLayout.CONVERGED) -> Design:
     storage = StorageChoice(product)
-    return build(Blueprint(nodes, nodes, WitnessPlace.THIRD, era=Era.W2025, storage=storage, network=layout))
+    return built(Blueprint(nodes, nodes, WitnessPlace.THIRD, era=Era.W2025, storage=storage, network=layout))
 
 
 def on_one_switch(design: Design, node_id: str) -> Design:

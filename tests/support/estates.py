@@ -5,8 +5,9 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import CHOICES
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import usual_choice
+from tests.support.blueprints import built
 
 PRODUCTS = {product.id: product for product in CHOICES}
 
@@ -14,7 +15,7 @@ PRODUCTS = {product.id: product for product in CHOICES}
 def estate(product: str, nodes: tuple[int, int], vms: int, **options) -> Design:
     storage = usual_choice(PRODUCTS[product], *nodes)
     usual = {"era": storage.product.usual_era, "witness": WitnessPlace.THIRD, "network": NetworkLayout.CONVERGED}
-    return build(advised(Blueprint(*nodes, vms=vms, vm_memory_mib=8192, storage=storage, **usual | options)))
+    return built(advised(Blueprint(*nodes, vms=vms, vm_memory_mib=8192, storage=storage, **usual | options)))
 
 
 def three_architectures(vms: int = 12, nodes: int = 2) -> Project:

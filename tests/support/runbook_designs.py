@@ -8,8 +8,9 @@ from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.unstretched import replicated
 
@@ -17,7 +18,7 @@ from tests.support.unstretched import replicated
 def on_s2d(primary, secondary, *, roles=(SiteRole.PRIMARY, SiteRole.SECONDARY), copies=None, era=Era.W2025, vms=2):
     product = on_pools(product_named("hyper-v-replica" if secondary else "none"), roles if secondary else roles[:1])
     blueprint = Blueprint(primary, secondary, WitnessPlace.CLOUD, vms=vms, era=era, storage=StorageChoice(product))
-    design = build(replace(advised(blueprint), network=NetworkLayout.CONVERGED))
+    design = built(replace(advised(blueprint), network=NetworkLayout.CONVERGED))
     return changed_all(design, "pools", copies=copies) if copies else design
 
 

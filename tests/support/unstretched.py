@@ -6,27 +6,28 @@ from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.planning.advice import advised
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 
 PLANNED = Movement(kind=MovementKind.PLANNED_FAILOVER)
 WITHIN_A_CLUSTER = tuple(kind for kind in MovementKind if kind is not MovementKind.PLANNED_FAILOVER)
 """The movements that need no Hyper-V Replica."""
 
 
-def _built(primary, secondary, product, vms, witness, **options):
+def _design(primary, secondary, product, vms, witness, **options):
     blueprint = Blueprint(primary, secondary, witness, vms=vms, era=Era.W2025, storage=StorageChoice(product))
-    return build(replace(advised(blueprint), **options))
+    return built(replace(advised(blueprint), **options))
 
 
 def replicated(primary=3, secondary=2, *, vms=12, witness=WitnessPlace.DISK, settings=None, **options):
     """Return two clusters; ``options`` are those of the blueprint."""
-    design = _built(primary, secondary, HYPER_V_REPLICA, vms, witness, **options)
+    design = _design(primary, secondary, HYPER_V_REPLICA, vms, witness, **options)
     return design if settings is None else design.evolve(cluster=design.cluster.evolve(replica=settings))
 
 
 def single_site(nodes=3, *, vms=12, witness=WitnessPlace.DISK, **options):
-    return _built(nodes, 0, NO_REPLICATION, vms, witness, **options)
+    return _design(nodes, 0, NO_REPLICATION, vms, witness, **options)
 
 
 def script(*events):

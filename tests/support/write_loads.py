@@ -1,13 +1,14 @@
 """Designs with a known write load."""
 
 from designer.planning.advice import advised, usual_choice
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
 
 def designed(product, vms=6, nodes=2):
     """VMs of 80 GiB."""
     storage = usual_choice(product, nodes, nodes)
-    return build(advised(Blueprint(nodes, nodes, WitnessPlace.THIRD, vms=vms, era=product.usual_era, storage=storage)))
+    return built(advised(Blueprint(nodes, nodes, WitnessPlace.THIRD, vms=vms, era=product.usual_era, storage=storage)))
 
 
 def with_vms(design, **fields):

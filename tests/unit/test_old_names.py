@@ -41,6 +41,7 @@ def test_every_old_name_warns_and_gives_the_new_object():
             assert found is getattr(importlib.import_module(f"designer.{module}"), new)
 
 
+@pytest.mark.slow
 def test_a_script_is_warned_at_its_own_line_and_the_documented_address_is_silent(tmp_path):
     script = tmp_path / "old.py"
     script.write_text(

@@ -32,6 +32,7 @@ def drag(window, start, end):
     QTest.mouseRelease(viewport, _LEFT, pos=end)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("view", [View.OVERVIEW, View.NETWORK])
 def test_a_dropped_box_is_named_in_the_overview(window, view):
     at = on(window, "site-s")
@@ -42,6 +43,7 @@ def test_a_dropped_box_is_named_in_the_overview(window, view):
     assert (box.name, box.site, window.canvas.shown_view) == ("Tape", "site-s", View.OVERVIEW)
 
 
+@pytest.mark.slow
 def test_the_arrow_tool_joins_two_sites_by_keyboard_without_a_link(window):
     links = window.canvas.design.network_links
     QTest.keyClick(window.canvas.view, Qt.Key.Key_R)
@@ -53,6 +55,7 @@ def test_the_arrow_tool_joins_two_sites_by_keyboard_without_a_link(window):
     assert (arrow.a, arrow.b, arrow.name, window.canvas.design.network_links) == ("site-s", "site-p", "VPN", links)
 
 
+@pytest.mark.slow
 def test_dragging_a_box_sets_its_site(window):
     drag(window, on(window, BACKUP.id), QPoint(40, 90))
     assert window.canvas.design.find(BACKUP.id).site is None

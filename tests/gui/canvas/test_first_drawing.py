@@ -68,6 +68,7 @@ def button_of(window: MainWindow, step_id: str) -> QPushButton:
     return window.each.guide.steps.findChild(QPushButton, step_id)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("entry", "counts"), [("node", (1, 0, 0)), ("array", (0, 1, 0)), ("vm", (1, 0, 1))])
 def test_a_drop_on_the_outline_of_the_second_site_makes_it(
     window: MainWindow, workspace: Workspace, entry: str, counts: tuple[int, int, int]
@@ -83,6 +84,7 @@ def test_a_drop_on_the_outline_of_the_second_site_makes_it(
     assert workspace.controller.project is before
 
 
+@pytest.mark.slow
 def test_a_dropped_link_starts_where_it_is_dropped(window: MainWindow, workspace: Workspace) -> None:
     take(window, "sites")
     design = window.canvas.design
@@ -95,6 +97,7 @@ def test_a_dropped_link_starts_where_it_is_dropped(window: MainWindow, workspace
     assert [{link.a, link.b} for link in window.canvas.design.network_links] == [{"site-p", "site-s"}]
 
 
+@pytest.mark.slow
 def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointer(window: MainWindow) -> None:
     take(window, "sites", "witness")
 
@@ -102,6 +105,7 @@ def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointe
     assert "at most one" in window.canvas.overlays.bubble.text()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("typed", "count"), [("", 1), ("12", 12)])
 def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     window: MainWindow, workspace: Workspace, typed: str, count: int
@@ -119,6 +123,7 @@ def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     assert workspace.controller.project is before
 
 
+@pytest.mark.slow
 def test_next_steps_adds_the_number_of_vms_beside_its_button(window: MainWindow) -> None:
     take(window, "sites", "nodes")
     drop(window, "node", on(window, "site-p"))
@@ -132,6 +137,7 @@ def test_next_steps_adds_the_number_of_vms_beside_its_button(window: MainWindow)
     assert [len(window.canvas.design.vms_on(node_id)) for node_id in ("p1", "p2", "s1")] == [5, 5, 0]
 
 
+@pytest.mark.slow
 def test_a_fix_says_what_it_costs_and_moves_no_button(window: MainWindow, workspace: Workspace) -> None:
     take(window, "sites", "nodes", "vms", "storage")
     drop(window, "node", on(window, "site-p"))
@@ -154,6 +160,7 @@ def draw_two_plus_one(window: MainWindow) -> None:
     take(window, "witness")
 
 
+@pytest.mark.slow
 def test_the_failover_fix_adds_a_missing_mediator_and_its_tick_follows_the_card(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -172,6 +179,7 @@ def test_the_failover_fix_adds_a_missing_mediator_and_its_tick_follows_the_card(
     qtbot.waitUntil(lambda: shows("Manual failover", "Automatic site failover"))
 
 
+@pytest.mark.slow
 def test_a_reopened_drawing_is_still_offered_automatic_site_failover(
     window: MainWindow, workspace: Workspace, open_window: Show
 ) -> None:
@@ -184,6 +192,7 @@ def test_a_reopened_drawing_is_still_offered_automatic_site_failover(
     assert guide.summary.isVisible()
 
 
+@pytest.mark.slow
 def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -207,6 +216,7 @@ def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
     assert (str(link.text), link.tone) == ("No link yet", None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("site_id", "row"), [("site-p", ["p1", "p2", "p3"]), ("site-s", ["s1", "s2", "s3"])])
 def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
     window: MainWindow, site_id: str, row: list[str]
@@ -221,6 +231,7 @@ def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
     assert cards[2].right <= window.canvas.view.seen().right
 
 
+@pytest.mark.slow
 def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> None:
     take(window, "sites", "nodes", "storage")
     drop(window, "node", on(window, "site-p"))
@@ -235,6 +246,7 @@ def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> N
     assert (window.canvas.design.node("p2").site, found["p2"].y, found["site-s"]) == ("site-s", found["s1"].y, frame)
 
 
+@pytest.mark.slow
 def test_the_guide_and_the_chip_tell_what_is_configured(open_window: Show, workspace: Workspace) -> None:
     sample = next(sample for sample in SAMPLES if "article" in sample.name)
     window = open_window(decode(sample.content, sample.name))
@@ -247,6 +259,7 @@ def test_the_guide_and_the_chip_tell_what_is_configured(open_window: Show, works
     assert workspace.controller.design.cluster.enabler.product is EnablerProduct.MIRRORVIEW_CE
 
 
+@pytest.mark.slow
 def test_a_change_of_language_offers_to_translate_default_names(
     window: MainWindow, workspace: Workspace, preferences, qtbot: QtBot
 ) -> None:
@@ -259,6 +272,7 @@ def test_a_change_of_language_offers_to_translate_default_names(
     assert [site.name for site in workspace.controller.design.sites] == ["Primární lokalita", "Sekundární lokalita"]
 
 
+@pytest.mark.slow
 def test_a_cluster_that_lacks_only_its_witness_keeps_its_warnings(open_window, qtbot) -> None:
     design = build(Blueprint(2, 2, vms=2)).evolve(platform=Platform())
     controller = open_window(Project(designs=(design,)))._controller

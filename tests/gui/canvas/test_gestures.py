@@ -113,7 +113,6 @@ def test_a_letter_takes_something_else_in_hand(window: MainWindow) -> None:
     assert last_step(window).startswith("Add a VM")
 
 
-@pytest.mark.quick
 def test_an_array_pulled_from_a_node_is_joined_to_it_once(window: MainWindow) -> None:
     array = next(placeable for placeable in PLACEABLES if placeable.id == "array")
 
@@ -475,7 +474,6 @@ def _ends(window: MainWindow, link_id: str) -> tuple[Point, Point]:
     return end_points(item)
 
 
-@pytest.mark.quick
 def test_the_end_of_a_selected_line_is_dragged_to_another_element(window: MainWindow) -> None:
     window._controller.run(RemoveElements(design_of(window).id, ("san-p2",)))
     window._controller.select(("san-p1",))

@@ -818,6 +818,7 @@ def crowded(qtbot: QtBot, context: AppContext) -> DesignCanvas:
     return canvas
 
 
+@pytest.mark.slow
 def test_a_drag_in_a_large_picture_shows_the_card_where_it_will_be(crowded: DesignCanvas) -> None:
     hand, controller = Hand(crowded), crowded._controller
     crowded.fit_elements(("p7",))

@@ -123,7 +123,6 @@ def overview(open_window: Callable[[Project], MainWindow]) -> MainWindow:
     return open_window(Project(title="Calm", designs=(switched("activecluster"),)))
 
 
-@pytest.mark.quick
 def test_a_click_on_the_lan_shows_its_routes_until_something_else_is_selected(
     overview: MainWindow, qtbot: QtBot
 ) -> None:
@@ -138,7 +137,6 @@ def test_a_click_on_the_lan_shows_its_routes_until_something_else_is_selected(
     assert {"link-lan-b", "mediator:array-p"} & canvas.picture.by_key.keys() == {"mediator:array-p"}
 
 
-@pytest.mark.quick
 def test_the_witness_box_is_dragged_as_a_whole(overview: MainWindow, qtbot: QtBot) -> None:
     canvas, start = overview.canvas, centre_of(overview, "witness") - QPoint(30, 5)
     before = places_of(canvas.design)

@@ -88,6 +88,7 @@ def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(co
     assert "not part of the design" in dialog.network.meaning.text()
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("name", "typed", "value"),
     [

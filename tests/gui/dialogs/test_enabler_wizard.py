@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractItemView, QComboBox, QLabel, QLineEdit, QWidget
@@ -74,6 +75,7 @@ def fix_button(wizard: EnablerWizard, words: str) -> QWidget:
     return button
 
 
+@pytest.mark.slow
 def test_a_cross_site_migration_completes_only_after_the_wizard(open_window: Show, workspace: Workspace) -> None:
     project, controller = project_of(bare()), workspace.controller
     window = open_window(project)
@@ -108,6 +110,7 @@ def test_a_cross_site_migration_completes_only_after_the_wizard(open_window: Sho
     assert not controller.session.can_undo
 
 
+@pytest.mark.slow
 def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     open_window: Show, workspace: Workspace
 ) -> None:
@@ -136,6 +139,7 @@ def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     assert controller.project is project
 
 
+@pytest.mark.slow
 def test_choices_return_with_their_variant(open_window: Show) -> None:
     project = sample_project("article")
     wizard = opened(open_window(project))
@@ -155,6 +159,7 @@ def test_choices_return_with_their_variant(open_window: Show) -> None:
     assert not page.set_aside_note.isVisible()
 
 
+@pytest.mark.slow
 def test_cancel_discards_a_fix(open_window: Show, workspace: Workspace) -> None:
     design = bare()
     project = project_of(design.evolve(san_links=tuple(link for link in design.san_links if link.node != "s1")))
@@ -170,6 +175,7 @@ def test_cancel_discards_a_fix(open_window: Show, workspace: Workspace) -> None:
     assert not workspace.controller.session.can_undo
 
 
+@pytest.mark.slow
 def test_a_second_run_changes_only_what_is_new(open_window: Show, workspace: Workspace) -> None:
     window, controller = open_window(project_of(bare())), workspace.controller
     wizard = opened(window)
@@ -196,6 +202,7 @@ def test_a_second_run_changes_only_what_is_new(open_window: Show, workspace: Wor
     assert len(controller.session.undo_labels) == 2
 
 
+@pytest.mark.slow
 def test_a_setting_applies_to_all_selected_groups(open_window: Show, workspace: Workspace) -> None:
     wizard = opened(open_window(project_of(bare(120))))
     advance(wizard, GROUPS)
@@ -212,6 +219,7 @@ def test_a_setting_applies_to_all_selected_groups(open_window: Show, workspace: 
     assert not any("p2" in group.preferred_owners for group in groups)
 
 
+@pytest.mark.slow
 def test_owners_are_reordered_and_a_shared_lun_is_an_obstacle(open_window: Show, workspace: Workspace) -> None:
     design = bare()
     wizard = opened(open_window(project_of(design)))

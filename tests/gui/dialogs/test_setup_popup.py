@@ -110,6 +110,7 @@ def test_the_wizard_makes_a_pool_with_a_daily_copy_on_one_host(wizard):
     assert (design.replica.interval_s, [pool.copies for pool in design.pools], design.arrays) == (86_400, [3], ())
 
 
+@pytest.mark.slow
 def test_a_new_variant_takes_name_interval_and_protocol_in_one_undo_step(qtbot, controller, context):
     controller.adopt(before := Project(designs=(single_site(),)), None)
     qtbot.addWidget(dialog := NewVariantDialog(controller, context, controller.design))

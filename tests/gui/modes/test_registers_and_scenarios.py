@@ -93,6 +93,7 @@ def test_delete_removes_a_line_and_undo_brings_it_back(registers, controller) ->
     assert registers.table.rowCount() == 1
 
 
+@pytest.mark.slow
 def test_a_saved_scenario_is_changed(page, controller) -> None:
     QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
     dialog = page.findChild(ScenarioDialog)

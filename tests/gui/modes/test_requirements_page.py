@@ -59,6 +59,7 @@ def paste(page, text):
     QTest.keyClick(page.networks, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("name", "text", "read", "value"),
     [
@@ -97,6 +98,7 @@ def test_typing_an_assumed_value_confirms_it(page):
         assert not enter(page, name, "10").mark.text()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "text", "said"), [("rto", "soon", "5\u00a0min"), ("headroom", "95", "90"), ("dns-servers", "10.1", "IP")]
 )
@@ -111,6 +113,7 @@ def test_refused_text_stays_with_its_reason_until_escape(page, controller, name,
     assert editor.error.isHidden()
 
 
+@pytest.mark.slow
 def test_a_variant_that_differs_is_named_and_follows_on_request(page, controller):
     controller.adopt(pair(distance_km=200), None)
     note = enter(page, "distance", "60").note
@@ -131,6 +134,7 @@ def test_the_user_chooses_whose_vms_win_and_is_told_the_effect(page, controller,
     assert [len(design.vms) for design in controller.project.designs] == [count, count]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "sheet",
     [
@@ -175,6 +179,7 @@ def test_the_wizard_takes_the_facts_of_the_project_and_sizes_for_them(page, cont
     assert min(node.memory_mib for node in controller.project.designs[1].nodes) > 400 * 1024
 
 
+@pytest.mark.slow
 def test_search_finds_a_field_and_saving_takes_what_is_being_typed(open_window, workspace, project, tmp_path):
     window, path = open_window(project), tmp_path / "facts.geocluster"
     workspace.controller.saved_as(path)

@@ -214,6 +214,7 @@ def test_a_paste_widens_columns_but_not_those_a_person_has_set(editor: TableEdit
     assert editor.table.columnWidth(system) == 70
 
 
+@pytest.mark.slow
 def test_the_keys_of_a_spreadsheet_stay_in_the_table_and_do_not_reach_the_picture(
     open_window, workspace, project
 ) -> None:

@@ -129,7 +129,7 @@ def draw_storage_first_with_next_steps(mouse: Mouse) -> None:
     mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "draw", [draw_from_the_palette, draw_one_site_and_its_vm_first, draw_storage_first_with_next_steps]
 )
@@ -152,6 +152,7 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert not any(button.isVisible() for button in window.outlines.buttons.values())
 
 
+@pytest.mark.slow
 def test_the_outlines_of_missing_parts_are_only_in_the_overview(mouse: Mouse) -> None:
     mouse.take_step("sites")
     buttons, shown = mouse.window.outlines.buttons.values(), {}
@@ -218,6 +219,7 @@ def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferen
     assert site.text() == str(if_this_fails(project.designs[0])[1].text)
 
 
+@pytest.mark.slow
 def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) -> None:
     window = open_window(project)
 
@@ -226,6 +228,7 @@ def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) 
     assert [action.target for action in window.pages.simulate.request.scenario.actions] == ["site:site-p"]
 
 
+@pytest.mark.slow
 def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse: Mouse) -> None:
     guide, inspector = mouse.window.each.guide, mouse.window.each.inspector
     mouse.take_step("sites")
@@ -236,6 +239,7 @@ def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse
     assert guide.steps.isVisible()
 
 
+@pytest.mark.slow
 def test_all_cluster_settings_opens_the_inspector(open_window: Show, project: Project) -> None:
     window = open_window(project)
 
@@ -244,6 +248,7 @@ def test_all_cluster_settings_opens_the_inspector(open_window: Show, project: Pr
     assert window.each.inspector.isVisible()
 
 
+@pytest.mark.slow
 def test_the_summary_leads_to_the_targets(open_window: Show, project: Project) -> None:
     window = open_window(project)
 
@@ -261,6 +266,7 @@ def test_the_summary_leads_to_the_targets(open_window: Show, project: Project) -
     assert "(defaults)" not in lines
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("key", [Qt.Key.Key_Return, Qt.Key.Key_Tab, Qt.Key.Key_Escape])
 def test_the_distance_sets_all_links_between_the_sites_in_one_step(
     open_window: Show, workspace: Workspace, project: Project, key: Qt.Key
@@ -281,6 +287,7 @@ def test_the_distance_sets_all_links_between_the_sites_in_one_step(
     assert (summary.distance.isVisible(), summary.buttons["distance"].isVisible()) == (False, True)
 
 
+@pytest.mark.slow
 def test_the_empty_canvas_changes_the_platform_of_what_is_drawn_next(mouse: Mouse) -> None:
     button = mouse.window.empty.platform
     assert button.text().startswith("Windows Server 2025 · ")

@@ -123,6 +123,7 @@ def test_with_nothing_selected_the_settings_of_the_cluster_show(
     assert line(inspector, "timings.vm_boot_ms").text() == "1\u00a0min"
 
 
+@pytest.mark.slow
 def test_memory_is_typed_with_or_without_a_unit(inspector: Inspector, controller: DocumentController) -> None:
     mib = {"64 GiB": 65_536, "98304 MiB": 98_304, "0,5 TiB": 524_288, "128": 131_072, "1 024 MiB": 1024}
     controller.select(("s1",))
@@ -160,6 +161,7 @@ def test_what_the_model_refuses_is_said_under_the_field_and_aloud(
     assert said == [inspector.row("votes").refusal.text()]
 
 
+@pytest.mark.slow
 def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
     inspector: Inspector, controller: DocumentController, qtbot: QtBot
 ) -> None:
@@ -177,6 +179,7 @@ def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
     assert controller.history_state().undo is None
 
 
+@pytest.mark.slow
 def test_typing_in_one_field_is_one_step(inspector: Inspector, controller: DocumentController, qtbot: QtBot) -> None:
     controller.select(("s1",))
     editor = line(inspector, "name")
@@ -191,6 +194,7 @@ def test_typing_in_one_field_is_one_step(inspector: Inspector, controller: Docum
     assert len(controller.session.undo_labels) == 1
 
 
+@pytest.mark.slow
 def test_several_elements_show_a_dash_and_take_a_value_together(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -396,6 +400,7 @@ def test_limits_are_told_in_the_unit_of_the_field(inspector: Inspector, controll
     assert "4\u00a0EiB" in inspector.row("memory_mib").refusal.text()
 
 
+@pytest.mark.slow
 def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(
     inspector: Inspector, controller: DocumentController
 ) -> None:

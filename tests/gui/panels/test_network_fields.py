@@ -218,6 +218,7 @@ def test_the_table_of_ports_follows_the_layout(tables, controller):
     assert not tables.kinds.isTabVisible(list(Rows).index(Rows.PORTS))
 
 
+@pytest.mark.slow
 def test_the_guide_offers_a_layout_to_a_design_without_switches(open_window, qtbot):
     window = open_window(_project(network=None))
     offer = window.findChild(GuidePanel).add_network
@@ -244,6 +245,7 @@ def test_the_settings_stay_open_when_an_unfinished_design_gets_a_layout(open_win
     assert inspector.row("pfc").isVisible()
 
 
+@pytest.mark.slow
 def test_a_switch_is_found_in_the_tree_and_its_failure_can_be_simulated(open_window, controller, context, qtbot):
     tree = ModelTree(controller, context)
     qtbot.addWidget(tree)
@@ -264,6 +266,7 @@ def test_a_proposed_subnet_is_shown_but_not_edited(tables, controller):
     assert not tables.model.setData(cell, "10.0.10")
 
 
+@pytest.mark.slow
 def test_a_design_on_pools_shows_nothing_about_arrays(open_window):
     project = _project("s2d-stretch")
     design = project.designs[0]
@@ -278,6 +281,7 @@ def test_a_design_on_pools_shows_nothing_about_arrays(open_window):
     assert not window.actions_set.action("insert.array").isEnabled()
 
 
+@pytest.mark.slow
 def test_iscsi_is_a_setting_of_the_cluster_and_hides_fibre_channel(inspector, controller, tables):
     fibre = {"p1": {"hbas", "hba_rate_mbit", "wwpns"}, "array-p": {"wwpns"}, "site-p": {"fabrics"}}
     assert "hbas" in [spec.path for spec in tables.model.columns]

@@ -98,7 +98,6 @@ def test_the_tree_follows_a_new_name(window: MainWindow, workspace: Workspace) -
     assert window.each.tree._items["s1"].text(0) == "HV-B1"
 
 
-@pytest.mark.quick
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 def test_a_design_is_edited_from_the_tree_alone(window: MainWindow, workspace: Workspace) -> None:
     tree, controller = window.each.tree, workspace.controller

@@ -74,7 +74,6 @@ def test_a_fix_is_shown_before_it_is_made_and_is_one_step(window, workspace) -> 
     assert workspace.controller.project is before
 
 
-@pytest.mark.quick
 def test_a_finding_is_accepted_with_reason_owner_and_last_day(window, workspace) -> None:
     finding = window.each.problems.findings[0]
     _choose(window, finding.rule)

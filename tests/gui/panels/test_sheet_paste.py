@@ -185,6 +185,7 @@ def test_a_column_is_chosen_once(editor: TableEditor, qtbot) -> None:
     question.reject()
 
 
+@pytest.mark.slow
 def test_a_table_pasted_on_the_canvas_is_offered_a_place(open_window, project: Project, qtbot) -> None:
     window = open_window(project)
     QGuiApplication.clipboard().setText("VM\tvCPU\tRAM [MB]\tOwner\nmail\t2\t4096\tJana\n")
@@ -220,6 +221,7 @@ def test_a_paste_selects_exactly_the_vms_that_it_made_or_filled(open_window, wor
     assert not chosen & {first, second}
 
 
+@pytest.mark.slow
 def test_delete_after_a_paste_removes_no_vm(open_window, workspace, qtbot) -> None:
     window = open_window(Project(designs=(build(Blueprint(2, 1, vms=3)),)))
     table = _shown_table(window, Rows.VMS, qtbot)

@@ -65,6 +65,7 @@ def test_each_cluster_counts_its_own_votes(open_window, qtbot):
     assert [row[1:3] for row in cells(votes.losses)] == [["2", "2"], ["3", "2"], ["2", "2"], ["2", "2"]]
 
 
+@pytest.mark.slow
 def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
     window, controller = open_window(Project(designs=(replicated(),))), workspace.controller
     summary = window.each.guide.summary
@@ -89,6 +90,7 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
     assert (controller.design.vms[1].replica_interval_s, controller.design.vms[1].replica_history_h) == (None, 4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("secondary", "kind"), [(2, MovementKind.PLANNED_FAILOVER), (0, MovementKind.LIVE)])
 def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspace, qtbot):
     window, controller = open_window(canvas(secondary)), workspace.controller
@@ -107,6 +109,7 @@ def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspac
         assert window.pages.simulate.request.scenario.actions[0].target == card.fault
 
 
+@pytest.mark.slow
 def test_the_summary_scrolls_rather_than_clip_a_line(open_window, qtbot):
     window = open_window(Project(designs=(replicated(),)))
     window.resize(1280, 640)
@@ -119,6 +122,7 @@ def test_the_summary_scrolls_rather_than_clip_a_line(open_window, qtbot):
     assert workload.geometry().bottom() < distance.y()
 
 
+@pytest.mark.slow
 def test_another_product_takes_typed_values_and_has_none_of_replicas_fields(open_window, workspace, qtbot):
     window, controller = open_window(Project(designs=(replicated(vms=2),))), workspace.controller
     summary, platform = window.each.guide.summary, platform_of(controller.design)

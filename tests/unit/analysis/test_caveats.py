@@ -36,6 +36,7 @@ def test_a_design_gets_only_the_caveats_that_concern_it(design, added):
     assert {caveat.id for caveat in caveats(design, Result.RECOVERY)} == {"application-start", *added}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("command", [("failures",), ("availability",), ("simulate", "--fail", "site:site-p")])
 def test_commands_print_the_caveats_with_their_figures(command, tmp_path, capsys):
     save(Project(designs=(REPLICA,)), tmp_path / "a.geocluster")

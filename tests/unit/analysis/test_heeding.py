@@ -43,7 +43,7 @@ def read(monkeypatch: pytest.MonkeyPatch) -> set[str]:
     return names
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=77)
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.id)
 def test_a_rule_heeds_every_figure_that_it_reads(rule, read):
     for design in cases(rule):

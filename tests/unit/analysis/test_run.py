@@ -222,6 +222,7 @@ def _half_stored(design: Design, draw: st.DrawFn) -> Design:
     return design.evolve(luns=luns, arrays=arrays)
 
 
+@pytest.mark.slow
 @given(unfinished())
 def test_no_design_however_unfinished_makes_analysis_fail(design):
     found = analyse(design)

@@ -24,6 +24,7 @@ def sources_of_all_shipped_runs() -> frozenset[str]:
     return frozenset(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_every_source_of_the_shipped_runs_is_words_with_titles(language):
     assert len(sources_of_all_shipped_runs()) > 10

@@ -130,6 +130,7 @@ def test_the_standby_is_licensed_for_the_vms_that_start_there():
     assert windows_licences(tiered(design, (TEST, REST)))[0].count == 8 * (3 * 6 + 2)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("make", [replicated, single_site, small_second_site])
 def test_easing_a_tier_adds_no_downtime_that_a_target_counts(make):
     design = tiered(make(), (STANDARD, FIRST), (Tier(name="Test"), REST))

@@ -115,6 +115,7 @@ def test_a_disaster_costs_the_failover_or_the_repair_while_the_standby_is_down()
     assert disaster.minutes_per_year == pytest.approx(8760 / disaster.mttf_h * hours * 60, rel=0.01)
 
 
+@pytest.mark.slow
 def test_only_replicated_vms_gain():
     def total(design):
         return assess(design, reliability()).solution.minutes.total
@@ -127,6 +128,7 @@ def test_only_replicated_vms_gain():
     assert total(changed(design, "vms", "vm-02", replicated=False)) == pytest.approx((alone + both) / 2, rel=0.001)
 
 
+@pytest.mark.slow
 def test_the_readers_of_the_downtime_agree_or_refuse():
     found = assess(replicated(), reliability())
     minutes, spread, played = found.solution.minutes, uncertainty(found.study), estimate(found.study, events=200_000)

@@ -35,6 +35,7 @@ def two_variants(vms: int) -> Project:
     return Project(designs=tuple(build(Blueprint(n, n, vms=vms, witness=WitnessPlace.THIRD)) for n in (3, 4)))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("options", "vms", "count"), [((), 5, 1), (("--full",), 6, 3 * 3 + 4 * 4)])
 def test_overview_evaluates_one_pair_of_the_first_variant(pairs, tmp_path, options, vms, count):
     save(two_variants(vms), tmp_path / "two.geocluster")
@@ -43,6 +44,7 @@ def test_overview_evaluates_one_pair_of_the_first_variant(pairs, tmp_path, optio
     assert len(pairs) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("also", "vms", "count"), [((), 7, 1), ((Chapter.CRITERIA,), 8, 3 * 3 + 4 * 4)])
 def test_short_hld_evaluates_one_pair_of_the_chosen_variant(pairs, also, vms, count):
     report(two_variants(vms), translator=ENGLISH, kind="docx", also=also)

@@ -11,9 +11,10 @@ from designer.assessment.remedies import remedy
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.resilience.cluster.outcome import Outcome
+from tests.support.blueprints import built
 
 NONE, DISK, THIRD = WitnessPlace.NONE, WitnessPlace.DISK, WitnessPlace.THIRD
 
@@ -24,12 +25,12 @@ def plan(product, nodes, witness, mediator=MediatorPlace.NONE, **options):
 
 
 def rebuilt(**changes):
-    return lambda blueprint: build(replace(blueprint, **changes))
+    return lambda blueprint: built(replace(blueprint, **changes))
 
 
 def doubled(collection):
     def apply(blueprint):
-        design = build(blueprint)
+        design = built(blueprint)
         links = getattr(design, collection)
         return design.evolve(**{collection: (*links, links[0].evolve(id="second", name="Second", route="other"))})
 
@@ -37,7 +38,7 @@ def doubled(collection):
 
 
 def mediated(blueprint):
-    return build(replace(blueprint, storage=replace(blueprint.storage, mediator=MediatorPlace.THIRD)))
+    return built(replace(blueprint, storage=replace(blueprint.storage, mediator=MediatorPlace.THIRD)))
 
 
 CHANGES = {
@@ -66,6 +67,7 @@ STRETCHED = [
 ]
 
 
+@pytest.mark.sweep(every=11)
 @pytest.mark.parametrize(
     "blueprint",
     [
@@ -84,7 +86,7 @@ STRETCHED = [
     ],
 )
 def test_every_remedy_helps_against_its_own_risk(blueprint):
-    design = build(blueprint)
+    design = built(blueprint)
     for failure in (failure for failure in failure_classes(design) if failure.risky):
         events, effects = zip(*failure.risky, strict=True)
         advice, before = str(remedy(design, failure)), WorstCase(effects)
@@ -99,7 +101,7 @@ def test_every_remedy_helps_against_its_own_risk(blueprint):
 
 
 def test_a_witness_at_the_third_site_is_no_remedy_while_that_site_is_down():
-    design = build(plan("snapmirror-active-sync", (2, 2), DISK, MediatorPlace.THIRD))
+    design = built(plan("snapmirror-active-sync", (2, 2), DISK, MediatorPlace.THIRD))
     failure = next(found for found in failure_classes(design) if str(found.name) == "the third site, then a site")
 
     assert str(remedy(design, failure)) == "Rehearse forced quorum."

@@ -62,6 +62,7 @@ def test_presets_apply_to_elements_and_leave_names_and_places():
     assert (node.id, node.name, node.logical_processors, node.memory_mib) == ("p1", "P1", 64, 262_144)
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("preset", catalogue().nodes, ids=lambda preset: preset.name)
 def test_no_server_preset_breaks_a_rule_by_itself(preset):
     design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025)) if preset.cpu_family in preset.name else sound()

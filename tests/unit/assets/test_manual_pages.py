@@ -9,6 +9,7 @@ from designer.analysis.run import RULES
 from designer.assets import manual
 
 
+@pytest.mark.slow
 def test_every_link_leads_to_a_page_and_anchor() -> None:
     pages = {name: manual.page_html(name) for name in manual.page_names()}
     known = {*pages, *(f"{name}#{at}" for name, html in pages.items() for at in re.findall('name="(.*?)"', html))}

@@ -66,6 +66,7 @@ def test_a_project_without_a_baseline_says_so(tmp_path, capsys):
     assert "Baseline “Review” not found: the project has no baselines." in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_designs_chooses_and_orders_the_designs_whose_changes_are_shown(tmp_path, capsys):
     kept = KeepBaseline("Offer").apply(Project(designs=tuple(build(Blueprint(n, 1, vms=1)) for n in (1, 2, 3))))
     path = tmp_path / "b.geocluster"

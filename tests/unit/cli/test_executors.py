@@ -108,6 +108,7 @@ def begun(seconds: int) -> None:
     time.sleep(seconds)
 
 
+@pytest.mark.slow
 def test_processes_end_with_the_first_one_even_if_it_is_killed():
     """They hold the pipe that it printed to, so reading comes to an end when the last of them is gone."""
     script = (

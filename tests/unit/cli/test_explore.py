@@ -84,6 +84,7 @@ def obeying_interrupts():
     signal.signal(signal.SIGINT, before)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="a terminal's interrupt cannot be sent to a process there")
 @pytest.mark.usefixtures("obeying_interrupts")
 def test_an_interrupt_ends_all_processes_with_one_sentence():

@@ -146,6 +146,7 @@ def test_a_design_without_errors_is_a_favourable_answer(ask: Ask, tmp_path: Path
     assert ask("check", tmp_path / "a.geocluster")[0] == 0
 
 
+@pytest.mark.slow
 def test_compare_suggests_the_small_change_that_meets_every_target(ask: Ask, tmp_path: Path) -> None:
     ask("new", tmp_path / "fresh.geocluster", "--nodes", "1+1,2+2,2+1")
     found = document(ask("compare", tmp_path / "fresh.geocluster", "--json"))

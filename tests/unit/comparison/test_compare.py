@@ -27,6 +27,7 @@ def values(comparison, criterion):
     return [cell.value for cell in comparison.criterion(criterion).cells]
 
 
+@pytest.mark.slow
 def test_without_a_witness_no_variant_survives_the_primary_site():
     comparison = compare(ARTICLE)
 
@@ -37,6 +38,7 @@ def test_without_a_witness_no_variant_survives_the_primary_site():
     assert values(comparison, "nodes") == [2, 4, 3]
 
 
+@pytest.mark.slow
 def test_with_a_share_default_votes_make_two_plus_one_the_worst():
     comparison = compare(SHARED)
 

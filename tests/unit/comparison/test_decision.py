@@ -37,6 +37,7 @@ def sides_of(comparison: Comparison) -> dict[str, tuple[str, str]]:
     return {option.label: (option.speaks_for, option.speaks_against) for option in options}
 
 
+@pytest.mark.slow
 def test_the_record_tells_the_story_of_the_recommendation():
     comparison = article()
     sides = sides_of(comparison)

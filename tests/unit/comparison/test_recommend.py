@@ -20,6 +20,7 @@ def of_memory(secondary_gib, label="2+1"):
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("gib", "judged", "is_enough"),
     [(64, Judgement.GOOD, True), (33, Judgement.DOUBTFUL, False), (16, Judgement.BAD, False)],

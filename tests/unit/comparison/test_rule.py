@@ -1,9 +1,12 @@
 """The cheapest variant that meets the targets ranks first, and one sentence says why."""
 
+from functools import cache
+
 import pytest
 
 from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import Assessment
+from designer.base.texts import msg
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import architects_choice, recommendation_of
@@ -16,7 +19,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.priorities import Priorities
 from designer.model.workload import VmMemory
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import Shape, with_quorum
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
@@ -25,8 +28,10 @@ from tests.support.designs import changed, changed_all, with_settings
 GIB = 1024
 HUGE = VmMemory(startup_mib=300 * GIB)
 THIRD = WitnessPlace.THIRD
+assessed = cache(Assessment)
 
 
+@cache
 def servers(per_site, cores, gib, name=None):
     """A Windows Server 2025 Datacenter cluster with active-active arrays, a witness and 12 small VMs."""
     storage = StorageChoice(product_named("activecluster"))
@@ -48,7 +53,7 @@ def priced(*offers, licence=None):
 
 
 def recommended(*designs, prices=None):
-    return recommendation_of([Assessment(design, prices=prices or PriceList()) for design in designs])
+    return recommendation_of([assessed(it).carried_over(it, prices) if prices else assessed(it) for it in designs])
 
 
 def plain(*texts):
@@ -57,9 +62,9 @@ def plain(*texts):
 
 def test_a_missed_recovery_target_is_worse_than_restart_on_site_and_that_is_worse_than_headroom():
     """1+1 restarts at the other site, 2+1 loses quorum with its primary site, and no design keeps 90 % free."""
-    component = build(Blueprint(1, 1, witness=THIRD))
-    site = build(Blueprint(2, 1, witness=THIRD))
-    headroom = with_settings(build(Blueprint(2, 2, witness=THIRD)), "targets", headroom_percent=90)
+    component = built(Blueprint(1, 1, witness=THIRD))
+    site = built(Blueprint(2, 1, witness=THIRD))
+    headroom = with_settings(built(Blueprint(2, 2, witness=THIRD)), "targets", headroom_percent=90)
     order = ranked([Assessment(design) for design in (component, site, headroom)])
 
     assert [[check.id for check in variant.missed_targets] for variant in order] == [
@@ -70,7 +75,7 @@ def test_a_missed_recovery_target_is_worse_than_restart_on_site_and_that_is_wors
 
 
 def test_fresh_variants_without_a_witness_all_miss_a_target():
-    found = recommended(*(build(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
+    found = recommended(*(built(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
 
     assert plain(found.deciding) == (
         "No variant meets every target, but only 2+1 recovers from every failed component without an administrator."
@@ -80,7 +85,7 @@ def test_fresh_variants_without_a_witness_all_miss_a_target():
 
 
 def test_an_error_that_the_rival_does_not_have_outweighs_the_price():
-    small, large = (build(Blueprint(nodes, nodes, witness=THIRD)) for nodes in (2, 3))
+    small, large = (built(Blueprint(nodes, nodes, witness=THIRD)) for nodes in (2, 3))
     project = Project(designs=(with_settings(small, "enabler", product=EnablerProduct.SRDF_CE), large))
     found = compare(project)
 
@@ -152,7 +157,7 @@ def test_an_unpriced_third_variant_does_not_hide_that_one_of_the_others_is_cheap
 
 
 def test_a_witness_without_a_price_is_not_free():
-    plain_one = with_settings(build(Blueprint(2, 1)), "quorum", automatic_failover_wanted=False)
+    plain_one = with_settings(built(Blueprint(2, 1)), "quorum", automatic_failover_wanted=False)
     witnessed = with_quorum(plain_one, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
     found = recommended(plain_one, witnessed)
 
@@ -173,6 +178,7 @@ def test_a_total_without_the_servers_is_not_shown_beside_totals_with_them():
     assert not any(cell.is_best for cell in cost.answers)
 
 
+@pytest.mark.slow
 def test_vms_that_stay_off_are_given_up_before_a_minute_of_downtime():
     """Twelve VMs of 4 GiB fit on two nodes of 40 GiB, but only nine on one."""
     designs = [servers(nodes, 16, 40) for nodes in (2, 3)]
@@ -189,11 +195,19 @@ def test_a_variant_that_cannot_start_a_vm_ranks_last_however_cheap_it_is():
     assert recommended(small, large).design == large.id
 
 
+def test_a_vm_that_cannot_start_is_worse_than_an_error():
+    idle, faulty = Assessment(servers(2, 16, 256)), Assessment(servers(2, 16, 512))
+    idle.idle_count, idle.stated_targets, idle.errors = 1, (), ()
+    faulty.idle_count, faulty.stated_targets, faulty.errors = 0, (), (msg("An error"),)
+
+    assert ranked([idle, faulty]) == (faulty, idle)
+
+
 def test_a_variant_with_a_witness_gives_up_the_vms_that_stay_off_and_needs_a_third_site():
-    compromise = build(Blueprint(2, 1))
+    compromise = built(Blueprint(2, 1))
     witnessed = with_quorum(compromise, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
 
-    assert list(map(plain, recommended(compromise, build(Blueprint(2, 2)), witnessed).gives_up)) == [
+    assert list(map(plain, recommended(compromise, built(Blueprint(2, 2)), witnessed).gives_up)) == [
         "If a site and then a node fail, 6 VMs stay off (none in 2+2).",
         "It needs a third site; in favour of 2+1: it keeps all VMs running when a link or switch fails.",
     ]
@@ -201,7 +215,7 @@ def test_a_variant_with_a_witness_gives_up_the_vms_that_stay_off_and_needs_a_thi
 
 def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     """A lost site fails over in 1.7 min, a lost array in 3.5."""
-    design = build(Blueprint(2, 2, witness=THIRD))
+    design = built(Blueprint(2, 2, witness=THIRD))
     cases = RecoveryTargets(None, None, is_automatic=True), RecoveryTargets(120, None, is_automatic=True)
     found = compare(Project(designs=(design.evolve(cluster=design.cluster.with_recovery_targets(*cases)),)))
 
@@ -229,7 +243,7 @@ def test_another_choice_is_set_beside_the_first():
 
 
 def test_stored_dismissals_are_reported_and_change_nothing():
-    found = compare(Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1)))))
+    found = compare(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
     dismissed = with_priorities(found, Priorities(dismissed=("targets", "node-loss"))).recommendation
 
     assert (dismissed.design, dismissed.dismissed) == (found.recommendation.design, ("targets", "node-loss"))
@@ -239,7 +253,7 @@ def test_too_little_memory_to_restart_on_site_is_better_than_no_second_node():
     """Six VMs of 16 GiB do not fit into one node of 80 GiB."""
     single, tight = (
         changed_all(
-            build(Blueprint(nodes, nodes, witness=THIRD, vm_memory_mib=16 * GIB)), "nodes", memory_mib=gib * GIB
+            built(Blueprint(nodes, nodes, witness=THIRD, vm_memory_mib=16 * GIB)), "nodes", memory_mib=gib * GIB
         )
         for nodes, gib in ((1, 128), (2, 80))
     )
@@ -261,6 +275,7 @@ def test_synchronous_replication_over_1500_km_loses_even_to_a_manual_failover(pr
     assert "rules out Far." in plain(recommendation.deciding)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("demand", [{"workload_growth_percent": 200}, {"vcpus_per_core": 0.5}])
 def test_a_variant_does_not_win_by_leaving_out_the_growth_or_the_vcpu_ratio(demand):
     """Tripled, 48 GiB of VMs exceed a site of 2 × 64 GiB; its 32 cores carry only 16 of 48 vCPUs at 0.5 each."""
@@ -271,6 +286,7 @@ def test_a_variant_does_not_win_by_leaving_out_the_growth_or_the_vcpu_ratio(dema
     assert recommended(small, with_settings(large, "requirements", **demand)).design == "large"
 
 
+@pytest.mark.slow
 def test_the_cheapest_of_undersized_variants_comes_with_a_warning():
     designs = (with_settings(servers(count, 4, 64), "requirements", vcpus_per_core=0.5) for count in (2, 3))
 

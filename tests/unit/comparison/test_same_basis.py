@@ -47,6 +47,7 @@ def test_a_cheaper_variant_does_not_win_by_laxer_targets(laxer):
     assert ranked((cheap, sound))[0] is sound
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "target", [{"recovery_s": 1}, {"availability_percent": 100}, {"blackout_ms": 1}, {"write_ms": 0}]
 )

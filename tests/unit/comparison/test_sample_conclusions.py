@@ -9,6 +9,7 @@ from designer.report.sections.comparison import criterion_cell
 from tests.support.shipped import compared, sample_project
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("kind", [FailureKind.NODE, FailureKind.SITE])
 @pytest.mark.parametrize(
     "name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus", "storage-replica"]

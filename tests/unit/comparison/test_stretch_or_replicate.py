@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
 from designer.comparison.ranking.order import missing_prices, standing
@@ -43,6 +45,7 @@ def test_the_replica_wins_where_a_manual_failover_and_some_data_loss_are_accepte
     assert compared(RELAXED).recommendation.design == "three-plus-two"
 
 
+@pytest.mark.slow
 def test_the_stretched_cluster_wins_where_no_data_may_be_lost():
     assert compared(RecoveryTargets(4 * 3600, 0, is_automatic=False)).recommendation.design == "three-plus-three"
 
@@ -71,6 +74,7 @@ def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
     assert [cell.is_best for cell in link] == [False, True, False]
 
 
+@pytest.mark.slow
 def test_stretched_variants_alone_have_neither_row():
     rows = key_rows(compare(Project(designs=(stretched(2, 2), stretched(2, 1)))))
 

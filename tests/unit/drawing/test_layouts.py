@@ -28,6 +28,7 @@ def moved(design, targets):
     return design.evolve(layout=design.layout.with_places(*places))
 
 
+@pytest.mark.slow
 @given(st.dictionaries(st.sampled_from(MOVABLE), spots, max_size=len(MOVABLE)))
 def test_any_layout_can_be_drawn_and_every_site_holds_its_own(targets):
     design = moved(DESIGN, targets)

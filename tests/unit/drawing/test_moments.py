@@ -143,6 +143,7 @@ def test_a_run_without_steps_shows_the_design():
     assert moment_scene(DESIGN, quiet, 0, ruler=RULER, translator=ENGLISH) == drawn(DESIGN, condition=AS_DESIGNED)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("target", ["node:p1", "array:array-p", "link:link-lan", "link:link-replication", "witness"])
 def test_every_moment_of_a_failure_can_be_drawn(target):
     timeline = failing(target)

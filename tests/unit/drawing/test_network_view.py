@@ -45,7 +45,7 @@ def assert_clean(scene):
         assert not box.overlaps(other), (first, second)
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=21)
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, S2D_STRETCH], ids=lambda one: one.id)
 @pytest.mark.parametrize("layout", [*NetworkLayout, None])
 @pytest.mark.parametrize("nodes", [1, 3, 16])

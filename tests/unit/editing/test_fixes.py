@@ -79,7 +79,7 @@ def test_fix_removes_the_finding_it_is_offered_for(rule, design):
     assert not found(fixed(broken, rule), rule)
 
 
-@pytest.mark.sweep(every=8)
+@pytest.mark.sweep(every=32)
 @pytest.mark.parametrize("rule", sorted(fixable_rules()))
 def test_fix_makes_no_new_error(rule):
     broken = BROKEN[rule]()

@@ -54,6 +54,7 @@ def test_variant_keeps_storage_and_vms_and_rebalances_them():
     assert {node.memory_mib for node in variant.nodes} == {768 * 1024}
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("product", [STORAGE_REPLICA, S2D_CAMPUS, SRDF_CE], ids=lambda product: product.id)
 @pytest.mark.parametrize("vms", [4, 50])
 def test_workload_reaches_a_variant_on_other_storage(product, vms):

@@ -143,6 +143,7 @@ def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> Non
     assert changes.settings
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("storage", ["activecluster", "storage-replica", "srdf-ce"])
 def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -> None:
     project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())

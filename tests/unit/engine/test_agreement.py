@@ -29,7 +29,7 @@ def same_end(design: Design, *events: str) -> None:
         assert differences(design, event) == [], event
 
 
-@pytest.mark.sweep(every=19)
+@pytest.mark.sweep
 @pytest.mark.parametrize("witness", WITNESSES)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("policy", FailoverPolicy)
@@ -37,7 +37,7 @@ def test_static_votes(shape, witness, policy):
     same_end(build(Blueprint(*shape, witness=witness, policy=policy)))
 
 
-@pytest.mark.sweep(every=19)
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", WITNESSES)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
@@ -45,6 +45,7 @@ def test_dynamic_votes(shape, witness, era):
     same_end(build(Blueprint(*shape, witness=witness, era=era)))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
 def test_a_witness_that_members_cannot_reach(era):
     beside = build(Blueprint(2, 1, witness=WitnessPlace.SECONDARY, era=era))
@@ -62,7 +63,7 @@ def test_lost_adapters():
         same_end(of, "+".join(f"nic:{node.id}/{nic.network}" for nic in node.nics))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", [WitnessPlace.NONE, WitnessPlace.THIRD])
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("policy", FailoverPolicy)
@@ -83,6 +84,7 @@ def test_guests_that_crash_with_something_else_or_once_more():
     same_end(of, "vm:vm-01>vm:vm-01", "vm:vm-01>node:s1>vm:vm-01", "enabler:p2+node:p1", "link:san-p2+node:p1")
 
 
+@pytest.mark.slow
 def test_a_removed_vote():
     same_end(build(Blueprint(2, 1, witness=WitnessPlace.THIRD, no_votes=("p2",))))
 
@@ -96,6 +98,7 @@ def test_a_small_survivor():
     assert len(verdict.not_started) == 3
 
 
+@pytest.mark.slow
 def test_a_witness_disk_is_lost_with_the_paths_to_it():
     """One voting node and the disk: 2 votes, 2 needed; without its disk the cluster stops."""
     blueprint = Blueprint(1, 2, era=Era.W2012, witness=WitnessPlace.DISK, vms=2, no_votes=("s2", "p1"))
@@ -105,6 +108,7 @@ def test_a_witness_disk_is_lost_with_the_paths_to_it():
     same_end(design)
 
 
+@pytest.mark.slow
 def test_two_nodes_lost_together_are_noticed_when_the_first_is():
     """2016: P1 is missed after 10 s by its neighbour, S1 after 20 s by nobody near; the regroup finds both gone.
 
@@ -116,7 +120,7 @@ def test_two_nodes_lost_together_are_noticed_when_the_first_is():
     same_end(design)
 
 
-@pytest.mark.sweep(every=19)
+@pytest.mark.slow
 @pytest.mark.parametrize(("state", "mode", "domino"), STARTS)
 @pytest.mark.parametrize(("shape", "witness"), [((1, 1), WitnessPlace.SECONDARY), ((2, 1), WitnessPlace.NONE)])
 def test_every_pair_state_at_the_start(state, mode, domino, shape, witness):
@@ -126,7 +130,7 @@ def test_every_pair_state_at_the_start(state, mode, domino, shape, witness):
         same_end(started(of, state=state, mode=mode, domino=domino, writable=writable))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("state", [PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING])
 @pytest.mark.parametrize("stale_s", [0, 1_000, 20_000])
 @pytest.mark.parametrize("shape", [(1, 1), (2, 1)])
@@ -150,7 +154,7 @@ def test_both_branches_of_a_race_can_be_played(shape, era):
     same_end(of, "race:site-s+link:link-lan", "race:site-s+link:link-lan+link:link-replication", "race:site-s>node:p1")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("state", [PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING, PairState.FAILED_OVER])
 @pytest.mark.parametrize("rate_mbit", [100, 300])
 def test_copies_over_an_ip_line_that_is_slower_than_their_own(state, rate_mbit):
@@ -166,14 +170,14 @@ def test_copies_over_an_ip_line_that_is_slower_than_their_own(state, rate_mbit):
         assert differences(of, event, bound_us=rto_bound_us(of) if ">" in event else 0) == [], event
 
 
-@pytest.mark.sweep(every=19)
+@pytest.mark.slow
 @pytest.mark.parametrize("state", STATES)
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
 def test_every_pair_state_with_dynamic_votes(state, era):
     same_end(started(build(Blueprint(2, 2, witness=WitnessPlace.THIRD, era=era, vms=2)), state=state))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("state", [PairState.SYNCHRONIZED, PairState.SUSPENDED, PairState.FAILED_OVER])
 @pytest.mark.parametrize("policy", FailoverPolicy)
 @pytest.mark.parametrize("threshold", [None, 0, 1])
@@ -184,6 +188,7 @@ def test_policies_and_failover_limits(state, policy, threshold):
         same_end(started(of, state=state, alone=alone, threshold=threshold))
 
 
+@pytest.mark.slow
 def test_a_second_loss_finds_what_the_first_has_left():
     events = ("link:link-replication>site:site-p", "array:array-s>node:p1", "array:array-p>site:site-s")
     events += ("pair:lun-01>site:site-p", "split:lun-01>nodes:site-p", "pair:lun-02+site:site-p", "enabler:p1>node:s1")
@@ -205,6 +210,7 @@ def test_arrays_that_do_not_exchange_their_roles(policy):
     assert verdict.unprotected is (policy is FailoverPolicy.AUTO)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("policy", FailoverPolicy)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 def test_resources_that_cannot_work(shape, policy):
@@ -225,6 +231,7 @@ SLOW = [("vm", 50_000), ("configuration", 500), ("disk", 4_000)]
 SLOW += [("enabler", 4_000), ("enabler", 7_000), ("enabler", 15_000)]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("resource", "limit_ms"), SLOW)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2)])
 def test_resources_that_are_terminated_on_their_way(shape, resource, limit_ms):
@@ -237,6 +244,7 @@ def test_resources_that_are_terminated_on_their_way(shape, resource, limit_ms):
     same_end(of, "node:p1", "nodes:site-p", "site:site-p", "vm:vm-01", "fabric:site-p", "array:array-p")
 
 
+@pytest.mark.slow
 def test_consistency_groups_act_as_one():
     of = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2))
     first, second = of.luns
@@ -251,6 +259,7 @@ def test_consistency_groups_act_as_one():
     same_end(of, "pair:lun-03>site:site-p", "pair:lun-01>node:p1", "split:lun-03>nodes:site-p")
 
 
+@pytest.mark.slow
 def test_a_vm_on_an_asynchronous_and_a_synchronous_lun():
     of = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2))
     first, second = of.luns

@@ -1,5 +1,7 @@
 """Groups that share an anti-affinity class start on different nodes where that is as easy."""
 
+import pytest
+
 from designer.model.design import Design
 from tests.support.scripts import design, fails, ran, running_on, with_share
 from tests.unit.engine.test_agreement import same_end
@@ -34,6 +36,7 @@ def test_where_there_is_no_other_node_twins_run_together():
     assert running_on(ran(of, None, fails("node:p1"))) == {"vm-01": "p2", "vm-02": "p2"}
 
 
+@pytest.mark.slow
 def test_evaluator_and_engine_part_them_alike():
     same_end(apart(with_share(3, 1, vms=7), "vm-01", "vm-02", "vm-07"))
     same_end(apart(design(2, 2, vms=4), "vm-01", "vm-03"))

@@ -69,7 +69,7 @@ def by_bdd(design: Design, event: str) -> set[str]:
     return holding(access.mediation.winners(lun, favoured)) - {None}
 
 
-@pytest.mark.sweep(every=8)
+@pytest.mark.sweep
 @pytest.mark.parametrize("product", ACTIVE_ACTIVE)
 @pytest.mark.parametrize("place", [MediatorPlace.THIRD, MediatorPlace.PRIMARY, MediatorPlace.SECONDARY])
 @pytest.mark.parametrize(
@@ -134,6 +134,7 @@ def test_without_a_preference_only_the_mediator_makes_the_loss_of_either_array_s
     assert row(design, f"mediator>{array}").verdict.outcome == "M-T"
 
 
+@pytest.mark.slow
 def test_engine_and_evaluator_agree_without_a_preference():
     design = without_preference()
 

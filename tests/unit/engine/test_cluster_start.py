@@ -51,6 +51,7 @@ def test_from_2012_on_a_vm_without_automatic_start_waits_for_a_person_after_a_fa
     assert verdict.is_manual
 
 
+@pytest.mark.slow
 def test_what_is_started_by_hand_is_judged_as_it_is_played():
     of = by_hand(Era.W2016, 1)
 

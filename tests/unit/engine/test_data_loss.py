@@ -92,6 +92,7 @@ def test_a_resync_copies_what_both_vms_wrote():
     assert copying.duration_us / US == pytest.approx(4000 / 456.837, rel=1e-4)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", range(24))
 def test_another_writing_vm_never_lowers_the_data_lost(seed):
     random = Random(seed)

@@ -4,6 +4,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from designer.engine.run import run
 from designer.model.layout import Layout
 from designer.planning.auto_layout import arrange
@@ -26,6 +28,7 @@ def fingerprints(seed: str) -> str:
     return done.stdout
 
 
+@pytest.mark.slow
 def test_two_hash_seeds_give_the_same_fingerprints():
     assert fingerprints("0") == fingerprints("1")
 

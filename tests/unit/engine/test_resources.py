@@ -267,6 +267,7 @@ def test_a_group_with_a_broken_resource_is_not_moved_on_purpose():
     assert any("IP-A has failed" in str(step.why) or "IP-A has failed" in str(step.text) for step in timeline.steps)
 
 
+@pytest.mark.slow
 def test_every_resource_of_every_kind_may_fail_at_any_step_of_a_migration():
     of = two_addresses(vm_needs_name=True)
     times = sorted({step.time_us for step in ran(of, moves()).steps})

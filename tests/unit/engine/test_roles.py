@@ -171,6 +171,7 @@ def test_only_vms_are_paused_without_their_storage():
     assert pause_us(design, design.vm(ROLE)) == 0 < pause_us(design, design.vm("vm-02"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("era", "kind"), [(Era.W2008R2SP1, WorkloadKind.FILE_SERVER), (Era.W2016, SQL)])
 def test_the_engine_and_the_evaluator_agree(era, kind):
     design = with_role(with_share(era=era), kind)

@@ -91,6 +91,7 @@ def test_what_is_lost_during_the_checks_ends_a_migration_as_after_them(target, a
     assert running_on(timeline) == {"vm-01": "p2" if target == "enabler:p1" else "p1"}
 
 
+@pytest.mark.slow
 def test_the_service_may_stop_at_any_step_of_a_migration():
     of = design(2, 1, vms=1)
     times = sorted({step.time_us for step in run(of, script(moves())).steps})

@@ -289,6 +289,7 @@ def sharers(draw: st.DrawFn) -> tuple[Design, Movement, tuple[Action, ...]]:
     return of, drain("p1"), tuple(actions)
 
 
+@pytest.mark.slow
 @given(sharers())
 def test_no_line_carries_more_than_its_rate_and_the_sum_of_the_rounds_is_what_was_sent(drawn):
     of, movement, actions = drawn

@@ -41,6 +41,7 @@ def lines_a_step(design) -> float:
     return lines / step_count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("product", [SRDF_CE, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_a_step_runs_no_more_lines_in_an_estate_five_times_as_large(product):
     ran(estate(product, 2), None, SITE_FAILURE)  # what is compiled on first use does not count

@@ -105,6 +105,7 @@ def test_synchronous_replication_allows_5_ms(rtt_us, expected):
     assert ("ST13" in {finding.rule for finding in analyse(design)}) is expected
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("other", OFFERED, ids=lambda product: product.id)
 def test_a_change_of_product_and_back_leaves_no_error(other):
     there = with_storage(stretch(), usual_choice(other, 2, 2))

@@ -38,6 +38,7 @@ def without(*switches):
     return Down(switches=frozenset(switches))
 
 
+@pytest.mark.slow
 def test_rows_of_switches_and_routes_follow_the_others():
     events = events_of(switched())
 
@@ -124,6 +125,7 @@ def test_the_cluster_network_stands_in_for_a_migration_port_whose_switch_has_fai
     assert running_on(ran(cluster, moves(), fails("switch:switch-p-b", 2)))["vm-01"] == "p1"
 
 
+@pytest.mark.slow
 def test_a_node_on_one_switch_adds_downtime():
     def minutes(cluster):
         return Study(cluster, reliability()).solve().minutes.total

@@ -30,6 +30,7 @@ def test_a_site_loss_has_four_phases():
     assert phases(timeline) == [FilmChapter.DETECTION, FilmChapter.QUORUM, FilmChapter.WAITING, FilmChapter.START]
 
 
+@pytest.mark.sweep(every=5)
 @PRODUCTS
 def test_each_phase_of_a_site_loss_has_one_caption(product):
     design = design_on(product)
@@ -40,6 +41,7 @@ def test_each_phase_of_a_site_loss_has_one_caption(product):
     assert [told[beat.steps[0]] for beat in beats_of(design, timeline) if beat.steps] == phases(timeline)
 
 
+@pytest.mark.sweep(every=5)
 @PRODUCTS
 def test_no_failure_stutters_or_says_too_early_that_vms_run(product):
     design = design_on(product)

@@ -160,6 +160,7 @@ def test_a_migration_and_a_script_run_as_they_stand():
     assert (repaired.counts[-1].running, repaired.acts) == (6, ())
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("count", "language"), [(1, "en"), (2, "cs"), (4, "cs"), (7, "en"), (9, "cs")])
 def test_no_texts_collide_or_leave_the_frame(count, language):
     designs = [(ONE_ONE, TWO_ONE)[at % 2].evolve(label=f"{at} " + "long name " * (at % 4)) for at in range(count)]

@@ -47,6 +47,7 @@ def _beat(film, words):
     return next(beat for beat in film.beats if words in ENGLISH.render(beat.title))
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("product", WITHOUT_R1, ids=lambda product: product.id)
 def test_no_frame_uses_the_words_of_srdf(product):
     design = design_on(product, nodes=1)
@@ -124,6 +125,7 @@ def test_the_close_up_of_a_stretch_cluster_shows_both_pools():
     assert "Pool S" in _shown(film, beat, "pool-s")
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica"])
 @pytest.mark.parametrize(
     "event", ["path:site-p", "fabric:site-p", "fabric-shared:site-p", "array:array-p", "link:{path}~loss=1"]

@@ -119,6 +119,7 @@ def test_an_export_has_a_scope_and_tiers_that_are_remembered(run):
     assert run(export(*first, ("b", "Shop", "2")))[1] == {"a": "Tier 1", "b": "Tier 2"}
 
 
+@pytest.mark.slow
 def test_a_long_list_is_refused_unless_it_is_narrowed():
     text = "Name,RAM,Cluster\n" + "".join(f"vm{at},8,c{at % 400}\n" for at in range(10_800))
 

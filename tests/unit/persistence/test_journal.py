@@ -79,6 +79,7 @@ def test_who_is_killed_while_a_slow_disk_is_waited_for_finds_the_work(folder, mo
         assert set(found) == {f"Step {number}"}
 
 
+@pytest.mark.slow
 def test_a_write_cut_off_at_any_byte_costs_that_write_only(folder):
     journal = Journal(folder, None)
     journal.write(Project(title="First"))

@@ -208,7 +208,7 @@ def test_every_single_cut_byte_range_still_gives_a_project_that_holds_together()
         assert decode(encode(saved.project), "again") == saved.project
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "hole", [bytes(512), Random(1).randbytes(4096), bytes(32768)], ids=["sector of zeros", "page of noise", "wide"]
 )

@@ -1,5 +1,6 @@
 """Any number of nodes, arrays and notes finds a place of its own."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -29,6 +30,7 @@ def _meet(one, other):
     return one.x < other.right and other.x < one.right and one.y < other.bottom and other.y < one.bottom
 
 
+@pytest.mark.slow
 @given(
     primary=st.integers(1, 20),
     secondary=st.integers(1, 20),

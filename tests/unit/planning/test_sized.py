@@ -31,7 +31,7 @@ from designer.model.storage.catalogue import (
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
 from designer.planning.arithmetic.vm_mix import GENERAL, VM_MIXES
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.nodes import size_of
 from designer.planning.sizing.sized import SizedPart, sized
@@ -40,6 +40,7 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.variants import with_product
 from designer.requirements.differences import differences
 from designer.requirements.vms import with_vms
+from tests.support.blueprints import built
 
 GIB = 1024
 SIZES = ((6, 2, 40), (24, 4, 900), (8, 2, 120), (64, 16, 4300), (24, 8, 300), (96, 8, 7500), (8, 4, 100))
@@ -69,7 +70,7 @@ def imported(product, nodes=3, **answers):
 
 def generated(product, primary, secondary, **fields):
     storage = usual_choice(product, primary, secondary)
-    return build(advised(Blueprint(primary, secondary, WitnessPlace.CLOUD, era=Era.W2025, storage=storage, **fields)))
+    return built(advised(Blueprint(primary, secondary, WitnessPlace.CLOUD, era=Era.W2025, storage=storage, **fields)))
 
 
 def solution(design):
@@ -118,6 +119,7 @@ def test_what_is_generated_meets_its_capacity_targets(product, primary, secondar
     assert secondary == 1 or "restart-on-site" not in missed(design)
 
 
+@pytest.mark.sweep(every=4)
 @EACH_PRODUCT
 def test_new_facts_give_the_sizes_of_a_fresh_import(product):
     small, large = imported(product), imported(product, numbers=range(26, 2, -1), growth_percent=60, vcpus_per_core=2)
@@ -126,6 +128,7 @@ def test_new_facts_give_the_sizes_of_a_fresh_import(product):
         assert solution(sized(edited)) == solution(fresh)
 
 
+@pytest.mark.sweep(every=7)
 @EACH_PRODUCT
 @pytest.mark.parametrize(("old", "new"), [(3, 2), (2, 4)])
 def test_a_new_variant_equals_the_imports_own(product, old, new):
@@ -150,7 +153,7 @@ def test_another_product_gives_a_fresh_design(old, new, has_switches):
 
 
 def test_replica_gives_back_the_vote_that_site_failover_took():
-    design = build(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",), era=Era.W2025))
+    design = built(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",), era=Era.W2025))
     changed = with_product(design, usual_choice(HYPER_V_REPLICA, 2, 1))
     assert [node.votes for node in changed.nodes] == [1, 1, 1]
     assert changed.cluster.resiliency.period_s == 10
@@ -200,6 +203,7 @@ def test_a_named_csv_keeps_its_vms():
     assert resized.lun("lun-01").r1.size_gib == (3920 + 80) / 0.8
 
 
+@pytest.mark.sweep(every=7)
 @EACH_PRODUCT
 def test_a_half_drawn_design_can_be_sized(product):
     design = generated(product, *counts(product, 2), vms=3, spread=True)
@@ -209,6 +213,7 @@ def test_a_half_drawn_design_can_be_sized(product):
         assert sized(once) == once
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", [None, NetworkLayout.CONVERGED])
 def test_variants_that_are_made_together_share_their_facts(network):
     variants = (*(Variant(*counts(product, 2), product) for product in CHOICES), Variant(1, 1, HYPER_V_REPLICA))
@@ -218,7 +223,7 @@ def test_variants_that_are_made_together_share_their_facts(network):
 
 
 def test_a_new_variant_keeps_chosen_sizes_that_are_enough():
-    design = build(Blueprint(2, 2, era=Era.W2025, node_memory_mib=40 * GIB, link_mbit=2000))
+    design = built(Blueprint(2, 2, era=Era.W2025, node_memory_mib=40 * GIB, link_mbit=2000))
     variant = AddVariant(design.id, 1, 1).apply(Project(title="T", designs=(design,))).designs[1]
     assert (variant.nodes[0].memory_mib, variant.replication_links[0].rate_mbit) == (40 * GIB, 2000)
 

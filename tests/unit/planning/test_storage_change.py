@@ -19,12 +19,13 @@ from designer.persistence.codec import decode
 from designer.planning.advice import advised, check_fit, todays_blueprint, usual_choice
 from designer.planning.arithmetic.packing import apportion, drives_for, memory_step_mib, volume_size_gib
 from designer.planning.arithmetic.vm_mix import GENERAL, LARGE, MEDIUM, SMALL
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import Shape, reshape, shapes
 from designer.planning.sizing.nodes import Margins
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
+from tests.support.blueprints import built
 
 each_product = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 
@@ -33,13 +34,14 @@ def made(product, nodes=2, **changes):
     usual = Blueprint(
         nodes, nodes, WitnessPlace.THIRD, era=product.usual_era, storage=usual_choice(product, nodes, nodes)
     )
-    return build(advised(replace(usual, **changes)))
+    return built(advised(replace(usual, **changes)))
 
 
 def errors(design):
     return [finding.rule for finding in analyse(design) if finding.severity == "error"]
 
 
+@pytest.mark.sweep(every=7)
 @each_product
 @pytest.mark.parametrize("nodes", [1, 3])
 def test_new_design_has_no_error_and_tells_its_choice(product, nodes):
@@ -51,7 +53,7 @@ def test_new_design_has_no_error_and_tells_its_choice(product, nodes):
     assert with_storage(design, storage_choice_of(design)) == design
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=28)
 @each_product
 @pytest.mark.parametrize("old", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, SRDF_CE], ids=lambda old: old.id)
 def test_product_changes_without_an_error(old, product):
@@ -82,7 +84,7 @@ def test_one_sided_volume_has_its_source_at_the_site_of_its_vms(product):
 
 
 def test_hardware_follows_the_version_but_plain_defaults_stay():
-    plain, today = build(Blueprint(2, 1, era=Era.W2025)), build(todays_blueprint())
+    plain, today = built(Blueprint(2, 1, era=Era.W2025)), built(todays_blueprint())
 
     assert (plain.nodes[0].cpu_family, plain.vms[0].guest_os) == ("Xeon Gold 6500", "Windows Server 2025")
     assert (plain.replication_links[0].rate_mbit, plain.network_links[0].rate_mbit) == (4000, 1000)
@@ -166,7 +168,7 @@ def test_sweep_varies_the_product_and_keeps_racks_equal():
     assert {shape.label for shape in found if shape.storage == "s2d-campus"} == {"1+1", "2+2"}
     assert products_of(reshape(design, found[0])) == (STORAGE_REPLICA,)
     with pytest.raises(DesignerError, match="needs Windows Server 2025"):
-        shapes(build(Blueprint(1, 1)), 1, 1, ("s2d-campus",))
+        shapes(built(Blueprint(1, 1)), 1, 1, ("s2d-campus",))
 
 
 @pytest.mark.parametrize(
@@ -186,11 +188,11 @@ def test_four_copies_fit_one_node_in_each_rack():
     blueprint = Blueprint(1, 1, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS, copies=4))
     check_fit(blueprint)
 
-    assert build(blueprint).pool.copies == 4
+    assert built(blueprint).pool.copies == 4
 
 
 def test_racks_have_no_preferred_site_and_sites_get_theirs_back():
-    racks = build(Blueprint(2, 2, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS)))
+    racks = built(Blueprint(2, 2, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS)))
 
     assert racks.cluster.quorum.preferred_site is None
     assert with_storage(racks, StorageChoice(STORAGE_REPLICA)).cluster.quorum.preferred_site == "site-p"

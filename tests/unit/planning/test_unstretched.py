@@ -21,7 +21,7 @@ from designer.model.switch import NetworkLayout
 from designer.model.workload import VOLUME_FILL_PERCENT, MemoryKind, VmMemory
 from designer.planning.advice import advised, usual_choice, usual_witness_of
 from designer.planning.arithmetic.vm_mix import GENERAL
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
 from designer.planning.network.layouts import with_following_network, with_network
 from designer.planning.platforms import platform_of
 from designer.planning.reshape import shapes
@@ -31,6 +31,7 @@ from designer.replica.clusters import clusters_of, is_single_host
 from designer.replica.sizing import replica_load, vms_by_history, vms_by_interval
 from designer.requirements.vms import with_workload_of
 from designer.resilience.failover.replica_failover import planned_failovers
+from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.unstretched import replicated
 
@@ -42,7 +43,7 @@ KINDS += [(1, 1, REPLICA), (3, 0, "none"), (1, 0, "none")]
 def made(primary, secondary, storage, era=Era.W2025, **options):
     choice = usual_choice(product_named(storage), primary, secondary)
     blueprint = Blueprint(primary, secondary, era=era, storage=choice, **options)
-    return build(advised(replace(blueprint, witness=usual_witness_of(blueprint))))
+    return built(advised(replace(blueprint, witness=usual_witness_of(blueprint))))
 
 
 def errors(design):
@@ -106,6 +107,7 @@ def test_one_site_keeps_the_array_of_the_product():
     assert all(lun.r2 is None for lun in design.luns)
 
 
+@pytest.mark.sweep(every=23)
 @pytest.mark.parametrize("network", [None, NetworkLayout.CONVERGED])
 @pytest.mark.parametrize(("start", "end"), [pair for pair in product(KINDS, KINDS) if not {*pair} <= {*KINDS[:2]}])
 def test_a_variant_of_another_kind_is_like_a_new_one(start, end, network):
@@ -121,6 +123,7 @@ def test_a_variant_of_another_kind_is_like_a_new_one(start, end, network):
     assert [node.memory_mib for node in variant.nodes] == [node.memory_mib for node in fresh.nodes]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("start", [(2, 2, "s2d-campus"), (2, 2, "s2d-stretch"), (2, 2, "srdf-ce")])
 def test_the_storage_changes_in_every_direction_and_keeps_what_was_entered(start):
     design = made(*start, spread=True, network=NetworkLayout.SEPARATE_STORAGE)
@@ -152,6 +155,7 @@ def test_a_variant_keeps_the_settings_and_the_standbys_own_vms():
     assert variant.lun(variant.vm("dc").luns[0]).r1.array == "array-s"
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("kind", "source"), list(product(KINDS, KINDS[::3])))
 def test_the_workload_of_any_kind_of_design_can_be_taken(kind, source):
     changed = with_workload_of(made(*kind, vms=2), made(*source, vms=9, spread=True))
@@ -175,6 +179,7 @@ def test_only_a_stretched_cluster_is_swept(kind):
         shapes(made(*kind), 2, 2)
 
 
+@pytest.mark.slow
 def test_microsofts_two_clusters_with_470_vms():
     """Five and six nodes of 96 to 256 GiB on iSCSI, 2012 R2, Dynamic Memory, three intervals, some history."""
     design = made(5, 6, REPLICA, Era.W2012R2, vms=470, vm_memory_mib=1024, san=SanProtocol.ISCSI)

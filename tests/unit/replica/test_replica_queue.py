@@ -24,6 +24,7 @@ def emptied_s(queue, after_s=0):
     return next(now for now, _, unsent in queue if now > after_s and unsent <= 10) - after_s
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("interval_s", [30, 300, 900])
 @pytest.mark.parametrize("usable_mbit", [11, 15, 29, 30, 100])
 def test_the_rpo_is_the_greatest_age_of_the_replica_whenever_the_peak_begins(usable_mbit, interval_s):

@@ -95,6 +95,7 @@ def titles(document: Document) -> list[str]:
     return [shown(block.title) for block in blocks(document) if isinstance(block, Section)]
 
 
+@pytest.mark.slow
 def test_every_event_that_any_variant_can_have_is_compared(evidence: Evidence, with_criteria: Document) -> None:
     events = {event for studied in evidence.designs for event in events_of(studied.design)}
 
@@ -119,6 +120,7 @@ def test_the_failure_table_tells_the_trap_of_two_plus_one(evidence: Evidence) ->
     assert "No partition has quorum: 2 of 3 votes are needed" in why
 
 
+@pytest.mark.slow
 def test_an_outage_counts_the_time_for_which_isolated_nodes_keep_their_vms() -> None:
     """A single node that is cut off from two keeps its VMs for four minutes (S7) before they start at the others."""
     design = build(Blueprint(1, 2, era=Era.W2016))
@@ -220,6 +222,7 @@ def test_every_open_finding_stands_in_the_document_with_remedy_and_source(eviden
     assert all(row[2] and row[3] and row[4] for row in found)
 
 
+@pytest.mark.slow
 def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
     design = build(Blueprint(2, 1))
     finding = analyse(design)[0]
@@ -233,6 +236,7 @@ def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
     assert rule not in {row[0] for row in rows(tables(document)["Open findings"])}
 
 
+@pytest.mark.slow
 def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
     design = build(Blueprint(2, 1))
     rule = analyse(design)[0].rule
@@ -260,6 +264,7 @@ def test_acceptances_stand_as_on_the_day_that_the_cover_names(date: str, *, is_a
     assert not is_accepted or shown(found["Accepted findings"].note).startswith("Status as of 1\u00a0June 2012")
 
 
+@pytest.mark.slow
 def test_registers_show_only_the_columns_somebody_filled() -> None:
     entry = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="Dark fibre is cut", owner="NOC")
 
@@ -314,6 +319,7 @@ def test_a_final_document_admits_the_errors_that_nobody_accepted() -> None:
     assert "Not ready for sign-off" not in {shown(text) for text in texts_of(draft)}
 
 
+@pytest.mark.slow
 def test_the_glossary_explains_the_words_that_occur_and_no_others(evidence: Evidence) -> None:
     """A word that nobody meets needs no line: the tables of sites and nodes speak of no times."""
     kept = {Chapter.GLOSSARY, Chapter.SITES}
@@ -332,6 +338,7 @@ def test_equal_projects_have_equal_fingerprints_and_a_changed_word_another() -> 
     assert fingerprint(first) != fingerprint(first.evolve(title="another"))
 
 
+@pytest.mark.slow
 def test_capacity_follows_the_vms_to_the_survivor(evidence: Evidence) -> None:
     """After the loss of the primary site all six VMs are on S1; the nodes that are gone have no row.
 
@@ -468,6 +475,7 @@ def test_the_address_plan_has_a_line_for_each_node_and_a_column_for_each_network
     assert [str(text) for text in nodes.rows[1][1:]] == [f"10.0.{at}.12 (proposed)" for at in range(len(nics))]
 
 
+@pytest.mark.slow
 def test_missing_addresses_are_proposed_in_the_design_and_blank_in_the_record_of_what_was_built() -> None:
     bare = build(Blueprint(1, 1, vms=2))
 

@@ -77,6 +77,7 @@ def test_the_summary_names_a_missed_memory_headroom():
     assert "only 73 % of memory stays free" in text_of(summary_section(gathered(Project(designs=(design,))), ()))
 
 
+@pytest.mark.slow
 def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
     assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus")), ()))
 
@@ -92,6 +93,7 @@ def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target
     assert limit in plain(test.limit)
 
 
+@pytest.mark.slow
 def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
     design = switched()
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=900)))

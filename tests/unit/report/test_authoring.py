@@ -97,6 +97,7 @@ def test_every_page_takes_the_template(kind):
     assert "Reg. 42" in pages[1].get_textpage().get_text_range()
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     "markdown",
     [

@@ -65,6 +65,7 @@ def test_what_is_worth_finding_out_is_drawn(evidence, section):
     assert "failover success rate" in str(figure.alt)
 
 
+@pytest.mark.slow
 def test_typed_figures_are_marked_on_paper():
     typed = TypedFigures(kind=PartKind.ARRAY, element="array-p", mttf_h=(1e4, 2e4, 4e4), mttr_h=(1.0, 2.0, 4.0))
     project = SetPartFigures(typed).apply(Project(designs=(build(Blueprint(1, 1)),)))

@@ -5,23 +5,21 @@ import re
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Table, texts_in, walk
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.vms import vm_tables
 from designer.report.sections.planned_tests import merged_plan_section, planned_tests
 from designer.report.sections.runbook import runbook_section
-from tests.support.shipped import sample_project
+from tests.support.shipped import gathered
 
 
 @pytest.fixture(scope="module")
 def evidence():
-    return gather(sample_project("active-active"), ENGLISH, BundledRuler())
+    return gathered("active-active")
 
 
 def text_of(*blocks):
@@ -58,6 +56,7 @@ def test_merged_tests_keep_every_id(evidence):
     assert len(section.blocks[-1].rows) == len(tests) - (6 - 1) - (4 - 1)  # six nodes, four switches
 
 
+@pytest.mark.slow
 def test_a_step_repeats_a_schedule_only_if_its_chapter_is_left_out(evidence):
     alone, beside = (text_of(runbook_section(evidence, printed=printed)) for printed in ((), (Chapter.CABLING,)))
 

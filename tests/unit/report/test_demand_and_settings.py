@@ -1,6 +1,7 @@
 """The document states what the design needs, and which of Windows' defaults it changes."""
 
 import re
+from functools import cache
 
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
@@ -17,6 +18,7 @@ from tests.support.designs import changed_all, sound, with_settings
 from tests.support.replica import replicated
 
 
+@cache
 def studied(design: Design) -> AnalysedDesign:
     return gather(Project(designs=(design,)), translator("en"), BundledRuler()).chosen
 

@@ -53,6 +53,7 @@ def architecture(design: Design) -> Block:
     return architecture_section(gather(Project(designs=(design,)), ENGLISH, BundledRuler()).chosen)
 
 
+@pytest.mark.slow
 def test_the_architecture_counts_the_votes_and_names_a_changed_default():
     design = rows(architecture(with_settings(replicated(), "resiliency", period_s=10)), "Part")
 
@@ -61,6 +62,7 @@ def test_the_architecture_counts_the_votes_and_names_a_changed_default():
     assert "2 of 3" in rows(architecture(build(Blueprint(2, 1))), "Part")["Quorum"][0]
 
 
+@pytest.mark.slow
 def test_a_site_is_said_to_have_memory_for_all_vms_only_if_they_fit():
     roomy = build(Blueprint(2, 2, vms=6))
     tight = changed_all(roomy, "nodes", memory_mib=sum(vm.memory.startup_mib for vm in roomy.vms) // 2)
@@ -69,6 +71,7 @@ def test_a_site_is_said_to_have_memory_for_all_vms_only_if_they_fit():
     assert "has memory for all VMs" not in text_of(architecture(tight))
 
 
+@pytest.mark.slow
 def test_an_error_is_named_with_its_remedy_until_it_is_accepted_with_a_reason():
     wrong = with_settings(build(Blueprint(2, 1)), "enabler", product=EnablerProduct.SRDF_CE)
     accepted = architecture(wrong.evolve(waivers=(Waiver(rule="ST01", reason="The arrays are being replaced."),)))

@@ -34,6 +34,7 @@ def _project(markdown, *images):
     return SetChapterText("summary", markdown, images).apply(Project(title="Images"))
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("make", "reason"),
     [

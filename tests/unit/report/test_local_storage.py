@@ -76,6 +76,7 @@ def test_half_of_a_single_hosts_drives_is_usable():
     assert "RAID 1 or 10 is assumed, which gives 4,000 GiB" in text
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("profile", Profile)
 @pytest.mark.parametrize("shape", [(3,), (2, 2, "hyper-v-replica-s2d")])
 def test_a_pool_is_not_described_as_other_storage(shape, profile):
@@ -85,6 +86,7 @@ def test_a_pool_is_not_described_as_other_storage(shape, profile):
     assert [line for line in lines if re.search(r"\b([Aa]rrays?|LUNs?|SAN|[Rr]ack|Storage Replica)\b", line)] == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("primary", "sites"), [(2, ""), (1, ""), (2, "-primary"), (2, "-secondary")])
 def test_the_workbook_keeps_its_released_heading_for_pools(primary, sites):
     evidence = evidence_of(pooled(primary, 2, f"hyper-v-replica-s2d{sites}"))

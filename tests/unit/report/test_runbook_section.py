@@ -129,6 +129,7 @@ def notes_of(section: Section | None) -> list[str]:
     return [ENGLISH.render(block.text) for block in walk((section,)) if isinstance(block, Paragraph)]
 
 
+@pytest.mark.slow
 def test_a_resync_whose_writes_nobody_entered_is_marked_as_assumed(evidence: Evidence) -> None:
     design = evidence.chosen.design
     measured = design.evolve(luns=tuple(lun.evolve(write_mib_s=1.0) for lun in design.luns))

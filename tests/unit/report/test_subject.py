@@ -32,6 +32,7 @@ def text_of(blocks) -> str:
     return "\n".join(map(ENGLISH.render, texts_in(blocks)))
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("with_comparison", [True, False])
 @pytest.mark.parametrize(
     ("project", "design_id", "subject", "warns"),
@@ -50,6 +51,7 @@ def test_subject_is_the_choice_or_else_the_first_in_the_ranking(project, design_
     assert (found.warning is not None) is warns
 
 
+@pytest.mark.slow
 def test_summary_approves_the_variant_that_ranks_first():
     document = assemble(gather(PROJECT, ENGLISH, BundledRuler()), Profile.HLD, "")
 
@@ -63,6 +65,7 @@ def test_check_before_final_lists_the_errors_of_the_same_variant():
     assert open_points(PROJECT, Profile.HLD).errors != open_points(PROJECT, Profile.HLD, "one-plus-one").errors
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "options",
     [
@@ -88,6 +91,7 @@ def test_report_command_warns_of_a_choice_without_a_reason(tmp_path, capsys):
     assert WARNING in capsys.readouterr().err
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("project", "options", "tells"),
     [(PROJECT, [], True), (PROJECT, ["--design", "1+1"], False), (OVERRULED, [], False)],

@@ -58,6 +58,7 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     assert len(risks) == 3
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "cs"])
 @pytest.mark.parametrize("name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "storage-replica"])
 def test_a_samples_summary_needs_no_cutting(name, language):
@@ -91,6 +92,7 @@ def test_where_no_variant_meets_the_targets_the_small_change_is_named():
     assert "Accept that it misses 3 targets." in incurable
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("era", "year"), [(Era.W2008R2SP1, 2020), (Era.W2012R2, 2023), (Era.W2022, None)])
 def test_a_windows_version_without_support_is_named(era, year):
     summary = text_of(summary_section(of(build(Blueprint(2, 1, vms=2, era=era)))))
@@ -98,6 +100,7 @@ def test_a_windows_version_without_support_is_named(era, year):
     assert (f"ended in {year}." in summary) if year else ("Support for" not in summary)
 
 
+@pytest.mark.slow
 def test_a_variant_that_a_small_change_would_improve_only_comes_closest():
     summary = text_of(summary_section(of(SMALL, build(Blueprint(2, 2, vms=2)))))
 
@@ -105,6 +108,7 @@ def test_a_variant_that_a_small_change_would_improve_only_comes_closest():
     assert "We recommend" not in summary
 
 
+@pytest.mark.slow
 def test_the_summary_says_that_a_price_can_change_the_ranking():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
     first = changed_all(first, "nodes", memory_mib=192 * 1024)
@@ -119,6 +123,7 @@ def test_a_document_of_2010_knows_no_end_of_support():
     assert "Support for" not in text_of(summary_section(gathered("article")))
 
 
+@pytest.mark.slow
 def test_harm_that_depends_on_a_race_says_so():
     evidence = gathered("active-active")
     rows = {row[0]: row[1] for table in tables(outages_chapter(evidence)) for row in table}
@@ -134,6 +139,7 @@ def test_one_storage_path_is_told_from_all_paths_of_a_server():
     assert "restart" in rows["a server's whole storage connection"]
 
 
+@pytest.mark.slow
 def test_an_open_error_is_in_the_summary_and_qualifies_the_downtime():
     equal_votes, wrong = of(build(Blueprint(2, 2))), of(with_settings(SMALL, "enabler", product=EnablerProduct.SRDF_CE))
 
@@ -150,6 +156,7 @@ def test_a_total_that_lacks_prices_is_a_lower_bound():
     assert tables(summary_section(of(priced)))[0][0][1] == "at least 35,000 EUR"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("percent", "status"), [(99.0, "met"), (100.0, "not met")])
 def test_availability_is_judged_against_its_target(percent, status):
     evidence = of(with_settings(SMALL, "targets", availability_percent=percent))
@@ -159,6 +166,7 @@ def test_availability_is_judged_against_its_target(percent, status):
     assert ("misses the target for availability" in text_of(summary_section(evidence))) == (status == "not met")
 
 
+@pytest.mark.slow
 def test_optional_chapters_are_added_on_request_and_a_stored_choice_is_kept():
     def printed(evidence, **options):
         return {

@@ -77,6 +77,7 @@ def lines_with(pattern: re.Pattern[str], name: str, profile: Profile) -> list[st
     return [line for line in rendered(texts_of(document_of(name, profile))).splitlines() if pattern.search(line)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("profile", Profile)
 @pytest.mark.parametrize("name", ["3+0", "1+0"])
 def test_one_site_is_documented_without_a_word_about_a_second(name, profile):
@@ -87,6 +88,7 @@ def test_the_summary_of_one_site_says_what_its_loss_means():
     assert "Losing the site or its array means a restore from backup." in chapter("3+0", Profile.HLD, Chapter.SUMMARY)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("profile", Profile)
 @pytest.mark.parametrize("name", ["3+2", "3+1", "1+1"])
 def test_two_clusters_are_never_described_as_stretched(name, profile):
@@ -168,6 +170,7 @@ def _half_drawn():
 _NO_QUORUM = {"quorum": Design(id="a", label="a").cluster.quorum}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("at", range(5))
 def test_a_half_drawn_design_has_a_document(at):
     evidence = gather(Project(designs=(_half_drawn()[at],)), ENGLISH, BundledRuler())

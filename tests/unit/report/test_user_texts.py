@@ -33,6 +33,7 @@ def test_the_samples_say_everything_in_czech(name):
     assert set(own_texts(project)) <= set(project.document.own_words("cs"))
 
 
+@pytest.mark.slow
 def test_reasons_speak_of_variants_in_the_document_s_language():
     project = sample_project("quorum")
     czech = translator("cs").knowing(project.document.own_words("cs"))

@@ -52,6 +52,7 @@ def text(sample: str, profile: Profile = Profile.HLD) -> str:
     return "\n".join(map(ENGLISH.render, texts_of(document(sample, profile))))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("profile", [Profile.HLD, pytest.param(Profile.LLD, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_the_program_does_not_talk_to_the_client(sample: str, profile: Profile):

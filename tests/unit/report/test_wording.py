@@ -27,6 +27,7 @@ def text_of(block: Block) -> str:
     return "\n".join(map(plain, texts_in((block,))))
 
 
+@pytest.mark.slow
 def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
     project = sample_on_one_lan("storage-replica")
     designs = (changed_all(design, "replication_links", carried_by="link-lan") for design in project.designs)
@@ -37,6 +38,7 @@ def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
     assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 
+@pytest.mark.slow
 def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
     text = text_of(summary_section(gathered("article"), ()))
 

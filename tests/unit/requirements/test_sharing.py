@@ -204,6 +204,7 @@ def test_swapping_the_sites_renames_no_other_variant():
     assert revise(stated(), SwapSiteRoles("stretched")).reached == ()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "hyper-v-replica", "s2d-stretch"])
 def test_variant_drawn_from_nothing_has_the_facts_at_every_step(product):
     project = edited(stated(), AddEmptyDesign(platform=Platform(storage=product)))

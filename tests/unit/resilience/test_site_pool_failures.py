@@ -53,6 +53,7 @@ def test_at_one_site(nodes, copies, event, is_online):
     assert differences(design, event, bound_us=rto_bound_us(design)) == []
 
 
+@pytest.mark.sweep(every=7)
 @table
 def test_the_primary_fails_over_only_if_its_pool_stops(nodes, copies, event, is_online):
     design = pooled(nodes, 1, copies=copies)
@@ -63,6 +64,7 @@ def test_the_primary_fails_over_only_if_its_pool_stops(nodes, copies, event, is_
     assert two_cluster_differences(design, event) == []
 
 
+@pytest.mark.sweep(every=11)
 @table
 def test_the_standby_receives_and_takes_over_only_while_its_pool_runs(nodes, copies, event, is_online):
     design, event = pooled(1, nodes, copies=copies), event.replace(":p", ":s")
@@ -102,6 +104,7 @@ def test_waiting_is_offered_only_while_a_copy_is_left(event, is_intact):
     assert ("loses no data" in str(row(pooled(2, 1, copies=2), event).verdict.reason)) is is_intact
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("standby", [0, 1])
 @pytest.mark.parametrize(
     ("nodes", "options", "failure", "advice"),

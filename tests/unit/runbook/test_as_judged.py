@@ -52,6 +52,7 @@ def test_a_subnet_is_not_taken_from_vms_that_still_run():
     assert not run(design, script("node:p1", "+failover@1800")).end.replica.lost
 
 
+@pytest.mark.slow
 def test_the_standbys_gateway_is_down_until_a_procedure_moves_the_subnet():
     design = replicated(vms=2, settings=KEPT, network=NetworkLayout.CONVERGED)
     steps = {it.word: it.steps for it in assemble(design).procedures}

@@ -72,6 +72,7 @@ def test_the_fabrics_are_joined_and_the_arrays_zoned_to_each_other() -> None:
     assert "Array P C1.R1, Array P C2.R1: Array S C1.R1 and Array S C2.R1" in written(design, "Zone the SAN")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("product", "era"),
     [("activecluster", Era.W2025), ("storage-replica", Era.W2025), ("activecluster", Era.W2008R2SP1)],
@@ -131,6 +132,7 @@ def test_a_planned_move_counts_the_pause_of_each_replicated_volume() -> None:
     assert move.time_us == sum(step.time_us or 0 for step in move.steps)
 
 
+@pytest.mark.slow
 def test_either_site_can_be_made_the_source_of_a_replicated_volume() -> None:
     runbook = assemble(with_two_vms("s2d-stretch", "separate-storage"))
     recovery = next(it for it in runbook.procedures if it.word == "Storage")

@@ -65,6 +65,7 @@ def said(subject: Design, dialect: Dialect | None = None) -> str:
     return script(runbook, ENGLISH) + markdown(runbook, ENGLISH)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("dialect", list(YOUNGER_THAN))
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.DISK])
 def test_no_command_is_younger_than_its_windows(dialect: Dialect, witness: WitnessPlace) -> None:
@@ -73,6 +74,7 @@ def test_no_command_is_younger_than_its_windows(dialect: Dialect, witness: Witne
     assert [word for word in YOUNGER_THAN[dialect] if word in text] == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("dialect", "word"),
     [(Dialect.W2008R2, "-FixQuorum"), (Dialect.W2012R2, "-FixQuorum"), (Dialect.W2016, "-ForceQuorum")],

@@ -1,5 +1,7 @@
 """SRDF/CE and MirrorView/CE: only the commands that the vendor's source shows (S170), and words for the rest."""
 
+import pytest
+
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
@@ -22,6 +24,7 @@ def test_an_srdf_failover_is_one_item_in_words_for_the_surviving_array() -> None
     assert not any("symrdf" in command.text for step in steps for command in (*step.commands, *step.looks))
 
 
+@pytest.mark.slow
 def test_mirrorview_commands_cite_their_source_and_name_their_machine() -> None:
     steps = steps_of("mirrorview-ce")
     commands = [command for step in steps for command in (*step.commands, *step.looks) if "naviseccli" in command.text]

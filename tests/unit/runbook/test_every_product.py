@@ -135,6 +135,7 @@ def test_every_manual_recovery_of_the_failure_table_has_a_procedure(runbook: Run
         assert design.group_of(vm_id).name in text("Storage", "Start the VMs")
 
 
+@pytest.mark.slow
 def test_the_manual_procedures_allow_the_times_of_the_failure_table() -> None:
     design = on(product_named("srdf-ce"), WitnessPlace.NONE)
     design = with_settings(design, "timings", manual_decision_ms=7 * 60_000, manual_storage_ms=11 * 60_000)

@@ -17,6 +17,7 @@ def joined(lines: list[str]) -> str:
     return re.sub(r"(?: `|(?<=[,|]))\n +", " ", "\n".join(lines))
 
 
+@pytest.mark.slow
 def test_every_command_of_a_runbook_is_read_back_whole() -> None:
     runbook = assemble(build(Blueprint(3, 3, vms=9)))
     commands = [

@@ -27,6 +27,7 @@ def test_a_pool_without_volumes_is_built():
     assert "Enable-ClusterStorageSpacesDirect" in commands_of(on_s2d(2, 2, vms=0))["BuildStandby"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("shape", [(2, 0), (2, 1), (1, 2)])
 def test_nothing_speaks_of_other_storage(shape):
     text = text_of(on_s2d(*shape)).replace("[array]", "")

@@ -58,6 +58,7 @@ def test_the_generation_follows_microsofts_table_of_guests(guest: str, generatio
     assert vm_generation(on().vms[0].evolve(guest_os=guest)) == generation
 
 
+@pytest.mark.slow
 def test_generations_and_balancing_appear_with_their_windows_versions() -> None:
     old, r2, new = (commands(on("srdf-ce", era), "Build") for era in (Era.W2012, Era.W2012R2, Era.W2016))
 

@@ -34,6 +34,7 @@ def titles(subject: Design | Runbook, word: str) -> list[str]:
     return [str(step.title) for step in procedure(runbook, word).steps]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("planned", "static"),
     [
@@ -70,6 +71,7 @@ def test_the_steps_of_a_loss_take_together_what_the_failure_table_says() -> None
     assert sum(times) == loss.time_us
 
 
+@pytest.mark.slow
 def test_where_the_cluster_takes_over_by_itself_nobody_forces_anything() -> None:
     found = titles(with_share(1, 1), "Loss")
 
@@ -200,6 +202,7 @@ def test_disks_that_one_site_sees_are_added_as_their_windows_can() -> None:
     assert shared == "Get-ClusterAvailableDisk | Add-ClusterDisk"
 
 
+@pytest.mark.slow
 def test_storage_replica_is_tested_and_paired_once_the_roles_have_their_disks() -> None:
     of = changed_all(design(2, 2, era=Era.W2019), "luns", technology=ReplicationTechnology.STORAGE_REPLICA)
     runbook = assemble(with_settings(of, "enabler", product=EnablerProduct.NONE))

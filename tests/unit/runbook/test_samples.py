@@ -19,7 +19,7 @@ TWO_CLUSTERS = (
 )
 
 
-@pytest.mark.sweep(every=6)
+@pytest.mark.sweep
 @pytest.mark.parametrize("design", DESIGNS)
 def test_a_sample_has_a_runbook(design: Design) -> None:
     runbook = assemble(design)

@@ -60,6 +60,7 @@ def test_the_decision_on_data_loss_reads_the_surviving_replication_group() -> No
     assert "Get-SRGroup -Name 'CSV-01' " not in loss
 
 
+@pytest.mark.slow
 def test_only_windows_server_2016_may_leave_the_destination_disks_behind() -> None:
     def failback_titles(era: Era) -> str:
         choice = StorageChoice(product_named("storage-replica"))
@@ -94,6 +95,7 @@ def test_a_name_stays_one_quoted_argument() -> None:
     assert filled("create {name} {there}:sync", name="a'; {b}", there="x y") == "create 'a''; {b}' 'x y:sync'"
 
 
+@pytest.mark.slow
 def test_many_vms_move_in_one_loop_for_each_target() -> None:
     moving = [command.text for step in procedures("activecluster", 14)["Move"] for command in step.commands]
     loops = [command for command in moving if "Move-ClusterVirtualMachineRole" in command]

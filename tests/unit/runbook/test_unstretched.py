@@ -38,6 +38,7 @@ def commands_of(design: Design) -> dict[str, str]:
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("nodes", [3, 1])
 @pytest.mark.parametrize("san", SanProtocol)
 def test_a_single_site_hears_of_no_other(nodes: int, san: SanProtocol) -> None:
@@ -46,12 +47,14 @@ def test_a_single_site_hears_of_no_other(nodes: int, san: SanProtocol) -> None:
     assert not SECOND_SITE.findall(text_of(design) + text_of(design, "ps1"))
 
 
+@pytest.mark.slow
 def test_a_single_host_gets_no_cluster_command() -> None:
     for text in (*commands_of(replicated(1, 1, vms=4)).values(), commands_of(replicated(3, 1))["BuildStandby"]):
         assert not re.findall(r"\w+-Cluster\w*|Failover-Clustering", text)
     assert "FailoverClusters" not in text_of(replicated(3, 1), "ps1")
 
 
+@pytest.mark.slow
 def test_each_cluster_is_built_with_the_addresses_of_the_whole_plan() -> None:
     design = replicated(3, 2, san=SanProtocol.ISCSI)
     commands, plan = commands_of(design), address_plan(design)
@@ -65,6 +68,7 @@ def test_each_cluster_is_built_with_the_addresses_of_the_whole_plan() -> None:
         assert [key for key, text in own.items() if re.search(rf"'{address}['/]", text)] == [site], address
 
 
+@pytest.mark.slow
 def test_both_clusters_use_the_planned_address_of_a_file_share() -> None:
     design = replicated(2, 2, vms=2, san=SanProtocol.ISCSI, witness=WitnessPlace.THIRD)
     (share,) = (it.planned.address for it in address_plan(design).devices if it.owner == design.witness.id)
@@ -82,6 +86,7 @@ def test_every_manual_recovery_has_its_procedure(design: Design) -> None:
     assert {word for word, text in commands.items() if "ForceQuorum" in text} <= {"Quorum"}
 
 
+@pytest.mark.slow
 def test_470_vms_are_listed_twice_besides_their_own_build() -> None:
     design = replicated(5, 6, vms=470)
     book = assemble(design)
@@ -90,6 +95,7 @@ def test_470_vms_are_listed_twice_besides_their_own_build() -> None:
     assert [blank.name for blank in book.blanks if "'VM-470'" in blank.default] == ["VMNames"]
 
 
+@pytest.mark.slow
 def test_the_times_follow_from_the_link_and_the_settings() -> None:
     """10,000 GB that change by 5 % a day take 4.8 days over 300 Mbit/s, and 57 min to catch up after 4 h."""
     design = changed_all(replicated(3, 2, vms=4), "vms", disk_gib=2328)
@@ -111,6 +117,7 @@ def test_the_acceptance_tests_include_each_kind_of_failover() -> None:
     assert "anual failover" in tests[site]
 
 
+@pytest.mark.slow
 def test_unchanged_addresses_need_no_step() -> None:
     assert "addresses" not in "".join(
         ENGLISH.render(step.title)
@@ -142,6 +149,7 @@ HALF_DRAWN = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", HALF_DRAWN)
 def test_an_unusual_design_has_a_runbook_in_every_dialect(name: str) -> None:
     design = HALF_DRAWN[name]()
@@ -150,6 +158,7 @@ def test_an_unusual_design_has_a_runbook_in_every_dialect(name: str) -> None:
     assert list(outline(design))
 
 
+@pytest.mark.slow
 def test_the_uplinks_are_configured_at_the_speed_that_the_wan_needs():
     design = replicated(2, 2, era=Era.W2012R2, network=NetworkLayout.CONVERGED, link_mbit=20_000)
 

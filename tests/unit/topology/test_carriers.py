@@ -120,6 +120,7 @@ def test_links_in_one_duct_fail_together_as_a_single_failure():
     assert "route:A" not in events_of(switched("active-active"))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("product", ["active-active", "s2d-stretch"])
 def test_matrix_simulation_availability_and_risks_agree_on_one_duct(product):
     """The arrays need an administrator if the other site wins. Storage Replica fails over, and may lose writes."""
@@ -222,6 +223,7 @@ def test_replication_on_the_routes_has_one_row_of_its_own_and_repeats_none():
     assert f"link:link-replication+{ROUTES}" in events_of(on_own_circuits(replica()))
 
 
+@pytest.mark.slow
 def test_no_remedy_asks_for_a_route_that_the_design_has():
     def asks(design):
         return any("separate route" in str(risk.remedy) for risk in assess(design, Project(designs=(design,))).risks)

@@ -62,7 +62,6 @@ def click(qtbot, table, row: int, column: int) -> None:
     qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=spot)
 
 
-@pytest.mark.quick
 def test_every_event_of_every_variant_has_its_outcome_in_words(page, controller):
     for column, design in enumerate(controller.project.designs, start=1):
         expected = {row.event: str(impact_of(design, row.verdict).label) for row in matrix(design)}
@@ -85,7 +84,6 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     assert table.heads.designs[table.heads.marked_column - 1].id == page.comparison.recommendation.design
 
 
-@pytest.mark.quick
 def test_four_tabs_reach_every_panel_by_keyboard(qtbot, page):
     bar = page.tabs.bar
     assert [bar.tabText(tab) for tab in range(bar.count())] == ["Overview", "Failures", "Cost", "Details"]
@@ -237,7 +235,6 @@ def test_the_recommended_variant_is_adopted_by_a_command(qtbot, page, controller
     assert controller.project.recommended == "one-plus-one"
 
 
-@pytest.mark.quick
 def test_a_decision_is_recorded_with_options_reasons_and_date(qtbot, page, controller):
     qtbot.mouseClick(page.card.record, Qt.MouseButton.LeftButton)
     dialog = page.findChild(DecisionDialog)
@@ -294,7 +291,6 @@ def test_what_speaks_for_and_against_is_never_cut_off(qtbot, page, context):
     assert table.rowHeight(0) >= needed
 
 
-@pytest.mark.quick
 def test_a_promise_is_typed_once_and_each_variant_says_whether_it_keeps_it(qtbot, page, controller):
     """A planned move pauses a VM for 8.8 s; the loss of a site waits for a person in every variant."""
     controller.run(SetFact("two-plus-one", "blackout", 10_000))
@@ -317,7 +313,6 @@ def test_a_variant_can_be_left_out_but_not_all(qtbot, page):
     assert [column.design.id for column in page.comparison.columns] == ["two-plus-one"]
 
 
-@pytest.mark.quick
 def test_an_edit_makes_the_comparison_new(qtbot, page, controller):
     before = page.comparison
     controller.run(SetVote("two-plus-one", "p2", 0))

@@ -77,6 +77,7 @@ def test_only_the_edited_variant_is_assessed_again(page, controller, assessed):
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
 
 
+@pytest.mark.slow
 def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     controller.run(SetPrices((PriceChange(price_rows(controller.project)[0].kind, Price(once=1000)),)))
 
@@ -85,6 +86,7 @@ def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
 
 
+@pytest.mark.slow
 def test_other_reliability_figures_assess_every_variant_again(page, controller, assessed):
     controller.run(SetPartFigures(TypedFigures(kind=PartKind.SERVER, mttf_h=(1e4, 1e5, 1e6), mttr_h=(1.0, 2.0, 3.0))))
     page.refresh()

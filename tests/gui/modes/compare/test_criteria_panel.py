@@ -12,7 +12,7 @@ from tests.support.shipped import compared, sample_project
 WIDTH_AT_1280 = 490
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [3, 4])
 @pytest.mark.parametrize(("language", "words"), [("en", ("needed", "GiB")), ("cs", ("nutných", "GiB"))])
 def test_figures_keep_their_units_in_narrow_columns(qtbot, preferences, tasks, count, language, words) -> None:

@@ -40,6 +40,7 @@ def card_text(page):
     return " ".join(label.text() for label in page.card.findChildren(QLabel) if label.isVisible())
 
 
+@pytest.mark.slow
 def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, controller, context, monkeypatch):
     assert "2+1" in card_text(page)
     never_finish(context, monkeypatch)

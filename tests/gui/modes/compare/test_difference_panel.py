@@ -58,7 +58,6 @@ def test_what_one_variant_has_alone_is_told(panel):
     assert shown(panel)["s2", "Nodes"] == ("absent", "present")
 
 
-@pytest.mark.quick
 def test_the_two_can_be_swapped(qtbot, panel):
     first, _, larger = designs()
     panel.show_designs([first, larger])

@@ -59,7 +59,6 @@ def painted_lines(page):
     return [line for index in indexes for line in table.cells.lines(index, table.visualRect(index))]
 
 
-@pytest.mark.quick
 def test_the_targets_stand_above_the_table_and_one_click_leads_to_requirements(page, controller):
     assert page.overview.targets.text().endswith("(defaults)")
 

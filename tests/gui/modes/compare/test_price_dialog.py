@@ -118,6 +118,7 @@ def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, contro
     assert totals(dialog) == ["–"] * 3
 
 
+@pytest.mark.slow
 def test_undo_leaves_an_edit_made_behind_the_dialog(qtbot, dialog, controller):
     dialog.table.enter(0, FIRST_PRICE, [["100"]])
     controller.run(RenameElement(controller.design_id, "p1", "Alpha"))
@@ -129,6 +130,7 @@ def test_undo_leaves_an_edit_made_behind_the_dialog(qtbot, dialog, controller):
     assert not dialog.undo_button.isEnabled()
 
 
+@pytest.mark.slow
 def test_a_pasted_block_is_one_undo_step(qtbot, dialog, controller):
     """Servers at 1,000 and 100 a year for 5 years, and two arrays at 20,000."""
     QApplication.clipboard().setText("1,000\t100\r\n20 000\t\r\n")
@@ -140,6 +142,7 @@ def test_a_pasted_block_is_one_undo_step(qtbot, dialog, controller):
     assert not controller.project.prices.items
 
 
+@pytest.mark.slow
 def test_currency_and_period_apply_to_all_totals(qtbot, dialog):
     dialog.table.enter(0, FIRST_PRICE + 1, [["100"]])
     qtbot.keyClicks(dialog.currency, "EUR")
@@ -155,6 +158,7 @@ def test_a_block_with_a_bad_cell_changes_nothing_and_names_it(dialog, controller
     assert not controller.project.prices.items
 
 
+@pytest.mark.slow
 @pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)  # the offscreen platform
 def test_the_window_has_one_dialog(workspace, project):
     window = workspace.window
@@ -167,6 +171,7 @@ def test_the_window_has_one_dialog(workspace, project):
     dialog.close()
 
 
+@pytest.mark.slow
 def test_prices_typed_ahead_each_reach_their_own_row(dialog):
     dialog.table.setFocus()
 
@@ -175,6 +180,7 @@ def test_prices_typed_ahead_each_reach_their_own_row(dialog):
     assert [dialog.table.item(row, FIRST_PRICE).text() for row in range(3)] == ["11", "22", "33"]
 
 
+@pytest.mark.slow
 def test_a_refused_price_stays_with_its_reason_and_is_not_joined_to_the_next(qtbot, dialog, controller):
     dialog.table.setFocus()
 
@@ -188,6 +194,7 @@ def test_a_refused_price_stays_with_its_reason_and_is_not_joined_to_the_next(qtb
     assert (dialog.table.item(0, FIRST_PRICE).text(), dialog.error_label.isVisible()) == ("10", False)
 
 
+@pytest.mark.slow
 def test_the_mark_of_example_prices_shows_at_the_totals_and_can_be_cleared(dialog, controller):
     def title() -> str:
         return dialog.table.item(dialog.table.rowCount() - 1, 0).text()
@@ -227,6 +234,7 @@ def test_a_box_is_priced_in_all_variants_by_one_undoable_entry(dialog, controlle
     assert controller.project == before
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("column", "cells"), [(0, ["900/month"]), (1, ["900/month"]), (0, ["900/month", ""])])
 def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(dialog, column, cells):
     dialog.table.enter(0, FIRST_PRICE + column, [cells])
@@ -236,6 +244,7 @@ def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(dialog, col
     assert dialog.reading.text() == "“900/month” counts as 10,800 a year."
 
 
+@pytest.mark.slow
 def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(dialog):
     dialog.add_cost.menu().aboutToShow.emit()
     dialog.add_cost.menu().actions()[2].trigger()

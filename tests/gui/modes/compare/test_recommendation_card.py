@@ -62,6 +62,7 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
     assert played == [(LARGER.id, risk.effect.event) for risk in comparison.recommendation.risks if risk.effect]
 
 
+@pytest.mark.slow
 def test_a_risk_opens_in_simulate(open_window, workspace):
     window = open_window(Project(designs=(SMALL, LARGER)))
     workspace.set_mode(Mode.COMPARE)

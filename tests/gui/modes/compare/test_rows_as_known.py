@@ -107,6 +107,7 @@ def test_no_row_moves(page, held):
     assert places(page).items() <= second.items() <= first.items()
 
 
+@pytest.mark.slow
 def test_nothing_is_recommended_until_every_row_is_known(page, held):
     def recommends():
         return bool(page.card.name.text()), page.overview.table.heads.marked_column > 0
@@ -120,6 +121,7 @@ def test_nothing_is_recommended_until_every_row_is_known(page, held):
     assert recommends() == (False, False)
 
 
+@pytest.mark.slow
 def test_a_star_does_not_restart_the_comparison(page, held):
     finish = held.work()
     page.overview.table.heads.stars[1].click()
@@ -129,6 +131,7 @@ def test_a_star_does_not_restart_the_comparison(page, held):
     assert page.overview.table.heads.starred == "two-plus-two"
 
 
+@pytest.mark.slow
 def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, held, tasks):
     finish = held.work()
 
@@ -139,6 +142,7 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
     assert (page.comparison, page.again.isVisible()) == (None, True)
 
 
+@pytest.mark.slow
 def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held, controller):
     held.run(1)
     controller.run(SetVote("two-plus-one", "p2", 0))

@@ -254,6 +254,7 @@ def test_the_next_beat_plays_and_pauses_at_its_end(wall):
     assert wall.playback.cue.step == -1
 
 
+@pytest.mark.slow
 def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
     page.play_event("site:site-p")
     beat = max(page.playback.film.beats, key=lambda beat: len(beat.steps))
@@ -283,6 +284,7 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
     assert (page.playback.is_playing, page.playback.cursor.step) == (True, waited)
 
 
+@pytest.mark.slow
 def test_a_presentation_has_large_captions_and_a_clicker_steps_by_beat(window):
     page = window.pages.simulate
     title = page.view.film_screen.caption.title
@@ -331,6 +333,7 @@ def test_the_file_menu_exports_the_animation_of_the_run_shown(window, tmp_path):
     assert not window.actions_set.action("file.export_animation").isEnabled()
 
 
+@pytest.mark.slow
 def test_an_image_exported_in_simulate_is_the_frame_shown(window, tmp_path):
     window.pages.simulate.play_event("site:site-p")
     window.pages.simulate.playback.step_forward()

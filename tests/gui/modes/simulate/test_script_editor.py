@@ -207,6 +207,7 @@ def test_enter_on_an_event_adds_it(composer):
     assert [action.target for action in script.script()] == ["node:p2"]
 
 
+@pytest.mark.slow
 def test_a_script_is_saved_with_its_hour(page, composer, controller):
     script = composer.script
     take(script, "site:site-p")
@@ -238,6 +239,7 @@ def page(qtbot, controller, context) -> SimulatePage:
     made.hide()
 
 
+@pytest.mark.slow
 def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer):
     script = composer.script
     script.at.setValue(3)
@@ -250,6 +252,7 @@ def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer):
     assert page.facts.timeline.end.vm("vm-01").node == "p1"
 
 
+@pytest.mark.slow
 def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     page.run_scenario(Scenario(id="run", name="x", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),)))
 

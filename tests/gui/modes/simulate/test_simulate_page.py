@@ -49,6 +49,7 @@ def test_the_composer_offers_every_event_of_the_design(page, controller):
     assert offered >= set(events_of(controller.design))
 
 
+@pytest.mark.slow
 def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     click_row(page.scenarios, "Migrate a VM")
 
@@ -84,6 +85,7 @@ def test_stepping_moves_moment_table_and_card_together(page):
     assert page.moment.time_us == step.time_us
 
 
+@pytest.mark.slow
 def test_the_list_of_steps_wraps_its_texts_and_gives_times_without_trailing_zeros(page):
     page.run_scenario(MIGRATION)
     events = page.view.tabs.events
@@ -176,6 +178,7 @@ def test_a_press_on_a_row_goes_to_its_step(qtbot, page):
     assert page.playback.cursor.step == 7
 
 
+@pytest.mark.slow
 def test_the_filter_keeps_what_it_names(qtbot, page):
     page.run_scenario(MIGRATION)
     qtbot.keyClicks(page.view.tabs.events.filter, "Storage switchover")
@@ -185,6 +188,7 @@ def test_the_filter_keeps_what_it_names(qtbot, page):
     assert all("storage switchover" in " ".join(cell.text.casefold() for cell in row.cells) for row in rows)
 
 
+@pytest.mark.slow
 def test_resources_go_down_and_come_up_in_the_order_of_dependence(page):
     page.run_scenario(MIGRATION)
     lines = []
@@ -211,6 +215,7 @@ def test_numbers_end_at_what_the_run_amounts_to(page):
     assert figures["votes"] == "3 of 3"
 
 
+@pytest.mark.slow
 def test_one_click_plays_a_saved_scenario(page, controller):
     controller.run(AddScenario("Loss of S", controller.design_id, None, failure("site:site-s").actions))
 
@@ -220,6 +225,7 @@ def test_one_click_plays_a_saved_scenario(page, controller):
     assert page.playback.is_playing
 
 
+@pytest.mark.slow
 def test_every_row_of_the_list_can_be_simulated(page):
     for offer in page.scenarios.offers:
         click_row(page.scenarios, str(offer.title))
@@ -267,18 +273,21 @@ def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
         assert ruler.band_area(band).width() > ruler.fontMetrics().horizontalAdvance(str(band.name))
 
 
+@pytest.mark.slow
 def test_the_moves_of_a_drain_are_one_band(page):
     click_row(page.scenarios, "Drain a node")
 
     assert [str(band.name) for band in page.view.ruler.bands] == ["Migrations"]
 
 
+@pytest.mark.slow
 def test_a_failure_has_no_figures_of_a_migration(page):
     page.play_event("node:p1")
 
     assert [str(figure.name) for figure in page.view.numbers.figures] == ["blackout", "replication", "votes"]
 
 
+@pytest.mark.slow
 def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
     page.play_event("node:p1")
     controller.run(SetMemory("two-plus-one", "s1", 131_072))
@@ -287,6 +296,7 @@ def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
     assert page.request.scenario == failure("node:p1")
 
 
+@pytest.mark.slow
 def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controller, context):
     page.run_scenario(MIGRATION)
     page.playback.go_to_step(9)
@@ -335,6 +345,7 @@ def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
     assert "node:p2" in page.message.text.text()
 
 
+@pytest.mark.slow
 def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):
     page.play_event("site:site-p")
     page.playback.to_end()

@@ -150,6 +150,7 @@ def test_memory_that_keeps_vms_off_costs_until_the_repair():
     assert minutes.repair == pytest.approx(525_600 * 6 / 175_006 / 2, rel=1e-9)
 
 
+@pytest.mark.slow
 def test_votes_decide_more_than_hardware():
     """With a share: 2+1 by default votes is worse than 1+1; a removed vote makes it nearly a 2+2."""
     third = WitnessPlace.THIRD
@@ -166,6 +167,7 @@ def test_votes_decide_more_than_hardware():
     assert adjusted / two < 1.5
 
 
+@pytest.mark.slow
 def test_parts_and_patching_add_up():
     for blueprint in (Blueprint(1, 1), Blueprint(2, 1), Blueprint(2, 2, WitnessPlace.THIRD)):
         solution = study(build(blueprint)).solve()
@@ -257,6 +259,7 @@ def test_single_points_and_pairs_in_plain_words():
     assert all("site-p" not in cause.ids for cause in found.pairs)
 
 
+@pytest.mark.slow
 def test_a_part_that_needs_two_faults_is_no_single_point():
     """Two adapters, two fabrics, two paths of the line; with one of each they are."""
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
@@ -385,7 +388,7 @@ def test_figures_that_are_tried_give_what_the_same_ones_give_when_typed():
     assert tried.total > found.solution.minutes.total
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "kind", [AssumptionKind.COMMON_SWITCH, AssumptionKind.COMMON_CABLE, AssumptionKind.COMMON_HOST_BUS_ADAPTER]
 )
@@ -404,6 +407,7 @@ def test_a_common_cause_that_is_tried_gives_what_it_gives_when_typed(kind):
     assert tried.total > live.minutes().total
 
 
+@pytest.mark.slow
 def test_figures_tried_live_are_counted_as_otherwise():
     found = study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)))
     tried = {"p1-os": (1000.0, 1.0), "site-s": (2e4, 8.0)}

@@ -38,6 +38,7 @@ def test_more_states_leave_less_open():
     assert three.high - three.low < 0.01 * (two.high - two.low)
 
 
+@pytest.mark.slow
 def test_with_dynamic_votes_the_order_of_failures_decides():
     """Two nodes and a witness, 2012 R2: with the witness gone, S1 gives up its vote; P1 may no longer be lost, S1 may.
 

@@ -34,7 +34,7 @@ def tight(primary=2, secondary=2, **options):
     return build(Blueprint(primary, secondary, WitnessPlace.THIRD, **options))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("vms", [60, 90, 180])
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica"])
 def test_vms_that_a_lost_site_strands_are_down_as_long_as_the_site(product, vms):
@@ -81,6 +81,7 @@ def test_the_error_covers_the_sum_over_all_single_and_double_failures(monkeypatc
     assert -triple_failures <= expected - found.solution.minutes.repair <= stated.bound_minutes < 1
 
 
+@pytest.mark.slow
 def test_a_vm_that_memory_sends_to_the_other_site_waits_for_the_administrator():
     study = Study(tight(2, 1, policy=FailoverPolicy.RESTRICT, secondary_memory_mib=65_536), reliability())
 

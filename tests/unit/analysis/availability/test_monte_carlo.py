@@ -22,6 +22,7 @@ def study(blueprint: Blueprint) -> Study:
     return Study(build(blueprint), reliability())
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("name", DESIGNS)
 def test_the_bounds_hold_the_exact_figure(name):
     found = study(DESIGNS[name])

@@ -58,6 +58,7 @@ class Reader:
         raise AssertionError(node.tag)
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("design", [*SHIPPED, *EXTRA])
 def test_one_tree_one_top_gate_and_nothing_left_over(design):
     found, root = exported(design)

@@ -44,6 +44,7 @@ def test_a_failure_that_the_absent_node_would_have_outvoted_counts():
     assert more == pytest.approx(2 * HOURS_A_YEAR * 60 * 0.01 * forced_h / (1 + forced_h), rel=0.05)
 
 
+@pytest.mark.slow
 def test_live_migration_takes_along_what_is_never_started_by_itself():
     """No guest boots when a node is emptied: one boot a patch would be 12 minutes a year for the VM, 6 on the mean."""
     design = build(Blueprint(2, 2, vms=2, witness=WitnessPlace.THIRD, era=Era.W2012R2))

@@ -45,6 +45,7 @@ def nine_teamed_ports():
     return changed(cabled(), "nodes", "p2", ports=tuple(Port(name=f"NIC{at}") for at in range(9)))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("era", Era)
 @pytest.mark.parametrize("layout", NetworkLayout)
 def test_a_generated_layout_breaks_no_network_rule(layout, era):
@@ -201,6 +202,7 @@ def test_a_latency_that_the_routes_overrule_is_reported():
     assert finding.subjects == ("link-replication",)
 
 
+@pytest.mark.sweep(every=13)
 @pytest.mark.parametrize("san", SanProtocol)
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_a_layout_brings_no_warning_of_its_own(product, san):
@@ -210,8 +212,9 @@ def test_a_layout_brings_no_warning_of_its_own(product, san):
     def warnings(blueprint):
         return {finding.rule for finding in analyse(build(blueprint)) if finding.severity != "info"}
 
+    without_layout = warnings(plain)
     for layout in NetworkLayout:
-        assert warnings(replace(plain, network=layout, san=san)) <= warnings(plain)
+        assert warnings(replace(plain, network=layout, san=san)) <= without_layout
 
 
 def test_host_paths_to_the_far_array_need_bandwidth_too():

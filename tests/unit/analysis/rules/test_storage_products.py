@@ -27,6 +27,7 @@ TODAY = [one.id for one in OFFERED if one.switching is not Switching.ENABLER and
 SRDF_WORDS = re.compile(r"SRDF|\bR[12]\b|swap|Cluster Enabler|fracture|Failed Over")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("product", [one.id for one in OFFERED])
 def test_new_design_has_no_error(product):
     assert [finding.rule for finding in analyse(on(product)) if finding.severity == "error"] == []

@@ -85,6 +85,7 @@ def test_what_makes_no_sense_is_refused(tmp_path, capsys, options, reason):
     assert reason in " ".join(capsys.readouterr().err.split())
 
 
+@pytest.mark.slow
 def test_an_inventory_is_sized_for_each_kind_of_design(tmp_path):
     (tmp_path / "vms.csv").write_text(
         "Name,vCPU,Memory (GiB),Disk (GiB)\n" + "".join(f"vm{n},1,10,100\n" for n in range(100)), "utf-8"

@@ -12,8 +12,9 @@ from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 from tests.support.designs import changed
 
 RULER = BundledRuler()
@@ -23,7 +24,7 @@ ROOMS = {"window": (962, 572, SCREEN_TEXT, 11), "page": (757, 380, PAPER_TEXT, 7
 def _design(product, primary, secondary, *, volumes=2):
     storage = StorageChoice(product_named(product), volumes=volumes)
     era, vms = Era.W2008R2SP1 if product == "srdf-ce" else Era.W2025, 7 * (primary + secondary)
-    return build(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=vms, era=era, storage=storage, spread=True))
+    return built(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=vms, era=era, storage=storage, spread=True))
 
 
 def _scene(design, least_text, *, legend=True):

@@ -65,6 +65,7 @@ def assert_tidy(design, scene):
     assert not any(line_crosses(line, tile.bounds.grown(-2)) for line in lines for tile in tiles)
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("nodes", [1, 3, 16])
 @pytest.mark.parametrize("product", KINDS)
 def test_nothing_overlaps_and_the_compact_view_fits_a_page(product, nodes):

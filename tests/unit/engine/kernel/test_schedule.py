@@ -50,6 +50,7 @@ def test_a_fault_in_turn_does_not_wait_for_a_later_action():
     assert timeline.end.quorum.living == ("p1", "p2", "s1", "s2")
 
 
+@pytest.mark.sweep(every=9)
 @pytest.mark.parametrize("action", ACTIONS, ids=lambda action: action.target)
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_an_injected_action_leaves_every_step_up_to_its_instant_as_it_was(name, action):

@@ -38,6 +38,7 @@ def history(request) -> tuple[Plan, list[ClusterState]]:
     return Plan(design), [timeline.start, *(step.state for step in timeline.steps)]
 
 
+@pytest.mark.sweep(every=5)
 def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
     plan, states = history
     for state in (*states, *Random(1).choices(states, k=15)):
@@ -99,6 +100,7 @@ def damaged(state: ClusterState, random: Random) -> list[ClusterState]:
     ]
 
 
+@pytest.mark.sweep(every=5)
 def test_the_incremental_safety_check_finds_what_the_full_check_finds(history):
     plan, states = history
     random, promises = Random(2), set()

@@ -132,6 +132,7 @@ def test_two_faults_in_an_idle_cluster_break_no_promise():
     assert found.runs > 50
 
 
+@pytest.mark.slow
 def test_a_broken_resource_and_a_second_fault_break_no_promise():
     chosen = ("resource:group-01/enabler", "resource:group-01/disk", "pair:lun-01", "fabric:site-p")
 
@@ -148,6 +149,7 @@ def test_a_broken_vm_that_no_other_node_has_room_for_comes_to_an_end():
     assert found.violations == found.dead_ends == ()
 
 
+@pytest.mark.slow
 def test_two_faults_in_a_migration_break_no_promise():
     chosen = ("node:s1", "link:link-replication")
 

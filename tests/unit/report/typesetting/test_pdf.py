@@ -186,6 +186,7 @@ def test_the_text_of_the_pictures_can_be_searched(reader: PdfReader) -> None:
     assert options.count("CLARiiON P") == 3
 
 
+@pytest.mark.slow
 def test_czech_text_comes_back_as_it_was_typed() -> None:
     project = small(title=CZECH, customer="Žďár nad Sázavou", summary=CZECH, author="Ondřej Výšek")
 

@@ -18,6 +18,7 @@ from tests.support.pool_designs import stretch
 from tests.support.shipped import sample_project
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
 def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, monkeypatch):
     design = never_seen(sample_project(name).designs[0])

@@ -119,6 +119,7 @@ def test_monte_carlo_confirms_the_exact_probability(name):
     assert found.ci_low <= study.exact()[0] <= found.ci_high
 
 
+@pytest.mark.slow
 def test_a_mediator_makes_the_loss_of_the_preferred_array_harmless():
     def single_points(place):
         found = assess(on("snapmirror-active-sync", mediator=place), reliability())

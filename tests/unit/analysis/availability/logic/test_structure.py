@@ -71,7 +71,7 @@ def random_states(count, many, seed=1):
     return [frozenset(chance.sample(range(count), chance.randint(1, count))) for _ in range(many)]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", SHIPPED)
 def test_every_shipped_design_is_followed_in_all_small_states_and_in_random_ones(design):
     derived = structure_of(design)
@@ -191,7 +191,7 @@ def test_a_machine_outside_the_cluster_runs_where_the_cluster_does_not():
     assert_agrees(derived, small_states(len(derived.wiring.variables), 2))
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep
 @pytest.mark.parametrize("change", sorted(CHANGES))
 def test_every_change_is_followed(change):
     derived = structure_of(CHANGES[change](build(Blueprint(2, 1, witness=WitnessPlace.THIRD, vms=3))))

@@ -44,7 +44,7 @@ def figures_of(found):
     return (found.exact, found.minutes.failover, found.minutes.restart, found.minutes.planned), parts
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("changes", [{}, {"p2": (2_000.0, 50.0)}, {"p1": (900.0, 9.0), "s3": (500.0, 5.0)}])
 def test_taken_together_nodes_give_what_they_give_one_by_one(design, monkeypatch, changes):
     expected, parts_expected = figures_of(study(design).solve(changes))
