@@ -213,6 +213,7 @@ def test_a_process_that_ended_is_replaced_for_the_next_job(qtbot: QtBot) -> None
     runner.shutdown()
 
 
+@pytest.mark.slow
 def test_a_process_for_heavy_jobs_ends_with_the_window_that_started_it(tmp_path: Path) -> None:
     """However the window ends: here it is killed, so that nothing of it can tidy up."""
     code = (

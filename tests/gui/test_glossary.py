@@ -67,7 +67,7 @@ def test_terms_stand_in_order_and_cite_publications_that_there_are() -> None:
     assert {number for term in TERMS for number in term.references} <= SOURCES.keys()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 @pytest.mark.parametrize("name", [name for names in PANELS.values() for name in names])
 def test_shift_f1_tells_what_the_panel_with_the_keyboard_is_for(open_window, project: Project, name: str) -> None:
@@ -83,6 +83,7 @@ def test_shift_f1_tells_what_the_panel_with_the_keyboard_is_for(open_window, pro
     card.close()
 
 
+@pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 def test_shift_f1_tells_what_the_canvas_is_for_while_nothing_is_selected(open_window, project: Project) -> None:
     window = open_window(project)

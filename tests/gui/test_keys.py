@@ -135,10 +135,12 @@ def pressed(open_window: Callable[[Project], MainWindow], project: Project) -> K
     return Keyboard(open_window(project))
 
 
+@pytest.mark.slow
 def test_every_key_does_the_one_thing_it_stands_for(pressed: Keyboard) -> None:
     assert {keys: pressed(keys) for keys in KEYS} == {keys: [action] for keys, action in KEYS.items()}
 
 
+@pytest.mark.slow
 def test_letters_work_on_the_canvas(pressed: Keyboard) -> None:
     assert {keys: pressed(keys) for keys in LETTERS} == {keys: [action] for keys, action in LETTERS.items()}
 
@@ -151,6 +153,7 @@ def test_every_key_of_the_program_is_pressed_here() -> None:
     assert {spec.canvas_key for spec in SPECS.values() if spec.canvas_key} == set(LETTERS)
 
 
+@pytest.mark.slow
 def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:
     pressed.window.search.ask()
     field = pressed.window.search.box.field
@@ -159,6 +162,7 @@ def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:
     assert field.text().lower() == "nsa"
 
 
+@pytest.mark.slow
 def test_letters_can_be_switched_off_for_those_who_dictate(pressed: Keyboard) -> None:
     pressed.window._context.preferences.single_keys = False
     QApplication.processEvents()

@@ -27,7 +27,7 @@ def _heading_at_top(viewer: ManualViewer) -> str:
     return viewer.page.textCursor().block().text()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("mode", "page"), [("design", "window.md"), ("simulate", "animation.md")])
 def test_f1_opens_the_page_of_the_mode(open_window, project, mode, page) -> None:
     window = open_window(project)

@@ -34,7 +34,7 @@ def opened(menu: QMenu) -> Iterator[tuple[str, list[str]]]:
             yield from opened(inner)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_every_entry_of_every_menu_has_a_letter_of_its_own(
     language: Language,
@@ -79,6 +79,7 @@ def test_ampersands_of_names_stay(qtbot: QtBot) -> None:
     assert action.text() == "&Rename R&&D\tF2"
 
 
+@pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support")
 def test_fields_and_buttons_of_a_dialog_have_letters_that_lead_to_them(
     open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot
@@ -100,6 +101,7 @@ def test_fields_and_buttons_of_a_dialog_have_letters_that_lead_to_them(
     dialog.close()
 
 
+@pytest.mark.slow
 def test_the_question_before_work_is_lost_has_a_letter_for_each_answer(
     open_window: Callable[[Project], MainWindow], project: Project
 ) -> None:

@@ -58,7 +58,7 @@ def differences(scene, palette):
     return mean, sum(count for index, count in enumerate(counts) if index % 256 > FAR) / total
 
 
-@pytest.mark.sweep(every=28)
+@pytest.mark.sweep
 @pytest.mark.parametrize("design", DESIGNS.values(), ids=DESIGNS.keys())
 @pytest.mark.parametrize("palette", [LIGHT, DARK], ids=["light", "dark"])
 def test_canvas_and_pdf_show_the_same_picture(qapp, design, palette):

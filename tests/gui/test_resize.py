@@ -63,6 +63,7 @@ def texts(cards):
     return [card.text.text().replace("\u00a0", " ") for card in cards.cards]
 
 
+@pytest.mark.slow
 def test_one_step_resizes_all_that_are_too_small_and_shrinks_nothing(show_cards, controller):
     # After a node fails, 384 GiB of VMs have 2 × 192, 1 × 256 and 3 × 512 GiB.
     cards = show_cards(one_site(3, 192), one_site(2, 256), one_site(4, 512))

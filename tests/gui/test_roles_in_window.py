@@ -40,6 +40,7 @@ def test_the_scenario_list_offers_only_a_planned_move(context, qtbot):
     assert scenarios.scenario.movement.kind is MovementKind.LIVE
 
 
+@pytest.mark.slow
 def test_the_dependency_editor_opens_for_the_selected_role(open_window, workspace):
     window = open_window(PROJECT)
     workspace.controller.select(("p1",))

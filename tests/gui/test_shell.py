@@ -231,7 +231,6 @@ def test_the_projects_of_the_last_time_are_opened_where_that_is_wanted(shell: Sh
     assert [workspace.controller.project.title for workspace in shell.workspaces] == ["one", "two"]
 
 
-@pytest.mark.quick
 def test_a_damaged_file_is_opened_for_what_is_left_and_is_not_touched(shell: Shell, file_of) -> None:
     path = file_of("hurt")
     hurt = path.read_bytes()[:-400]

@@ -13,6 +13,7 @@ def fields(design, element_id):
     return {spec.path: spec for part in sections_of(design, design.by_id[element_id]) for spec in part.fields}
 
 
+@pytest.mark.slow
 def test_each_node_has_the_fields_of_its_own_sites_storage():
     (design,) = stages("hyper-v-replica-s2d-primary")[-1].designs
 
@@ -20,6 +21,7 @@ def test_each_node_has_the_fields_of_its_own_sites_storage():
     assert [count for count, _ in fields(design, "pool-p")["copies"].entries] == [2, 4]
 
 
+@pytest.mark.slow
 def test_the_standbys_pool_counts_the_volumes_of_the_replicas():
     """Three disks of 80 GiB, on volumes that are at most 80 % full."""
     (design,) = stages("hyper-v-replica-s2d")[-1].designs
@@ -28,6 +30,7 @@ def test_the_standbys_pool_counts_the_volumes_of_the_replicas():
     assert spec.computed(design, design.by_id["pool-s"]) >= 300
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("node", "states"), [("p1", ["degraded", "healthy"]), ("s1", ["healthy", "degraded"])])
 def test_each_pool_has_its_own_figure(node, states):
     (design,) = stages("hyper-v-replica-s2d")[-1].designs

@@ -99,7 +99,7 @@ def test_wrong_node_counts_are_explained(wizard, typed, reason):
     assert not wizard.confirm.isEnabled()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @TODAY
 def test_every_element_is_listed_and_shown_in_its_products_words(qtbot, controller, context, inspector, product):
     controller.adopt(project_on(product), None)

@@ -4,6 +4,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 _SCRIPT = """
 import os
 from PySide6.QtWidgets import QApplication, QLabel
@@ -26,6 +28,7 @@ def _ratios(factor: str) -> list[float]:
     return [float(one) for one in told.stdout.split()]
 
 
+@pytest.mark.slow
 def test_a_window_made_after_the_factor_has_changed_keeps_the_former_size() -> None:
     assert _ratios("1") == [1.0, 1.0]
 

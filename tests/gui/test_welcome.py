@@ -23,7 +23,7 @@ def page(qtbot, context) -> WelcomePage:
     page.hide()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("label", "nodes"), [("1+1", (1, 1)), ("2+2", (2, 2)), ("2+1", (2, 1))])
 def test_a_card_begins_a_project_of_its_shape(qtbot, page, label, nodes):
     with qtbot.waitSignal(page.new_requested) as asked:
@@ -35,6 +35,7 @@ def test_a_card_begins_a_project_of_its_shape(qtbot, page, label, nodes):
     assert build(blueprint).label == label
 
 
+@pytest.mark.slow
 def test_arrows_and_space_choose_a_card(qtbot, page):
     page.cards[0].setFocus()
     qtbot.keyClick(page.cards[0], Qt.Key.Key_Right)
@@ -45,6 +46,7 @@ def test_arrows_and_space_choose_a_card(qtbot, page):
     assert asked.args[0].label == "2+1"
 
 
+@pytest.mark.slow
 def test_enter_chooses_the_card_that_has_the_keyboard(qtbot, page):
     page.focus_default()
     page.cards[0].setFocus()
@@ -54,6 +56,7 @@ def test_enter_chooses_the_card_that_has_the_keyboard(qtbot, page):
     assert asked.args[0].label == "1+1"
 
 
+@pytest.mark.slow
 def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
     asked = []
     page.sample_requested.connect(asked.append)
@@ -63,6 +66,7 @@ def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
     assert asked == [sample.name for sample in SAMPLES]
 
 
+@pytest.mark.slow
 def test_open_and_empty_ask_for_it(qtbot, page):
     with qtbot.waitSignal(page.open_requested):
         qtbot.mouseClick(page.open, Qt.MouseButton.LeftButton)
@@ -72,6 +76,7 @@ def test_open_and_empty_ask_for_it(qtbot, page):
     assert asked.args == [None]
 
 
+@pytest.mark.slow
 def test_recent_projects_are_listed_and_opened(qtbot, page, preferences, tmp_path):
     project = tmp_path / "mine.geocluster"
     project.write_text("{}", "utf-8")
@@ -86,6 +91,7 @@ def test_recent_projects_are_listed_and_opened(qtbot, page, preferences, tmp_pat
     assert asked.args == [str(project)]
 
 
+@pytest.mark.slow
 def test_projects_opened_meanwhile_are_read_only_when_the_page_is_shown_again(page, preferences, tmp_path):
     page.hide()
 
@@ -96,6 +102,7 @@ def test_projects_opened_meanwhile_are_read_only_when_the_page_is_shown_again(pa
     assert page.recent.count() == 1
 
 
+@pytest.mark.slow
 def test_recovered_work_is_offered(qtbot, page):
     page.set_recovered("article.geocluster")
     with qtbot.waitSignal(page.recovery_requested) as asked:
@@ -120,6 +127,7 @@ def test_numbers_become_a_blueprint(qtbot, context):
     assert "votes: 6" in dialog.summary.text(), "five nodes and the share"
 
 
+@pytest.mark.slow
 def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):
     for name in ("old", "new"):
         (tmp_path / f"{name}.geocluster").write_text("{}", "utf-8")
@@ -145,6 +153,7 @@ def with_recent(qtbot, page, preferences, tmp_path) -> WelcomePage:
     return page
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("start", ["card", "list"])
 def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, with_recent, start):
     page = with_recent
@@ -180,6 +189,7 @@ def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
         qtbot.keyClick(page.empty, Qt.Key.Key_Return)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("end", ["minimum", "maximum"])
 def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
     dialog = NewClusterDialog(context)

@@ -98,6 +98,7 @@ def test_a_whole_matrix_says_what_each_event_alone_does(case: tuple[Design, str]
     assert matrix(design) == tuple(row(design, event) for event in events_of(design))
 
 
+@pytest.mark.slow
 @given(cases())
 def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, str]) -> None:
     design, event = case
@@ -125,6 +126,7 @@ def test_their_times_are_equal_on_the_default_design_of_every_product(product: S
     assert {event: broken for event in events_of(design) if (broken := differences(design, event))} == {}
 
 
+@pytest.mark.slow
 @given(offered_designs(), st.none() | st.sampled_from(TECHNOLOGIES), st.data())
 def test_they_agree_on_any_two_failures_at_once_or_in_turn(
     design: Design, second: ReplicationTechnology | None, data: st.DataObject

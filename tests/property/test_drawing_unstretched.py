@@ -67,7 +67,7 @@ def assert_unstretched(design: Design) -> None:
             assert set(group.possible_owners) == set(group.preferred_owners) == {n.id for n in design.nodes_in(site)}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_any_order_gives_a_whole_design_and_none_is_a_dead_end(shape: tuple[int, int], seed: int) -> None:
@@ -86,6 +86,7 @@ def test_any_order_gives_a_whole_design_and_none_is_a_dead_end(shape: tuple[int,
     assert row(design, "site:site-p").verdict.outcome is (Outcome.M_T if shape[1] else Outcome.O)
 
 
+@pytest.mark.slow
 def test_each_cluster_gets_a_disk_witness_on_its_own_array() -> None:
     witnesses = [cluster.witness for cluster in each_cluster(drawn(3, 2).design(DESIGN))]
 
@@ -122,7 +123,7 @@ def random_edit(design: Design, chance: random.Random):
     )
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
@@ -136,6 +137,7 @@ def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
         assert [error.message for error in errors(project)] == [], edits
 
 
+@pytest.mark.slow
 def test_swapping_the_sites_keeps_every_vm_replicated() -> None:
     design = SwapSiteRoles(DESIGN).apply(drawn(3, 2)).design(DESIGN)
 
@@ -180,6 +182,7 @@ def test_the_platform_can_change_at_any_time(old, new, seed: int) -> None:
             assert_unstretched(design)
 
 
+@pytest.mark.slow
 def test_a_link_that_never_catches_up_is_raised_by_its_fix() -> None:
     """3 VMs of 80 GiB that change ten times a day: 239 Mbit/s on average, and 1,164 at the peak after growth."""
     project = SetClusterSetting(DESIGN, "replica.change_percent", 1000.0).apply(drawn(3, 2))

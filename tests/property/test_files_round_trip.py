@@ -35,6 +35,7 @@ def test_equal_projects_are_equal_bytes(project):
     assert encode(decode(encode_on_one_line(project), "x")) == data
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("name", sample_names())
 def test_saving_a_shipped_sample_changes_none_of_its_bytes(name):
     """Only a sample with a large workload differs: its file omits the defaults of its VMs and groups."""

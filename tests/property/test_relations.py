@@ -53,7 +53,7 @@ def with_another_writer(design):
     return design.evolve(vms=(*design.vms, vm), groups=(*design.groups, group))
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
 def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
     design = changed_all(changed(real_cluster(seed), "luns", "lun-01", csv=True), "vms", disk_gib=40)
@@ -90,7 +90,7 @@ def test_a_longer_wait_never_lowers_an_rto(seed, part, setting, short, long):
     assert lowered == set()
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_resiliency_period_adds_to_the_rto_of_a_node_where_windows_has_it(seed):
     design = real_cluster(seed)

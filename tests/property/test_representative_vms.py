@@ -2,6 +2,7 @@
 
 from random import Random
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -22,6 +23,7 @@ from tests.support.mixed_workloads import mixed_workloads
 designs = st.integers().map(lambda seed: mixed_workloads(Random(seed)))
 
 
+@pytest.mark.slow
 @given(designs)
 def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
     asked = [(f"site:{site}", after_site_loss(design, site)) for site in ("site-p", "site-s")]

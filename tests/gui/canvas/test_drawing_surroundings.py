@@ -32,7 +32,7 @@ def drag(window, start, end):
     QTest.mouseRelease(viewport, _LEFT, pos=end)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("view", [View.OVERVIEW, View.NETWORK])
 def test_a_dropped_box_is_named_in_the_overview(window, view):
     at = on(window, "site-s")
@@ -69,6 +69,7 @@ def test_the_search_finds_the_box_by_what_it_shows(open_window, project):
         assert matching(word, entries)[0].text == "Box", word
 
 
+@pytest.mark.slow
 def test_a_box_of_a_missing_site_is_not_selected(open_window):
     host = open_window(project_of(two_plus_one().evolve(boxes=(COPY.evolve(site="gone"),)))).canvas.host
     host.select((COPY.id,))

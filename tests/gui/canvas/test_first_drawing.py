@@ -105,7 +105,7 @@ def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointe
     assert "at most one" in window.canvas.overlays.bubble.text()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("typed", "count"), [("", 1), ("12", 12)])
 def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     window: MainWindow, workspace: Workspace, typed: str, count: int

@@ -64,6 +64,7 @@ def _at(window: MainWindow, element_id: str) -> QPoint:
     return window.canvas.view.mapFromScene(centre.x, centre.y)
 
 
+@pytest.mark.sweep
 @pytest.mark.quick
 @pytest.mark.parametrize("button", [Button.MiddleButton, Button.RightButton])
 def test_the_middle_and_the_right_button_move_the_picture(window: MainWindow, button: Qt.MouseButton) -> None:

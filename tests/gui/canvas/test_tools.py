@@ -481,6 +481,7 @@ def test_enter_with_shift_puts_one_down_after_the_other(canvas: DesignCanvas, co
     assert canvas.tool_name == "select"
 
 
+@pytest.mark.slow
 def test_without_a_pointer_nodes_stand_in_their_site_as_the_layout_has_them(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:

@@ -78,6 +78,7 @@ def test_an_older_version_keeps_the_architecture_without_the_pool(button):
     assert button.text() == "Two clusters · Hyper-V Replica · iSCSI"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("make", [replicated, lambda: Design(id="empty", label="Empty")])
 def test_product_and_protocol_are_one_undo_step_on_the_canvas(qtbot, controller, context, make):
     controller.adopt(before := Project(designs=(make(),)), None)
@@ -90,6 +91,7 @@ def test_product_and_protocol_are_one_undo_step_on_the_canvas(qtbot, controller,
     assert controller.project == before
 
 
+@pytest.mark.slow
 def test_node_counts_follow_the_architecture(wizard):
     wizard.counts.setText("3+3")
 
@@ -98,6 +100,7 @@ def test_node_counts_follow_the_architecture(wizard):
         assert (wizard.counts.text(), wizard.confirm.isEnabled()) == (counts, True)
 
 
+@pytest.mark.slow
 def test_the_wizard_makes_a_pool_with_a_daily_copy_on_one_host(wizard):
     set_up(wizard.storage.button, "other-replication", S2D)
     wizard.counts.setText("3+1")

@@ -59,7 +59,7 @@ def paste(page, text):
     QTest.keyClick(page.networks, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "text", "read", "value"),
     [
@@ -134,7 +134,7 @@ def test_the_user_chooses_whose_vms_win_and_is_told_the_effect(page, controller,
     assert [len(design.vms) for design in controller.project.designs] == [count, count]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sheet",
     [
@@ -152,6 +152,7 @@ def test_pasted_vlans_reach_all_variants_in_one_step(page, controller, project, 
     assert controller.project == project
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("sheet", ["110\n9999", "110\t10.1"])
 def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sheet):
     with qtbot.waitSignal(controller.noticed):
@@ -159,6 +160,7 @@ def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sh
     assert controller.project == project
 
 
+@pytest.mark.slow
 def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, context):
     controller.adopt(Project(), None)
     assert page.import_vms.isVisible()
@@ -168,6 +170,7 @@ def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, con
     assert [design.cluster.requirements.workload_growth_percent for design in controller.project.designs] == [35]
 
 
+@pytest.mark.slow
 def test_the_wizard_takes_the_facts_of_the_project_and_sizes_for_them(page, controller, context):
     controller.adopt(Project(designs=pair(vm_memory_mib=400 * 1024).designs[1:]), None)
     wizard = NewClusterDialog(context, page, controller)
@@ -230,6 +233,7 @@ def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page
     assert [controller.design.cluster.recovery_targets(case).rto_s for case in FailureCase] == [None, 14_400]
 
 
+@pytest.mark.slow
 def test_a_tier_is_moved_and_deleted_from_its_name(page, controller, monkeypatch):
     menus = []
     monkeypatch.setattr(QMenu, "popup", lambda menu, _at: menus.append(menu))
@@ -240,6 +244,7 @@ def test_a_tier_is_moved_and_deleted_from_its_name(page, controller, monkeypatch
         assert [list(design.cluster.requirements.tier_ranks) for design in controller.project.designs] == [order] * 2
 
 
+@pytest.mark.slow
 def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller, context, qtbot):
     add_erp(page, controller)
     cells = CellModel(controller, context)
@@ -259,6 +264,7 @@ def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller
     assert table.viewport().rect().contains(table.visualRect(cells.index(1, at)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("project", [Project()])
 def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, controller):
     dialog = opened(page.tiers.add)

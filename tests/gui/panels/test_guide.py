@@ -266,7 +266,7 @@ def test_the_summary_leads_to_the_targets(open_window: Show, project: Project) -
     assert "(defaults)" not in lines
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [Qt.Key.Key_Return, Qt.Key.Key_Tab, Qt.Key.Key_Escape])
 def test_the_distance_sets_all_links_between_the_sites_in_one_step(
     open_window: Show, workspace: Workspace, project: Project, key: Qt.Key

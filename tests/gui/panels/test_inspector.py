@@ -211,7 +211,7 @@ def test_several_elements_show_a_dash_and_take_a_value_together(
     assert controller.project.design(DESIGN).node("s1").memory_mib == 65_536
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [
@@ -275,6 +275,7 @@ def test_the_origin_says_typed_default_or_computed(inspector: Inspector, control
     assert inspector.row("memory_mib").origin == "entered"
 
 
+@pytest.mark.slow
 def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
     type_into(line(inspector, "memory_mib"), "64 GiB")
@@ -430,6 +431,7 @@ def test_a_vm_with_static_memory_is_not_asked_about_dynamic_memory(
     assert {row.spec.path for row in inspector.rows} - static >= {"memory.maximum_mib", "memory.buffer_percent"}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("chosen", [("vm-01",), ("vm-01", "vm-02")])
 def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspector, controller, chosen) -> None:
     controller.select(chosen)
@@ -492,6 +494,7 @@ def test_a_kind_comes_back_at_the_top_with_the_facts_of_now(inspector, controlle
     assert line(inspector, "name").text() == "Brno"
 
 
+@pytest.mark.slow
 def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, controller) -> None:
     controller.select(("p1",))
     controller.select(("array-p",))
@@ -611,6 +614,7 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
     assert inspector.row("memory_mib") is not None
 
 
+@pytest.mark.slow
 def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(())
     assert inspector.row("timings.vm_boot_ms").origin == "assumed"

@@ -150,6 +150,7 @@ def test_wwpns_are_entered_as_a_list(inspector, controller):
     assert controller.design.node("p1").wwpns == ("10:00:00:00:c9:12:34:56", "10:00:00:00:c9:12:34:57")
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("element", "path", "text", "reason"),
     [
@@ -310,6 +311,7 @@ def test_a_product_without_iscsi_says_so_and_removes_the_choice(inspector, contr
     assert inspector.form.layout_choice.san.isHidden()
 
 
+@pytest.mark.slow
 def test_the_wizard_offers_iscsi_where_the_product_has_it(qtbot, context):
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)

@@ -45,7 +45,6 @@ def window(open_window: Show) -> MainWindow:
     return open_window(Project(designs=(faulty(),)))
 
 
-@pytest.mark.quick
 def test_the_tree_lists_every_element_and_selects_both_ways(window: MainWindow, workspace: Workspace) -> None:
     controller = workspace.controller
     assert {key for key in window.each.tree._items if not key.startswith("section:")} == set(controller.design.by_id)
@@ -160,7 +159,6 @@ def test_in_a_window_of_1280_pixels_the_canvas_has_three_fifths_and_the_inspecto
         assert area.widget().minimumSizeHint().width() <= area.viewport().width()
 
 
-@pytest.mark.quick
 def test_the_vote_table_counts_two_plus_one(window: MainWindow) -> None:
     window.panels.show_panel("bottom", "votes")
 

@@ -141,6 +141,7 @@ def editor(controller, context, qtbot) -> TableEditor:
     return made
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "is_unclear"),
     [

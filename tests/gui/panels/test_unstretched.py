@@ -48,6 +48,7 @@ def test_nothing_speaks_of_a_stretched_cluster(shape, controller, context, qtbot
     assert [obstacle.code for obstacle in find_obstacles(design)] == ["not-needed"]
 
 
+@pytest.mark.slow
 def test_each_cluster_counts_its_own_votes(open_window, qtbot):
     """Three nodes need two votes, and their witness has none; two nodes and a witness have three."""
     window = open_window(Project(designs=(replicated(),)))

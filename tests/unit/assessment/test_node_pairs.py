@@ -35,7 +35,7 @@ def two_variants(vms: int) -> Project:
     return Project(designs=tuple(build(Blueprint(n, n, vms=vms, witness=WitnessPlace.THIRD)) for n in (3, 4)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "vms", "count"), [((), 5, 1), (("--full",), 6, 3 * 3 + 4 * 4)])
 def test_overview_evaluates_one_pair_of_the_first_variant(pairs, tmp_path, options, vms, count):
     save(two_variants(vms), tmp_path / "two.geocluster")

@@ -78,6 +78,7 @@ def test_the_main_risks_never_leave_out_the_loss_of_data(count):
     assert "Writes since replication stopped are lost." in str(shown[-1].consequence)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("nodes", "witness", "remedy"),
     [
@@ -90,6 +91,7 @@ def test_a_remedy_is_what_the_design_does_not_have_yet(nodes, witness, remedy):
     assert str(risks(build(Blueprint(*nodes, witness=witness)))["a site"].remedy) == remedy
 
 
+@pytest.mark.slow
 def test_one_link_that_loses_writes_is_a_main_risk():
     design = changed_all(replicated(), "replication_links", carried_by="link-lan")
 

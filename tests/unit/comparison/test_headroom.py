@@ -47,6 +47,7 @@ def test_memory_of_nodes_that_may_not_host_the_vms_is_no_headroom():
     assert worst_headroom(design).percent == 20.0  # 12 of the 15 places of S1
 
 
+@pytest.mark.slow
 def test_a_nearly_full_site_is_not_green():
     found = compare(Project(designs=(cluster(2, 6 * VM_MIB + 100),)))
 
@@ -63,6 +64,7 @@ def test_reduced_dynamic_memory_buffers_are_no_free_memory():
     assert "only because Dynamic Memory reduces their buffers" in str(finding.message)
 
 
+@pytest.mark.slow
 def test_more_servers_are_recommended_where_fewer_miss_the_target():
     tight, roomy = cluster(2, 6 * VM_MIB + 100), cluster(3, 6 * VM_MIB + 100)
     found = compare(Project(designs=(tight, roomy)))

@@ -68,6 +68,7 @@ def test_a_cluster_is_not_stretched_over_1400_km():
     assert str(result.reason).startswith("1,400\u00a0km is too far for synchronous replication")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("rpo_s", "interval_s", "is_met"), [(900, 300, True), (120, 30, True), (0, 300, False)])
 def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
     """Between one and two intervals are lost."""

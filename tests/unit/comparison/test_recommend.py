@@ -41,6 +41,7 @@ def test_who_has_enough_memory_comes_before_who_is_squeezed():
     assert str(found.deciding) == "No variant meets every target, but only enough keeps the required memory headroom."
 
 
+@pytest.mark.slow
 def test_more_votes_that_do_not_suffice_are_no_better():
     """Half of four votes stops a cluster as surely as one of three."""
     designs = build(Blueprint(1, 1)), build(Blueprint(2, 2)), build(Blueprint(2, 1))

@@ -45,6 +45,7 @@ def assert_clear(design):
         assert [key for key, site in placing.sites.items() if site.overlaps(rect)] == [box.site] * bool(box.site)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("design", SAMPLES.values(), ids=SAMPLES)
 def test_boxes_stand_free_in_their_sites_and_their_arrows_are_straight(design):
     design = surrounded(design)

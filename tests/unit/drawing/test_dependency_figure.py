@@ -29,6 +29,7 @@ def random_tree(seed: int) -> DependencyTree:
     return DependencyTree(tuple(resources))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", range(12))
 def test_nothing_overlaps_and_providers_lie_below(seed):
     tree = random_tree(seed)

@@ -154,6 +154,7 @@ def test_every_moment_of_a_failure_can_be_drawn(target):
     assert any(scene != drawn(DESIGN) for scene in scenes)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", [name for name in sample_designs() if "article" in name])
 def test_the_articles_migration_can_be_drawn_step_by_step(name):
     design = sample_designs()[name]

@@ -104,6 +104,7 @@ def test_a_whole_design_pasted_into_an_empty_variant_stays_on_iscsi():
     assert_on_iscsi(edited(empty, Paste(empty.id, copy(design, [site.id for site in design.sites]))))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica"])
 def test_iscsi_chosen_on_an_empty_canvas_applies_to_what_the_guide_adds(product):
     design = edited(on_iscsi(), AddEmptyDesign("Empty"))

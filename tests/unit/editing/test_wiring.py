@@ -204,6 +204,7 @@ def test_a_witness_disk_is_offered_below_its_array_clear_of_the_san_lines() -> N
     assert outline.y > boxes(design)["array-p"].bottom
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("least", [0, 15, 20])
 def test_the_frame_of_a_drawn_cluster_passes_between_the_names(least: int) -> None:
     design = _two_clusters().design(DESIGN)

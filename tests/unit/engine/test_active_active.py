@@ -105,7 +105,7 @@ def test_what_a_person_let_go_on_comes_back_into_step_and_the_machines_go_home()
     assert [(move.to.id, move.refused) for move in back.moves.each] == [("p1", None), ("p2", None)]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(1, 1), (2, 1), (2, 2)])
 @pytest.mark.parametrize("witness", [False, True])
 @pytest.mark.parametrize("preferred", [None, "array-s"])

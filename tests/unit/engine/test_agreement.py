@@ -45,7 +45,7 @@ def test_dynamic_votes(shape, witness, era):
     same_end(build(Blueprint(*shape, witness=witness, era=era)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
 def test_a_witness_that_members_cannot_reach(era):
     beside = build(Blueprint(2, 1, witness=WitnessPlace.SECONDARY, era=era))
@@ -269,7 +269,7 @@ def test_a_vm_on_an_asynchronous_and_a_synchronous_lun():
     same_end(of)
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep
 @pytest.mark.parametrize("action", RestartAction)
 @pytest.mark.parametrize("threshold", [0, 1, 3])
 @pytest.mark.parametrize("shape", [(2, 2), (2, 1)])

@@ -43,6 +43,7 @@ def said(steps):
     return " ".join(step[key] for step in steps for key in ("text", "why", "otherwise"))
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("first", "second"), list(permutations(OWN_WORDS, 2)))
 def test_a_volume_is_never_explained_in_the_words_of_another_kind(first, second):
     design = mixed(first, second)

@@ -131,7 +131,7 @@ def test_the_failure_table_says_that_it_is_slower():
     assert str(verdict.reason).startswith("1 VM keeps running with redirected access")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2012R2, Era.W2019])
 @pytest.mark.parametrize("shape", [(1, 1), (2, 1), (3, 2)])
 def test_judgement_and_run_agree(shape, era):

@@ -122,7 +122,7 @@ def test_a_vm_that_loses_redirected_access_with_its_isolated_node_continues():
     assert fate(on_csv(replica=False), *actions) == ("p1", 92, False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("replica", [True, False])
 def test_engine_and_evaluator_agree(replica):
     design = on_csv(replica=replica)

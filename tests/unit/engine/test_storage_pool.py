@@ -82,7 +82,7 @@ def test_a_rack_and_a_node_at_once_leave_two_of_five_votes():
     assert (quorum.gathered, quorum.total, quorum.living) == (2, 5, ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (1, 4), (2, 2), (2, 4)])
 def test_the_matrix_agrees_with_single_rows_and_the_engine(nodes, copies):
     cluster = campus(nodes, copies)

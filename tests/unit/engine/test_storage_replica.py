@@ -64,7 +64,7 @@ def test_an_asynchronous_disk_moves_with_its_group_since_2019(era, outcome):
     assert ("Set-SRPartnership" in str(timeline.steps[-1].text)) is (outcome == "cancelled")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(1, 1), (2, 1), (2, 2)])
 @pytest.mark.parametrize("era", [Era.W2012R2, Era.W2016, Era.W2022])
 @pytest.mark.parametrize("mode", ReplicationMode)

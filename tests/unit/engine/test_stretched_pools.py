@@ -40,6 +40,7 @@ LOSSES = [
 ]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("nodes", "event", "outcome", "unprotected", "loss"), LOSSES)
 def test_loss_table(nodes, event, outcome, unprotected, loss):
     design = stretch(nodes)

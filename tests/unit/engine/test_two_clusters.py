@@ -241,7 +241,7 @@ def test_a_run_is_repeatable_and_can_be_read_lazily():
     assert run(design, scenario).fingerprint == run(design, scenario).fingerprint
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DESIGNS)
 def test_every_single_failure_ends_as_the_evaluator_says(name):
     design = DESIGNS[name]()

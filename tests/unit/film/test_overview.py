@@ -174,6 +174,7 @@ def test_states_differ_in_shape():
     assert len({vm_mark(status, 10).curve for status in VmStatus}) == len(VmStatus)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("nodes", [1, 3, 4, 16])
 def test_a_film_fitted_to_the_window_is_readable(nodes):
     design = build(Blueprint(nodes, nodes, vms=4 * nodes))

@@ -42,6 +42,7 @@ def arrays(depth):
     return Contents("list.json", b"[" * depth + b"]" * depth)
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("depth", [102, 3000])
 @pytest.mark.parametrize("nested", [groups, boxes, sheets, graphs, arrays])
 def test_deep_nesting_is_refused_with_the_limit(nested, depth):

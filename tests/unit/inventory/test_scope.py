@@ -100,6 +100,7 @@ def test_a_question_is_printed_with_its_flag_and_stays_out_of_the_document(run, 
     assert printed_entries(older, older.designs[0]) == printed_entries(project, project.designs[0])
 
 
+@pytest.mark.slow
 def test_an_update_remembers_the_scope_even_if_a_value_is_gone(run):
     run(MIXED, "--where=Zone=X", "--where=Zone=Y")
     printed, vms = run(listing("Zone,X,Z,Z"))

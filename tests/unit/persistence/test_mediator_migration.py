@@ -32,6 +32,7 @@ def outcomes(design: Design) -> list[tuple[object, ...]]:
     return [(found.event, found.verdict.outcome, found.verdict.rto_us) for found in rows]
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("witness", [place for place in WitnessPlace if place is not WitnessPlace.DISK])
 def test_the_mediator_gets_a_place_and_no_outcome_changes(witness):
     old = old_design(witness)

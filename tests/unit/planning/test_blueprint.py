@@ -159,6 +159,7 @@ def test_nodes_grow_by_the_step_that_just_carries_all_vms() -> None:
     assert build(Blueprint(1, 1, vms=21)).nodes[0].memory_mib == 114_688
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("vms", "memory"), [(6, 1 << 40), (10_000, 1 << 40)])
 def test_vms_that_no_node_can_carry_are_refused_in_a_sentence(vms: int, memory: int) -> None:
     with pytest.raises(DesignerError) as refused:

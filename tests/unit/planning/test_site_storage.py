@@ -42,6 +42,7 @@ def test_drives_are_the_fewest_that_hold_the_volumes():
     assert mirrored_drives_for(11_000) == (8, 3576)  # six pairs of 1,788 give only 10,728
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("product", "shape", "copies", "arrays"),
     [

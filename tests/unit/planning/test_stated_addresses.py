@@ -69,7 +69,7 @@ def test_the_plan_keeps_the_stated_addresses(product, nodes):
     assert not found(design, "NE27") + found(design, "NE28")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @ARCHITECTURES
 @pytest.mark.parametrize("name", ["runbook.md", "runbook.ps1"])
 def test_the_runbook_has_the_stated_values(product, nodes, name, tmp_path):

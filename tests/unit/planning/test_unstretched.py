@@ -66,6 +66,7 @@ def outline(design):
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("san", SanProtocol)
 @pytest.mark.parametrize("kind", [(3, 2, REPLICA), (3, 1, REPLICA), (2, 2, REPLICA), (3, 0, "none"), (2, 0, "none")])
 def test_a_new_design_has_no_error(kind, san):

@@ -1,5 +1,7 @@
 """What the failures of one site and of two clusters are put down to, and the targets that such designs start with."""
 
+import pytest
+
 from designer.assessment.assess import Assessment
 from designer.assessment.failure_names import PartClass
 from designer.assessment.remedies import remedy
@@ -37,6 +39,7 @@ def test_memory_is_not_blamed_where_no_server_is_left():
     )
 
 
+@pytest.mark.slow
 def test_the_usual_targets_of_a_drawn_design_follow_its_platform():
     replica = on(Project(designs=(Design(id="drawn", label="Drawn"),)), "hyper-v-replica")
     one_site = on(replica, "none")

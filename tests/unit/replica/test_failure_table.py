@@ -182,7 +182,7 @@ SHAPES = list(
 )
 
 
-@pytest.mark.sweep(every=17)
+@pytest.mark.sweep
 @pytest.mark.parametrize(("nodes", "witness", "san"), SHAPES)
 def test_the_invariants(nodes, witness, san):
     design = replicated(*nodes, witness=witness, san=san)

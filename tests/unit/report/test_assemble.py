@@ -250,6 +250,7 @@ def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
     assert "Accepted findings" not in tables(document)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("date", "is_accepted"), [("", False), ("2012-06-01", True)])
 def test_acceptances_stand_as_on_the_day_that_the_cover_names(date: str, *, is_accepted: bool) -> None:
     design = build(Blueprint(2, 1))
@@ -306,6 +307,7 @@ def test_a_word_lies_across_the_pages_until_the_document_is_final(status: Docume
     assert shown(document.marks.watermark) == word
 
 
+@pytest.mark.slow
 def test_a_final_document_admits_the_errors_that_nobody_accepted() -> None:
     """ST01 is an error of the article's design; a draft may have it, what is to be signed must say so."""
     article = sample_project("article")
@@ -369,6 +371,7 @@ def test_a_half_built_design_has_a_document_too() -> None:
         assert all(table.rows for table in tables(document).values())
 
 
+@pytest.mark.slow
 def test_a_design_that_cannot_run_has_a_document_that_says_why() -> None:
     """Without a line between the sites each half of 2+2 holds two of four votes: the cluster cannot even form."""
     design = build(Blueprint(2, 2)).evolve(network_links=())

@@ -102,6 +102,7 @@ def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
     assert limits["nodes:site-p"] == limits["node:p1"] == "All VMs run within 15 min. No write is lost."
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("product", "pools"), [("s2d-stretch", 2), ("s2d-campus", 1)])
 def test_one_drive_of_each_pool_is_pulled(product, pools):
     tests = planned_tests(gathered(Project(designs=(switched(product, nodes=(3, 3)),))).chosen)
@@ -109,6 +110,7 @@ def test_one_drive_of_each_pool_is_pulled(product, pools):
     assert sum(test.event.startswith("drive:") for test in tests) == pools
 
 
+@pytest.mark.slow
 def test_a_cable_route_is_named_with_its_links():
     studied = gathered(Project(designs=(in_one_duct(switched("storage-replica")),))).chosen
 

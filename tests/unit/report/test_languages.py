@@ -66,6 +66,7 @@ def test_a_text_is_cut_after_the_same_sentence_in_each_language():
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("design", "site"),
     [

@@ -236,7 +236,7 @@ def test_the_bill_names_what_can_be_ordered():
     assert "Datacenter, per two-core pack." in bill
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "s2d-stretch"])
 def test_the_runbook_has_the_tests_of_the_document(product):
     design = switched(product)

@@ -38,6 +38,7 @@ def test_a_single_variant_has_no_options():
     assert chapter_of((1, 1))[1] is None
 
 
+@pytest.mark.slow
 def test_the_overview_says_what_compare_says():
     evidence, chapter = chapter_of((1, 1), (2, 1))
     (table,) = only(Table, chapter)

@@ -31,6 +31,7 @@ def rendered(texts):
     return "\n".join(map(ENGLISH.render, texts)).replace("\u00a0", " ")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("profile", Profile)
 def test_a_document_names_the_product_and_nothing_of_hyper_v_replica(profile):
     evidence = evidence_of(history_h=6, authentication=ReplicaAuthentication.CERTIFICATE)

@@ -33,6 +33,7 @@ def texts(row):
     return [ENGLISH.render(cell.text if isinstance(cell, Cell) else cell) for cell in row]
 
 
+@pytest.mark.slow
 def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
     """A neighbour takes a server over in 75 s; a lost site waits for a person, 2 × 30 min and more."""
     asked, _ = tables(Targets(recovery_s=120, data_loss_s=0))

@@ -41,6 +41,7 @@ def printed(project):
     return [entry.text for entry in printed_entries(project, project.designs[0])]
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("shape", SHAPES)
 @pytest.mark.parametrize(("target", "most"), [("vcpu-ratio", 50), ("headroom", 79), ("disk-space", 100)])
 def test_each_capacity_lasts_up_to_its_growth(shape, target, most):

@@ -71,6 +71,7 @@ def test_a_samples_summary_needs_no_cutting(name, language):
     assert sum(len(words.render(text).split()) for text in texts_in((summary,))) <= 300
 
 
+@pytest.mark.slow
 def test_every_loss_of_data_in_the_failure_table_is_in_the_summary():
     evidence = gathered("storage-replica")
     assessment, summary = evidence.chosen.assessment, text_of(summary_section(evidence)).lower()

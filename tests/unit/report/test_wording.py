@@ -58,6 +58,7 @@ def test_an_assumed_limit_is_to_be_confirmed_and_neither_met_nor_missed():
     assert pure.chosen.assessment.target("latency-limit").is_met is None
 
 
+@pytest.mark.slow
 def test_a_campus_has_no_figures_of_sites():
     campus = gathered("s2d-campus")
     tables = [block for block in walk((availability_section(campus, with_figures=False),)) if isinstance(block, Table)]

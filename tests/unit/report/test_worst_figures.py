@@ -1,5 +1,7 @@
 """The document's worst cases are those of the comparison, and its memory figures do not mislead."""
 
+import pytest
+
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
@@ -37,6 +39,7 @@ def test_the_targets_give_the_slowest_component_of_either_site():
     assert evidence.chosen.verdict("node:s1").outage_us == 0
 
 
+@pytest.mark.slow
 def test_static_memory_shows_no_pressure():
     table = first(capacity_section(gathered(build(Blueprint(2, 2, vms=2))).chosen), Table)
 

@@ -44,6 +44,7 @@ table = pytest.mark.parametrize(
 pooled = cache(on_site_pools)
 
 
+@pytest.mark.sweep(every=13)
 @table
 def test_at_one_site(nodes, copies, event, is_online):
     design = pooled(nodes, copies=copies)
@@ -53,7 +54,7 @@ def test_at_one_site(nodes, copies, event, is_online):
     assert differences(design, event, bound_us=rto_bound_us(design)) == []
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=21)
 @table
 def test_the_primary_fails_over_only_if_its_pool_stops(nodes, copies, event, is_online):
     design = pooled(nodes, 1, copies=copies)
@@ -64,7 +65,7 @@ def test_the_primary_fails_over_only_if_its_pool_stops(nodes, copies, event, is_
     assert two_cluster_differences(design, event) == []
 
 
-@pytest.mark.sweep(every=11)
+@pytest.mark.sweep(every=33)
 @table
 def test_the_standby_receives_and_takes_over_only_while_its_pool_runs(nodes, copies, event, is_online):
     design, event = pooled(1, nodes, copies=copies), event.replace(":p", ":s")

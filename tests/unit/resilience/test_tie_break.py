@@ -78,6 +78,7 @@ def test_2012_r2_has_no_preference_left_once_the_named_node_is_down(era, candida
     assert tie_break_candidates(design, votes) == tuple(candidates.split())
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("design", "expected"),
     [

@@ -127,6 +127,7 @@ def test_powerstore_names_the_release_that_replicates_over_fibre_channel() -> No
     assert "PowerStoreOS 4.4" in points(array_steps("powerstore-metro")["Build"])
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("product", "preferred", "follows"),
     [("activecluster", "site-p", True), ("activecluster", None, False), (NETAPP, "site-p", False)],

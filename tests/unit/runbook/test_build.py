@@ -123,7 +123,7 @@ def test_more_vms_and_luns_add_data_but_no_commands(era: Era) -> None:
     assert re.findall(r"\b[A-Z][a-z]+-[A-Z][A-Za-z]+", few) == re.findall(r"\b[A-Z][a-z]+-[A-Z][A-Za-z]+", many)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["mirrorview-ce", "peer-persistence"])
 def test_no_procedure_repeats_an_array_command_for_each_lun(product: str) -> None:
     subject = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product), volumes=28)))

@@ -41,6 +41,7 @@ def test_the_switches_get_one_mtu_uplinks_and_loop_prevention() -> None:
     assert "Before you connect LAN A and LAN B, make each site's switches an MLAG pair" in text
 
 
+@pytest.mark.slow
 def test_routed_sites_get_a_gateway_for_every_route_of_the_nodes() -> None:
     design = with_two_vms("s2d-stretch", "separate-storage")
     routing = written(design, "Configure the gateways")
@@ -52,6 +53,7 @@ def test_routed_sites_get_a_gateway_for_every_route_of_the_nodes() -> None:
     assert "-StaticAddress '10.0.10.10', '10.1.10.10'" in written(design, "Create the cluster")
 
 
+@pytest.mark.slow
 def test_stretched_pools_use_rdma_only_within_a_site() -> None:
     design = with_two_vms("s2d-stretch", "separate-storage")
 
@@ -72,7 +74,7 @@ def test_the_fabrics_are_joined_and_the_arrays_zoned_to_each_other() -> None:
     assert "Array P C1.R1, Array P C2.R1: Array S C1.R1 and Array S C2.R1" in written(design, "Zone the SAN")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "era"),
     [("activecluster", Era.W2025), ("storage-replica", Era.W2025), ("activecluster", Era.W2008R2SP1)],
@@ -110,6 +112,7 @@ def test_migrations_are_encrypted_where_windows_can(era: Era, *, is_encrypted: b
     assert ("-EncryptStateAndVmMigrationTraffic $true" in text) is is_encrypted
 
 
+@pytest.mark.slow
 def test_a_forced_array_has_a_way_back_and_long_links_get_credits() -> None:
     procedures = {it.word: it for it in assemble(with_two_vms("activecluster", "converged")).procedures}
 
@@ -121,6 +124,7 @@ def test_a_forced_array_has_a_way_back_and_long_links_get_credits() -> None:
     assert "buffer credits" in points("Build")
 
 
+@pytest.mark.slow
 def test_a_planned_move_counts_the_pause_of_each_replicated_volume() -> None:
     design = with_two_vms("storage-replica", "separate-storage")
     move = next(it for it in assemble(design).procedures if it.word == "Move")

@@ -113,6 +113,7 @@ def test_a_cloud_witness_is_left_to_people_where_no_command_sets_it() -> None:
     assert "requires Windows Server 2016" in text
 
 
+@pytest.mark.slow
 def test_votes_that_stand_still_are_set_where_they_would_move() -> None:
     still = with_settings(design(1, 1, vms=1, era=Era.W2016), "quorum", dynamic=False)
 

@@ -76,6 +76,7 @@ def test_only_roce_gets_qos() -> None:
     assert "Configure RDMA" not in steps_of(with_two_vms("activecluster", "converged"))
 
 
+@pytest.mark.slow
 def test_a_switch_and_one_route_are_tested_and_the_cut_names_both_routes() -> None:
     design = with_two_vms("activecluster", "converged")
     first, second = (link.name for link in design.network_links)

@@ -13,7 +13,7 @@ from tests.unit.runbook.test_unstretched import text_of
 REPLICA = r"(?i).*(?:Hyper-V Replica|broker|-BRK|Kerberos|VMReplication|VMFailover|VMNames|resynchroni|hourly|S27\d).*"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(2, 2), (2, 1), (1, 1)])
 def test_nothing_speaks_of_hyper_v_replica(shape):
     assert not re.findall(REPLICA, text_of(with_product(*shape, history_h=48)))

@@ -23,6 +23,7 @@ def commands(design: Design, word: str) -> str:
     return "\n".join(command.text for step in procedure.steps for command in step.commands)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("word", "node"), [("Move", "S1"), ("Return", "P1")])
 def test_an_active_active_volume_moves_before_its_vms(word: str, node: str) -> None:
     before_the_vms = commands(on(), word).split("Move-ClusterVirtualMachineRole")[0]
@@ -30,6 +31,7 @@ def test_an_active_active_volume_moves_before_its_vms(word: str, node: str) -> N
     assert f"Move-ClusterSharedVolume -Name 'CSV-01' -Node '{node}'" in before_the_vms
 
 
+@pytest.mark.slow
 def test_a_volume_belongs_at_the_site_of_most_of_its_vms() -> None:
     design = changed(changed_all(on(), "vms", node="s1"), "vms", "vm-01", node="p1")
 
@@ -37,6 +39,7 @@ def test_a_volume_belongs_at_the_site_of_most_of_its_vms() -> None:
     assert "Windows will also migrate VM-01 to" in markdown(assemble(design), ENGLISH)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("product", "is_skipped"), [("activecluster", False), ("storage-replica", True)])
 def test_storage_tests_are_skipped_only_without_shared_disks(product: str, *, is_skipped: bool) -> None:
     assert ("-Ignore" in commands(on(product), "Build")) is is_skipped
@@ -66,6 +69,7 @@ def test_generations_and_balancing_appear_with_their_windows_versions() -> None:
     assert ["AutoBalancerMode = 0" in text for text in (old, r2, new)] == [False, False, True]
 
 
+@pytest.mark.slow
 def test_a_vm_that_is_too_large_for_generation_1_is_named() -> None:
     design = changed(on(), "vms", "vm-01", vcpus=65, guest_os="Windows Server 2008 R2")
 

@@ -34,7 +34,7 @@ def titles(subject: Design | Runbook, word: str) -> list[str]:
     return [str(step.title) for step in procedure(runbook, word).steps]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planned", "static"),
     [

@@ -82,6 +82,7 @@ def test_a_lost_site_ends_with_a_restore_that_has_no_command_and_no_time():
         assert (str(last.title), last.commands, last.time_us) == ("Restore 2 VMs from backup if needed", (), None)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("rto_s", "said"), [(60, "cannot be met"), (7200, "declare the disaster within 88")])
 def test_the_tightest_tier_sets_the_deadline_of_the_decision(rto_s, said):
     """Of 120 min, checking the copies takes 30, and the failover and boot about 2."""

@@ -149,7 +149,7 @@ HALF_DRAWN = {
 }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HALF_DRAWN)
 def test_an_unusual_design_has_a_runbook_in_every_dialect(name: str) -> None:
     design = HALF_DRAWN[name]()

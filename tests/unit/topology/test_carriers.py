@@ -120,7 +120,7 @@ def test_links_in_one_duct_fail_together_as_a_single_failure():
     assert "route:A" not in events_of(switched("active-active"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["active-active", "s2d-stretch"])
 def test_matrix_simulation_availability_and_risks_agree_on_one_duct(product):
     """The arrays need an administrator if the other site wins. Storage Replica fails over, and may lose writes."""

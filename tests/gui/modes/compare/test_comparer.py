@@ -125,6 +125,7 @@ def test_cancelling_ends_the_second_process(qtbot, in_processes, project):
     qtbot.waitUntil(lambda: len(set(active_children()) - before) == 1, timeout=100_000)
 
 
+@pytest.mark.slow
 @pytest.mark.logs_warnings
 def test_without_processes_the_variants_are_compared_in_this_one(qtbot, in_processes, project, monkeypatch):
     def refuse(*_arguments, **_options):

@@ -36,6 +36,7 @@ def rows(panel: CostPanel) -> dict[str, list[str]]:
     return {title: values for title, *values in texts}
 
 
+@pytest.mark.slow
 def test_without_prices_it_shows_the_hardware_and_asks_for_them(qtbot, priced):
     panel = priced()
 

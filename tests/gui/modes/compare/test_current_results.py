@@ -51,6 +51,7 @@ def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, contro
     assert page.card.texts() == (NOT_YET,)
 
 
+@pytest.mark.slow
 def test_old_columns_do_not_stand_under_new_pictures(page, controller, context, monkeypatch):
     never_finish(context, monkeypatch)
 
@@ -64,6 +65,7 @@ def test_old_columns_do_not_stand_under_new_pictures(page, controller, context, 
     assert page.waiting.isVisible()
 
 
+@pytest.mark.slow
 def test_every_panel_is_disabled_while_its_figures_are_stale(page, controller):
     controller.run(SetVote("two-plus-one", "p2", 0))
 

@@ -106,6 +106,7 @@ def test_the_start_of_a_text_that_is_no_price_is_not_counted(qtbot, dialog):
     assert totals(dialog) == ["–"] * 3
 
 
+@pytest.mark.slow
 def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, controller):
     qtbot.keyClick(start_typing(qtbot, dialog, "1 000,50"), Qt.Key.Key_Return)
     qtbot.waitUntil(lambda: dialog.table.currentRow() == 1)

@@ -154,6 +154,7 @@ def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held,
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
 
 
+@pytest.mark.slow
 def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their_cancelling(page, held, tasks):
     while not page.card.name.text():
         held.run(1)

@@ -92,6 +92,7 @@ def test_simulate_opens_on_the_first_scenario_of_the_variant(page):
     assert page.scenarios.scenario == MIGRATION
 
 
+@pytest.mark.slow
 def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(page, controller):
     controller.show_design("one-plus-one")
     assert page.request.scenario == OF_ANOTHER_VARIANT
@@ -101,6 +102,7 @@ def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(pag
     assert page.request.scenario == failure("node:s1")
 
 
+@pytest.mark.slow
 def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.SIMULATE)
@@ -169,6 +171,7 @@ def test_on_a_large_screen_the_design_is_fitted_beyond_its_own_size(qtbot, windo
     qtbot.waitUntil(lambda: window.canvas.view.current_scale > 1.2)
 
 
+@pytest.mark.slow
 def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(page, context):
     film, seen = page.playback.film, page.canvas.seen()
     assert seen.united(film.bounds) == seen
@@ -305,6 +308,7 @@ def test_a_presentation_has_large_captions_and_a_clicker_steps_by_beat(window):
     assert page.view.card.isVisible()
 
 
+@pytest.mark.slow
 def test_the_clicker_takes_the_next_action_at_the_end(page):
     page.play_event("site:site-p")
     page.playback.to_end()

@@ -117,6 +117,7 @@ def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
     assert page.facts.timeline.steps[0].text == first.text
 
 
+@pytest.mark.slow
 def test_the_run_as_it_was_is_one_click_away(qtbot, page):
     page.playback.go_to_time(6_000_000)
     page.forks.chosen.emit(fail("node:p1", 6000))

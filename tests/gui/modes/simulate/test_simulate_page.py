@@ -40,6 +40,7 @@ def picture(page: SimulatePage) -> Scene:
     return page.canvas.canvas.value
 
 
+@pytest.mark.slow
 def test_the_composer_offers_every_event_of_the_design(page, controller):
     dialog = open_composer(page.scenarios)
     events = dialog.script.chooser.events
@@ -66,6 +67,7 @@ def test_a_failback_with_every_vm_at_home_says_so_instead_of_playing(page):
     assert not page.playback.is_playing
 
 
+@pytest.mark.slow
 def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
     click_row(page.scenarios, "Primary site")
 
@@ -73,6 +75,7 @@ def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
     assert page.facts.timeline.outcome is RunOutcome.STOPPED, "one vote of three is no majority"
 
 
+@pytest.mark.slow
 def test_stepping_moves_moment_table_and_card_together(page):
     page.run_scenario(MIGRATION)
     for _ in range(6):
@@ -133,6 +136,7 @@ def test_stepping_back_shows_the_very_same_picture_again(page):
     assert picture(page) == before
 
 
+@pytest.mark.slow
 def test_keys_on_the_ruler_play_the_run(qtbot, page):
     page.run_scenario(MIGRATION)
     qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
@@ -157,6 +161,7 @@ def test_space_on_the_canvas_plays_and_pauses(qtbot, page):
     assert (playing, page.playback.is_playing) == (True, False)
 
 
+@pytest.mark.slow
 def test_a_press_on_the_ruler_seeks(qtbot, page):
     page.run_scenario(MIGRATION)
     band = next(band for band in page.view.ruler.bands if band.phase == "role-change")
@@ -167,6 +172,7 @@ def test_a_press_on_the_ruler_seeks(qtbot, page):
     assert page.moment.step.phase == "role-change"
 
 
+@pytest.mark.slow
 def test_a_press_on_a_row_goes_to_its_step(qtbot, page):
     page.run_scenario(MIGRATION)
     table = page.view.tabs.events.table
@@ -202,6 +208,7 @@ def test_resources_go_down_and_come_up_in_the_order_of_dependence(page):
     assert ("Offline",) * 4 in lines
 
 
+@pytest.mark.slow
 def test_numbers_end_at_what_the_run_amounts_to(page):
     page.run_scenario(MIGRATION)
     page.playback.to_end()
@@ -263,6 +270,7 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
     assert page.request.scenario == failure("node:p2")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
 def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
     click_row(page.scenarios, title)
@@ -309,6 +317,7 @@ def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controll
     assert other.moment.step is page.moment.step
 
 
+@pytest.mark.slow
 def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, controller):
     page.run_scenario(failure("site:site-s"))
     qtbot.mouseClick(page.saved_scenarios.save, Qt.MouseButton.LeftButton)
@@ -319,6 +328,7 @@ def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, cont
     assert not page.saved_scenarios.save.isEnabled()
 
 
+@pytest.mark.slow
 def test_a_failure_can_strike_during_the_movement(qtbot, page):
     dialog = open_composer(page.scenarios)
     dialog.during.setCurrentIndex(1)
@@ -334,6 +344,7 @@ def test_a_failure_can_strike_during_the_movement(qtbot, page):
     assert timeline.end.vm("vm-01").node == "p1"
 
 
+@pytest.mark.slow
 def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
     controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
     controller.set_mode(Mode.SIMULATE)
@@ -354,6 +365,7 @@ def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):
     assert page._context.text(blackout.value).startswith("over ")
 
 
+@pytest.mark.slow
 def test_an_outage_that_ends_is_told_with_its_length(page):
     page.run_scenario(MIGRATION)
     page.playback.to_end()

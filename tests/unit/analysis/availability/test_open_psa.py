@@ -58,7 +58,7 @@ class Reader:
         raise AssertionError(node.tag)
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.sweep
 @pytest.mark.parametrize("design", [*SHIPPED, *EXTRA])
 def test_one_tree_one_top_gate_and_nothing_left_over(design):
     found, root = exported(design)
@@ -78,6 +78,7 @@ def test_one_tree_one_top_gate_and_nothing_left_over(design):
         assert value == mttr / (mttf + mttr)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("design", [*SHIPPED[:5], *EXTRA])
 def test_the_tree_says_what_the_evaluator_says(design):
     """Of every single part, every pair of a sample, and all at once."""
@@ -112,7 +113,7 @@ def test_a_design_without_vms_is_never_stopped():
     assert Reader(root).gate("stopped", set(), {}) is False
 
 
-@pytest.mark.sweep(every=6)
+@pytest.mark.sweep
 @pytest.mark.skipif(shutil.which("scram") is None, reason="SCRAM is not installed (apt-get install scram)")
 @pytest.mark.parametrize("design", [*SHIPPED, *EXTRA])
 def test_scram_comes_to_the_same_probability(design, tmp_path):

@@ -39,6 +39,7 @@ def test_a_pause_saves_the_boot_of_a_failover_but_no_repair_time():
     assert paused.repair == pytest.approx(failed.repair)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "design",
     [on_csvs(), on_csvs(secondary_memory_mib=4096), changed_all(on_csvs(), "groups", failover_threshold=0)],

@@ -119,6 +119,7 @@ def test_both_bills_mark_the_price():
     assert "price to be checked" in str(purchase_section(assess(design, project)).blocks[0].rows[0][0])
 
 
+@pytest.mark.slow
 def test_the_recommendation_names_only_the_prices_that_could_decide():
     project = with_second_variant(enter(enter(four_servers(), "server", 100.0), "array", 50.0))
     project = edited(edited(project, "arrays", model="B"), "arrays", 1, model="B")

@@ -33,6 +33,7 @@ def test_new_design_has_no_error(product):
     assert [finding.rule for finding in analyse(on(product)) if finding.severity == "error"] == []
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("product", TODAY)
 def test_a_poor_design_is_described_without_srdf_words(product):
     design = changed_all(on(product, (1, 1)), "luns", state=PairState.FAILED_OVER, csv=False, write_mib_s=9000.0)

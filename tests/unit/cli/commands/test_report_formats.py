@@ -54,6 +54,7 @@ def test_progress_can_cancel_the_writing(kind) -> None:
         )
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("output", "template", "named"),
     [

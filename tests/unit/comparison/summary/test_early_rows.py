@@ -19,6 +19,7 @@ def shown(rows):
     return {row.topic: [(cell.text, cell.note, cell.tone, cell.event) for cell in row.answers] for row in rows}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("target", "last"), [(None, [OverviewTopic.DOWNTIME]), (99.9999, [OverviewTopic.TARGETS, OverviewTopic.DOWNTIME])]
 )

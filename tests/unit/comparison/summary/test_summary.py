@@ -35,6 +35,7 @@ def test_outcomes_are_told_in_words(nodes, event, words):
     assert str(impact_of(design, row(design, event).verdict).text) == words
 
 
+@pytest.mark.slow
 def test_a_restart_in_the_other_rack_of_a_pool_is_a_failover():
     design = compared("s2d-campus").columns[0].design
     impact = impact_of(design, row(design, f"site:{design.sites[0].id}").verdict)
@@ -64,6 +65,7 @@ def test_failures_with_different_effects_stay_apart():
     assert [str(group.title) for group in failure_groups([(design, matrix(design))])][:2] == ["node P1", "node P2"]
 
 
+@pytest.mark.slow
 def test_a_race_shows_its_worse_ending():
     project = sample_on_one_lan("storage-replica")
     designs = (changed_all(design, "replication_links", carried_by="link-lan") for design in project.designs)

@@ -153,6 +153,7 @@ def test_a_csv_shows_how_full_it_is(product):
     assert ENGLISH.render(hint).replace("\u00a0", " ") == f"{lun.name} – 50 % full"
 
 
+@pytest.mark.sweep(every=5)
 @EVERY_PRODUCT
 @pytest.mark.parametrize("kind", DIAGRAM_KINDS)
 def test_an_exported_diagram_comes_back(product, kind):

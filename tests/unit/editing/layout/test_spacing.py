@@ -52,6 +52,7 @@ def _clashes(design):
     return [(a, b) for n, a in enumerate(sites) for b in sites[n + 1 :] if _meet(found[a], found[b])]
 
 
+@pytest.mark.slow
 @example(  # the third site is pushed from one of the others onto the other
     [
         MoveElements(D, ("site-p",), -144, 0),

@@ -37,7 +37,7 @@ def single_points(cluster):
     return {cause.ids[0] for cause in assess_downtime(cluster, reliability()).single_points}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("era", [Era.W2012R2, Era.W2025])
 def test_it_is_unreachable_until_it_has_been_live_migrated(era):
     cluster = on_arrays(era, "p1")

@@ -26,6 +26,7 @@ def task_for(of, first, *seconds, moving):
     return Task(of, moves() if moving else None, (first,), tuple(seconds))
 
 
+@pytest.mark.slow
 def test_every_fault_strikes_at_every_instant_of_the_undisturbed_run(monkeypatch):
     of = design(1, 1, vms=1)
     instants = {step.time_us for step in run(of, script(moves())).steps}

@@ -144,6 +144,7 @@ def test_generated_nodes_can_run_the_widest_vm():
     assert Margins(0, 10, 4).need(vms, 8).size(Era.W2025).cores >= 80
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", range(6))
 def test_rules_evaluator_and_engine_agree_on_unequal_hosts(seed):
     chance, design = Random(seed), stretched(vms=6)

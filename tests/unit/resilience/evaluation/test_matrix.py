@@ -155,11 +155,13 @@ def letters(blueprint: Blueprint) -> dict[str, str]:
     }
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(("blueprint", "expected"), CASES, ids=lambda one: getattr(one, "label", ""))
 def test_every_event_ends_as_worked_out_by_hand(blueprint, expected):
     assert letters(blueprint) == expected
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(("blueprint", "expected"), CASES, ids=lambda one: getattr(one, "label", ""))
 def test_restricting_group_movement_turns_automatic_moves_into_manual_ones(blueprint, expected):
     restricted = Blueprint(

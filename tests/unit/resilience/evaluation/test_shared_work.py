@@ -33,6 +33,7 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
     assert shared == [row(design, event) for event in (*events_of(design), *later)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
 def test_no_event_loses_data_where_the_bound_excludes_it(name):
     design = sample_project(name).designs[0]

@@ -83,6 +83,7 @@ def test_bdd_agrees_with_the_evaluator_on_single_double_and_random_failures(name
     assert_agrees(derived, small_states(count, 2) + random_states(count, 60))
 
 
+@pytest.mark.sweep
 @pytest.mark.skipif(shutil.which("scram") is None, reason="SCRAM is not installed (apt-get install scram)")
 @pytest.mark.parametrize("name", ["storage-replica", "activecluster", "mirrored witness disk", "four copies on 2+2"])
 def test_scram_comes_to_the_same_probability(name, tmp_path):

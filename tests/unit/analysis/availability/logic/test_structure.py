@@ -183,6 +183,7 @@ def test_any_design_is_followed(blueprint, changes, seed):
     assert_agrees(derived, small_states(count, 1) + random_states(count, 25, seed))
 
 
+@pytest.mark.slow
 def test_a_machine_outside_the_cluster_runs_where_the_cluster_does_not():
     """Memory is short, so ways of being left are judged together; a dead node and one that is cut off are two."""
     design = build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=3))
@@ -263,6 +264,7 @@ def test_votes_count_as_configured_whatever_the_membership():
     assert derived.diagram.value(derived.stopped, two.__contains__) == 1
 
 
+@pytest.mark.slow
 def test_memory_after_forced_quorum_is_followed():
     derived = structure_of(short_of_memory(build(Blueprint(2, 1, vms=4))))
     count = len(derived.wiring.variables)
