@@ -217,6 +217,7 @@ class SampleDesk:
 
         self.space.controller.set_mode(Mode.COMPARE)
         _wait_until(note_moments)
+        self.space.controller.set_mode(Mode.DESIGN)
         return times
 
     @cached_property
