@@ -35,7 +35,9 @@ _LONG_MS = 60_000
 def address() -> Iterator[str]:
     """Short: a socket's path has at most some hundred characters."""
     path = Path(tempfile.gettempdir()) / f"geocluster-test-{secrets.token_hex(4)}"
-    yield path.name if sys.platform == "win32" else str(path)
+    address = path.name if sys.platform == "win32" else str(path)
+    yield address
+    release_instance_lock(address)  # Windows cannot delete an open file
     path.unlink(missing_ok=True)
     path.with_name(f"{path.name}.lock").unlink(missing_ok=True)
 
