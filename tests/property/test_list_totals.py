@@ -46,6 +46,12 @@ def test_totals_under_random_names_never_enlarge_the_estate_without_a_warning(gr
     assert estate.open_questions or sums(estate) == (len(every), *added(every))
 
 
+def test_a_total_that_is_repeated_is_no_vm():
+    estate = estate_of(HEADS + "\n".join(["All,6,24,", "All,6,24,", *vm_rows(0, [(2, 8, 50)] * 3)]))
+
+    assert sums(estate) == (3, 6, 24, 150)
+
+
 @given(GROUPS)
 def test_a_list_without_totals_keeps_every_vm(groups):
     every = [size for sizes in groups for size in sizes]

@@ -48,7 +48,8 @@ OF_STORAGE = frozenset({NetworkRole.STORAGE, NetworkRole.ISCSI})
 class Needs:
     """The storage traffic that passes the nodes' adapters: that of a pool, of Storage Replica, and of iSCSI.
 
-    With ``far_targets``, iSCSI also leads to the other site's array.
+    With ``far_targets``, iSCSI also leads to the other site's array. ``pool_sites`` have a pool of their own, so
+    that the needs differ once another site gains one.
     """
 
     storage: bool
@@ -56,6 +57,7 @@ class Needs:
     iscsi: bool = False
     far_targets: bool = False
     two_clusters: bool = False
+    pool_sites: frozenset[str] = frozenset()
 
     @property
     def is_routed(self) -> bool:
@@ -100,10 +102,11 @@ def needs_of(design: Design) -> Needs:
         storage, replication = any(not k.has_arrays for k in kinds), any(k.replicates_by_nodes for k in kinds)
     else:
         storage, replication = bool(design.pools) or NetworkRole.STORAGE in roles, NetworkRole.REPLICATION in roles
-    storage |= any(pool.site for pool in design.pools)
+    pool_sites = frozenset(pool.site for pool in design.pools if pool.site)
+    storage |= bool(pool_sites)
     iscsi = design.san is SanProtocol.ISCSI and (not storage or bool(design.replica and design.arrays))
     far = (design.node(link.node).site != design.array(link.array).site for link in design.san_links)
-    return Needs(storage, replication, iscsi, iscsi and any(far), design.replica is not None)
+    return Needs(storage, replication, iscsi, iscsi and any(far), design.replica is not None, pool_sites)
 
 
 def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:

@@ -90,6 +90,9 @@ def totals_in(mapped: MappedTable) -> list[Total]:
         others = [entry for entry in reversed(entries) if entry.number not in kept]
         if (total := _below_their_rows(others, peers).get(top)) is not None:
             kept[top] = total
+    for earlier, row in pairwise(mapped.table):  # a total that is repeated has passed for a further disk
+        if earlier.number in kept and row.cells == earlier.cells:
+            kept.setdefault(row.number, evolve(kept[earlier.number], number=row.number))
     return sorted(kept.values(), key=lambda total: total.number)
 
 
