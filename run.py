@@ -52,6 +52,7 @@ def main(words: list[str]) -> int:
             return run_tests(words[1:])
         if words:
             prepare(LOCK)
+            os.environ.setdefault("PYTHONUTF8", "1")  # scripts rely on UTF-8 from this launcher
             return run_program(words)
         return do_main_job()
     except SetupFailed as failure:

@@ -108,7 +108,6 @@ def checked_headroom(design: Design) -> Headroom | None:
     return min(filter(None, (worst, *_in_normal_operation(design))), key=lambda room: room.percent, default=None)
 
 
-@memoize(same=is_same_to_rules)
 def worst_cpu_load(design: Design) -> Headroom | None:
     """The case with the most vCPUs per core; None without VMs."""
     rooms = (room for room in (*_after_losses(design), *_in_normal_operation(design)) if room.pool.vcpus)
@@ -129,7 +128,6 @@ def _in_normal_operation(design: Design) -> Iterator[Headroom]:
         yield Headroom("", pool, _without_memory(design, settled(design)), _growth(design))
 
 
-@memoize(same=is_same_to_rules)
 def _after_losses(design: Design) -> tuple[Headroom, ...]:
     """Of two clusters, only losses at the primary count: the standby need not survive a node."""
     everything, rooms = _demands(design, design.vms), list[Headroom]()

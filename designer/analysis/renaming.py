@@ -68,7 +68,6 @@ def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Desi
     return memoized
 
 
-@memoize(same=is_same_to_rules)
 def _names_in(design: Design) -> tuple[str, ...]:
     designs = (design, *each_cluster(design))
     elements = (element for it in designs for name in _FREE_FIELDS for element in getattr(it, name))

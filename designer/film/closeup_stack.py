@@ -1,7 +1,6 @@
 """The group's resources in a close-up: a numbered stack on the owner node, and empty slots on the other."""
 
 from collections.abc import Iterator
-from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -99,7 +98,6 @@ def _slots(stack: Stack, node_id: str) -> SceneItem:
     return item(f"{node_id}:slots", node_id, marks)
 
 
-@lru_cache(maxsize=256)
 def _row(stack: Stack, node_id: str, index: int, look: tuple[Message, Role], *, upwards: bool) -> tuple[Mark, ...]:
     box, lettering, count = stack.layout.row(node_id, index), stack.lettering, len(stack.resources)
     words, role = look

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from functools import lru_cache
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Point, Rect
@@ -27,7 +26,6 @@ NODE_FAULTS = {
 _SMALL_HEIGHT, _SMALL_PITCH = 40.0, 46.0
 
 
-@lru_cache(maxsize=128)
 def card_marks(
     box: Rect, title: str, note: Message | str, lettering: Lettering, *, failed: bool = False
 ) -> tuple[Mark, ...]:

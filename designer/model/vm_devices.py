@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable
-from functools import lru_cache
 from typing import Annotated
 
 from pydantic import AfterValidator
@@ -16,7 +15,6 @@ Device = tuple[str, int | None]
 MOST_VLAN, DEVICE_NAME_LENGTH = 4094, 100
 
 
-@lru_cache(maxsize=4096)
 def devices_in(text: str) -> tuple[Device, ...]:
     entries = (entry.partition("=") for entry in re.split("[,;]", text) if entry.strip())
     return tuple((" ".join(name.split()), int(number) if number.strip() else None) for name, _, number in entries)

@@ -7,11 +7,9 @@ of one site counts as a single rack.
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from operator import is_
 from typing import Generic
 
 from designer.base.lazy import cached_property
-from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -159,7 +157,6 @@ def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
     return racks
 
 
-@memoize(same=is_)
 def _quorums_in(design: Design, down: Down) -> dict[str, PoolQuorum[bool]]:
     links = Links(design, BOOLEANS, down.is_up)
     return {pool.id: PoolQuorum(links, pool) for pool in design.pools}

@@ -19,7 +19,7 @@ from time import thread_time
 
 from tests.performance.commands import AIMS, OPTIONS, ROOT, generate
 
-BENCHMARKS = (("window",), ("playback",), ("rules",))
+BENCHMARKS = (("window",), ("playback",), ("rules",), ("sharing",))
 SAMPLES = ("article", "s2d-campus", "stretch-or-replicate")
 SAMPLE_JOBS = (
     ("report", "--profile", "lld", "-o", "details.pdf"),
@@ -105,6 +105,7 @@ def workload(folder):
         project = generate(design, folder)
         yield from (("designer", command, project, *OPTIONS.get(command, ())) for command in AIMS)
     yield "designer", "import", "inventory.csv", "-o", "again.geocluster"
+    yield "designer", "runbook", generate("large", folder), "-o", "runbook.md"
     for sample in SAMPLES:
         project = str(ROOT / "samples" / f"{sample}.geocluster")
         yield from (("designer", command, project, *options) for command, *options in SAMPLE_JOBS)

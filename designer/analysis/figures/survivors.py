@@ -231,7 +231,6 @@ def _of_places(design: Design, lost: str, rest: tuple[Node, ...], places: _Place
     return _PlacementIds(lost, tuple((node.id, running.get(node.id, ())) for node in rest), off)
 
 
-@memoize(same=is_same_to_rules)
 def _initial_loads(design: Design) -> dict[str, tuple[str, ...]]:
     return {node.id: ids(load) for node, load in settled(design).loads}
 

@@ -5,7 +5,6 @@ If none is free (overlapping symbols), the one that crosses the fewest wins.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
 from itertools import chain, filterfalse, islice, pairwise, permutations, product, starmap
 from math import inf
 from typing import Literal
@@ -44,7 +43,6 @@ _OFF_LANE_COST = 4.0
 _HIT_COST = 100_000.0
 _TRIES = 4
 _MAX_BLOCKED_TRIES = 10
-_CACHE_SIZE = 4096
 
 Lanes = dict[float, float]
 """Preferred coordinates of vertical or horizontal segments, with the cost of each."""
@@ -350,7 +348,6 @@ def _strips(obstacles: Iterable[tuple[float, float, _Obstacle]]) -> dict[int, li
     return strips
 
 
-@lru_cache(maxsize=_CACHE_SIZE)
 def _pieces_of(points: tuple[Point, ...]) -> tuple[_Piece, tuple[tuple[_Piece, Point, Point], ...]]:
     """Return the bounding box of a path, and its segments with their boxes."""
     return _frame(points), tuple((_box(a, b), a, b) for a, b in pairwise(points))

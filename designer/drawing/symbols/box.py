@@ -1,7 +1,5 @@
 """The card of a box, which stands for something around the cluster."""
 
-from functools import lru_cache
-
 from designer.drawing.graphics.geometry import Point, Rect, Transform
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -25,7 +23,6 @@ _ICONS = {
 }
 
 
-@lru_cache(maxsize=256)
 def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -> tuple[Mark, ...]:
     """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail."""
     name, weight = Style(13.5, Face.SEMIBOLD, Role.DIM if is_dark else Role.TEXT), lettering.weight

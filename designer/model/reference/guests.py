@@ -64,7 +64,6 @@ def guest_family(guest_os: str) -> GuestFamily:
     return next((family for family, pattern in _FAMILIES.items() if re.search(pattern, name)), GuestFamily.UNKNOWN)
 
 
-@lru_cache(maxsize=256)
 def needs_bios(guest_os: str) -> bool:
     """Whether the guest runs only in generation 1 (S142)."""
     return _BIOS_GUESTS.search(normalised_guest(guest_os)) is not None

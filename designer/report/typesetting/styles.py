@@ -1,7 +1,5 @@
 """Paragraph styles of the PDF: fonts, sizes, leading and print colours."""
 
-from functools import cache
-
 from reportlab.lib.colors import Color
 from reportlab.lib.enums import TA_CENTER, TA_LEFT, TA_RIGHT
 from reportlab.lib.styles import ParagraphStyle
@@ -98,7 +96,6 @@ def key_value(tone: Tone, *, is_crowded: bool = False) -> ParagraphStyle:
     return style(f"key-value-{tone}-{size}", size, size + 5, face=Face.SEMIBOLD, role=_TONES[tone])
 
 
-@cache
 def cell_style(align: Align, tone: Tone, *, strong: bool, mono: bool) -> ParagraphStyle:
     face = Face.MONO if mono else Face.SEMIBOLD if strong else Face.REGULAR
     small = mono or tone is Tone.FAINT

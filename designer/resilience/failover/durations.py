@@ -110,7 +110,6 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     return _missed_us(case, quorum) + (timings.regroup_ms + arbitration) * US_PER_MS
 
 
-@memoize()
 def _regroups(case: Case) -> bool:
     """Whether the failure changes which nodes hear each other, or whether the members have their witness."""
     design, members = case.design, case.before.votes.members

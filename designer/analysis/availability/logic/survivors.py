@@ -40,7 +40,6 @@ def _distinct_luns(case: Case) -> list[LunPair]:
     return list(map(case.design.lun, pair_classes(case).members))
 
 
-@memoize()
 def _is_unsettled(case: Case) -> bool:
     """Whether a pair has data to copy, or a VM is off that a regroup could start."""
     before = case.before
