@@ -7,7 +7,7 @@ import logging
 import os
 import sys
 from collections import Counter
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -177,3 +177,11 @@ def _can_import(name: str) -> bool:
     except ImportError:
         return False
     return True
+
+
+@pytest.fixture(scope="module")
+def no_results_of_equals() -> Iterator[None]:
+    """Keeps a ``never_seen`` design from taking over the verdicts of an equal one."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("designer.analysis.renaming.new_names", lambda *_designs: None)
+        yield

@@ -37,5 +37,5 @@ def with_settings(design: Design, part: str, **changes: object) -> Design:
 
 
 def never_seen(design: Design) -> Design:
-    """An equal design that shares no object with this one: nothing is remembered of it."""
+    """An equal design that shares no object with this one. With ``no_results_of_equals``, nothing is known of it."""
     return Design.model_validate_json(design.model_dump_json())

@@ -20,6 +20,8 @@ from tests.support.shipped import sample_designs
 from tests.support.unstretched import replicated, single_site
 from tests.unit.analysis.test_rules import CASES
 
+pytestmark = pytest.mark.usefixtures("no_results_of_equals")
+
 SHIPPED = (*sample_designs().values(), replicated(vms=4), single_site(vms=4))
 
 

@@ -22,6 +22,8 @@ from designer.resilience.evaluation.verdict import evaluate
 from tests.support.designs import changed, changed_all, never_seen
 from tests.support.otherwise import otherwise
 
+pytestmark = pytest.mark.usefixtures("no_results_of_equals")
+
 GIB = 1024
 
 

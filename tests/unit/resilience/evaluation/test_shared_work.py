@@ -17,6 +17,8 @@ from tests.support.designs import changed, never_seen
 from tests.support.pool_designs import stretch
 from tests.support.shipped import sample_project
 
+pytestmark = pytest.mark.usefixtures("no_results_of_equals")
+
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
