@@ -8,6 +8,7 @@ import sys
 import time
 from collections.abc import Callable
 from functools import partial
+from itertools import count
 
 from designer.analysis.finding import Finding
 from designer.analysis.rule import Rule
@@ -19,6 +20,8 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 FULL_MS, EDIT_MS = 100.0, 20.0
 ROUNDS = 9
 DEAREST = 8
+_ROUND_TRIPS_US = count(1100)
+"""Each design gets its own, since equal designs share their verdicts."""
 
 
 def main() -> None:
@@ -35,7 +38,7 @@ def main() -> None:
 
 
 def _design() -> Design:
-    return build(Blueprint(4, 4, WitnessPlace.THIRD, vms=57))
+    return build(Blueprint(4, 4, WitnessPlace.THIRD, vms=57, rtt_us=next(_ROUND_TRIPS_US)))
 
 
 def _edits(base: Design) -> dict[str, Callable[[int], Design]]:
