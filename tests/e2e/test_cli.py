@@ -32,7 +32,8 @@ def command(*words: str, cwd: Path | None = None, **environment: str) -> subproc
 
 def _started(line: list[str], cwd: Path | None, environment: dict[str, str]) -> subprocess.CompletedProcess[bytes]:
     kept = {name: value for name, value in os.environ.items() if name not in {"DISPLAY", "WAYLAND_DISPLAY"}}
-    path = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
+    # WORKAROUND(pypdfium2 reads its own version file without an encoding, until it names one)
+    path = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error,ignore::EncodingWarning:pypdfium2_raw.version"}
     return subprocess.run(line, capture_output=True, cwd=cwd, env=kept | path | environment, check=False, timeout=120)
 
 
