@@ -32,8 +32,9 @@ def command(*words: str, cwd: Path | None = None, **environment: str) -> subproc
 
 def _started(line: list[str], cwd: Path | None, environment: dict[str, str]) -> subprocess.CompletedProcess[bytes]:
     kept = {name: value for name, value in os.environ.items() if name not in {"DISPLAY", "WAYLAND_DISPLAY"}}
-    # WORKAROUND(pypdfium2 reads its own version file without an encoding, until it names one)
-    path = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error,ignore::EncodingWarning:pypdfium2_raw.version"}
+    # WORKAROUND(these open a version file and an empty temporary file without an encoding, until they name one)
+    ignored = (f"ignore::EncodingWarning:{name}" for name in ("pypdfium2_raw.version", "openpyxl.worksheet._writer"))
+    path = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": ",".join(("error", *ignored))}
     return subprocess.run(line, capture_output=True, cwd=cwd, env=kept | path | environment, check=False, timeout=120)
 
 
