@@ -98,7 +98,9 @@ def _slots(stack: Stack, node_id: str) -> SceneItem:
     return item(f"{node_id}:slots", node_id, marks)
 
 
-def _row(stack: Stack, node_id: str, index: int, look: tuple[Message, Role], *, upwards: bool) -> tuple[Mark, ...]:
+def _row(
+    stack: Stack, node_id: str, index: int, look: tuple[Message | str, Role], *, upwards: bool
+) -> tuple[Mark, ...]:
     box, lettering, count = stack.layout.row(node_id, index), stack.lettering, len(stack.resources)
     words, role = look
     middle = box.centre.y
