@@ -32,13 +32,12 @@ from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
-from designer.editing.quick_fixes.capacity import PART_BY_RULE
+from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
-from designer.planning.sizing.sized import SizedPart
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row
 from designer.topology.carriers import cable_routes

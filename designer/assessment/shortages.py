@@ -17,12 +17,11 @@ from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
-from designer.editing.quick_fixes.capacity import PART_BY_RULE
+from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.sized import SizedPart
 from designer.planning.structure.by_architecture import structure_of
 from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.evaluation.name_lists import abbreviated_list

@@ -24,6 +24,7 @@ from designer.model.era import facts
 from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
+from designer.planning.sizing.nodes import with_set_size
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 
@@ -181,7 +182,7 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
         short = (node for node in nodes if node.available_mib < needed and not node.owned)
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:
-        nodes = tuple(node.evolve(memory_mib=grown[node.id]) if node.id in grown else node for node in design.nodes)
+        nodes = tuple(with_set_size(node, None, grown.get(node.id)) for node in design.nodes)
         changes = (
             msg(
                 "{memory} of memory in {nodes}",

@@ -25,7 +25,9 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.project_data.last_import import ImportAnswers
+from designer.model.set_values import as_set
 from designer.model.site import SiteRole
+from designer.model.value_kind import ValueKind
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
@@ -133,13 +135,15 @@ def _node(default: Node, post: MappedHost, era: Era, short: Counter[str]) -> Nod
         "hbas": _within(host.storage_adapters, 64),
         "votes": host.votes,
     }
-    return default.evolve(
+    node = default.evolve(
         name=sanitize_name(label if is_plain else host.name, _MAX_NAME) or default.name,
         os=host.era or era,
         memory_mib=min(max(host.memory_mib or default.memory_mib, _MIN_NODE_MIB), MOST_NODE_MIB),
         nics=_nics(default, host),
         **{name: value for name, value in reported.items() if value is not None},
     )
+    node = as_set(node, ValueKind.MEMORY, ValueKind.CPU)
+    return node if host.votes is None else as_set(node, ValueKind.VOTE)
 
 
 def _with_enough_processors(

@@ -10,6 +10,7 @@ from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
+from designer.model.value_kind import SetValues
 
 
 class ArrayFamily(StrEnum):
@@ -162,11 +163,12 @@ class LunPair(Frozen):
     peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     consistency_group: IdText | None = None
     no_preference: bool = False
+    set_values: SetValues = ()
 
     @cached_property
     def make(self) -> str:
         """Equivalence key that ignores names, size, load and consistency group."""
-        own = {"id", "name", "r1", "r2", "write_mib_s", "peak_write_mib_s", "consistency_group"}
+        own = {"id", "name", "r1", "r2", "write_mib_s", "peak_write_mib_s", "consistency_group", "set_values"}
         return intern(" ".join((self.model_dump_json(exclude=own), *(copy.array for copy in self.copies))))
 
     @cached_property

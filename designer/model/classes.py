@@ -100,7 +100,7 @@ class Classes:
         paths = sorted(self._san_links, key=lambda link: link.array)
         keys = {
             node.id: (
-                node.without_addresses().evolve(id="node", name="node", owned=False),
+                node.without_addresses().evolve(id="node", name="node", owned=False, set_values=()),
                 tuple(link.evolve(id="link", node="node") for link in paths if link.node == node.id),
                 tuple(possible is None or node.id in possible for possible in owners),
             )

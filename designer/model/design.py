@@ -122,6 +122,8 @@ class Design(Frozen):
     """How new nodes are cabled; None in a design without switches."""
     san: SanProtocol = SanProtocol.FC
     """How nodes reach arrays; iSCSI needs switches."""
+    records_set_values: bool = True
+    """False in a design from an earlier release, until it has been decided which of its values count as set."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:

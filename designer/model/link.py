@@ -8,6 +8,7 @@ from pydantic import Field
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.addresses import Address, AddressText, Subnet, addresses_in, subnets_in
+from designer.model.value_kind import SetValues
 
 _STANDARD_MTU, _FRAME_OVERHEAD = 1500, 22
 
@@ -163,6 +164,7 @@ class ReplicationLink(Frozen):
     cost: float | None = Field(default=None, ge=0, le=1e12)
     cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
+    set_values: SetValues = ()
 
     @property
     def carrier(self) -> str | None:
@@ -192,6 +194,7 @@ class NetworkLink(Frozen):
     cost: float | None = Field(default=None, ge=0, le=1e12)
     cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
+    set_values: SetValues = ()
 
 
 class SanLink(Frozen):

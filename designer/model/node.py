@@ -11,6 +11,7 @@ from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
 from designer.model.switch import Port, Teaming
+from designer.model.value_kind import SetValues
 
 MOST_NODE_MIB = 1 << 42
 """The most memory a node can be given: 4 EiB, beyond every published limit."""
@@ -105,6 +106,7 @@ class Node(Frozen):
     preset: str = Field(default="", max_length=80)
     cost: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
+    set_values: SetValues = ()
 
     def without_addresses(self) -> "Node":
         """Return a copy without IP addresses and WWPNs, as a template for other nodes."""

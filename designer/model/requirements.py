@@ -58,12 +58,15 @@ class Requirements(Frozen):
     """What is None is not checked.
 
     ``workload_growth_percent`` applies to memory, vCPUs, disks and writes. ``vcpus_per_core`` is the most that a core
-    may carry after growth and the worst failure. ``confirmed`` holds the ids of the facts that were stated with a
-    value that is also the default.
+    may carry after growth and the worst failure. ``distance_km`` is that between the two sites, 0 if it is not stated,
+    and ``max_link_mbit`` the most bandwidth that can be had between them. ``confirmed`` holds the ids of the facts that
+    were stated with a value that is also the default.
     """
 
     workload_growth_percent: int | None = Field(default=None, ge=0, le=MOST_GROWTH_PERCENT)
     vcpus_per_core: float | None = Field(default=None, ge=FEWEST_VCPUS_PER_CORE, le=MOST_VCPUS_PER_CORE)
+    distance_km: int = Field(default=0, ge=0, le=40_000)
+    max_link_mbit: int | None = Field(default=None, ge=1, le=10_000_000)
     domain: DomainText = ""
     dns_servers: AddressText = ""
     networks: tuple[StatedNetwork, ...] = Field(default=(), max_length=100)

@@ -3,7 +3,7 @@
 1. Choices: ``extent``, ``storage_choice`` and ``storage_plans`` say what can be chosen, and read it from a design.
 2. ``structure`` makes the elements that the choices call for.
 3. ``network`` cables and addresses them.
-4. ``sizing.sized`` places the VMs, and sizes volumes, nodes and links.
+4. ``generate`` places the VMs and gives every automatic value, with the steps in ``sizing``.
 5. ``auto_layout`` and ``layout_update`` position the symbols.
 
 ``blueprint`` takes these steps for a new design, with the values of ``advice``. ``variants`` takes them for another

@@ -13,9 +13,9 @@ from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
+from designer.planning.sizing.distance import automatic_rtt_us
 from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
-from designer.topology.fibre import usual_rtt_us
 
 __all__ = [
     "advised",
@@ -29,8 +29,6 @@ __all__ = [
     "witnesses_for",
 ]
 
-_USUAL_RTT_US = 1000
-
 
 def advised(blueprint: Blueprint) -> Blueprint:
     """Return the blueprint with links to be sized, its version's adapters and the latency of its distance."""
@@ -40,7 +38,7 @@ def advised(blueprint: Blueprint) -> Blueprint:
         link_mbit=0,
         link_sets_routes=True,
         migration_mbit=hardware_of(blueprint.era).nic_mbit,
-        rtt_us=_rtt_us(blueprint.distance_km, product),
+        rtt_us=automatic_rtt_us(blueprint.distance_km, product),
     )
 
 
@@ -109,11 +107,3 @@ def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
     if blueprint.witness is WitnessPlace.DISK and not plan.has_disk_witness:
         return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.title)
     return plan.volumes_misfit(product, choice.volumes) if blueprint.spread else None
-
-
-def _rtt_us(distance_km: int, product: StorageProduct | None) -> int:
-    """Return the latency of this much fibre; without a distance, a usual value well within the product's limit."""
-    if distance_km:
-        return usual_rtt_us(distance_km)
-    limit = None if product is None else product.max_rtt_us
-    return _USUAL_RTT_US if limit is None else min(_USUAL_RTT_US, limit.value // 4)

@@ -26,9 +26,11 @@ from designer.model.policy import (
 from designer.model.products import without_replication
 from designer.model.reference.limits import STRETCHED_PERIOD_S
 from designer.model.requirements import USUAL_VCPUS_PER_CORE, Requirements
+from designer.model.set_values import as_set
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.arithmetic.hardware import NodeSize, hardware_of
@@ -40,13 +42,15 @@ from designer.planning.arithmetic.packing import (
 from designer.planning.arithmetic.vm_mix import VmMix
 from designer.planning.auto_layout import arrange
 from designer.planning.extent import oldest_era
+from designer.planning.generate import generate
 from designer.planning.labels import label_of
+from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.network.traffic import default_networks
-from designer.planning.sizing.links import with_link_rate
-from designer.planning.sizing.nodes import with_size
-from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
+from designer.planning.sizing.distance import automatic_rtt_us
+from designer.planning.sizing.links import replication_carriers, with_set_rate
+from designer.planning.sizing.nodes import with_set_size
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
@@ -160,22 +164,28 @@ def build(blueprint: Blueprint) -> Design:
         design = with_network(design.evolve(san=san), blueprint.network or NetworkLayout.CONVERGED)
     if blueprint.automatic_csvs and any(design.luns_on(pool.id) for pool in design.pools):
         design = design.evolve(cluster=design.cluster.evolve(automatic_csvs=True))
-    design = _sized(design, blueprint)
+    design = generate(_with_set_rates(design, blueprint))
     design = design.evolve(layout=arrange(design))
     return unconfigured(design) if blueprint.unconfigured else design
 
 
-def _sized(design: Design, blueprint: Blueprint) -> Design:
-    """Size whatever the blueprint leaves open."""
-    parts = {SizedPart.PLACEMENT} if _is_classic(blueprint) else ALL_PARTS - {SizedPart.LINKS}
-    design = sized(design, parts if blueprint.link_mbit else parts | {SizedPart.LINKS})
-    memory = blueprint.node_memory_mib
-    entered = {PRIMARY: memory, SECONDARY: blueprint.secondary_memory_mib or memory}
-    design = design.evolve(
-        nodes=tuple(with_size(node, blueprint.node_size, entered[node.site]) for node in design.nodes)
-    )
-    is_stated = blueprint.link_mbit and (blueprint.link_sets_routes or design.replica)
-    return with_link_rate(design, blueprint.link_mbit) if is_stated else design
+def _with_set_rates(design: Design, blueprint: Blueprint) -> Design:
+    """Set the bandwidths that the blueprint states."""
+    # A live migration network that is slower than the nodes' ports is a statement about the link between the sites.
+    if blueprint.migration_mbit < max(map(port_rate_mbit, design.nodes)) and design.replica is None:
+        design = with_set_rate(design, [link.id for link in design.network_links], _lan_mbit(blueprint))
+    if not blueprint.link_mbit:
+        return design
+    link_ids = [link.id for link in design.replication_links]
+    if blueprint.link_sets_routes or design.replica is not None:
+        link_ids += [route.id for route in replication_carriers(design)]
+    return with_set_rate(design, link_ids, blueprint.link_mbit)
+
+
+def _sets_latency(blueprint: Blueprint) -> bool:
+    """A blueprint always holds a latency. It is the automatic one unless it was given another."""
+    product = None if blueprint.storage is None else blueprint.storage.product
+    return blueprint.rtt_us != automatic_rtt_us(blueprint.distance_km, product)
 
 
 def _is_classic(blueprint: Blueprint) -> bool:
@@ -188,6 +198,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
     vms, groups = _workload(blueprint)
     nodes = _nodes(blueprint)
     era_facts = facts(blueprint.era)
+    set_latency = (ValueKind.LATENCY,) if _sets_latency(blueprint) else ()
     return Design(
         id=blueprint.design_id,
         label=blueprint.label,
@@ -204,9 +215,9 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 name="Replication",
                 a=ARRAY_P,
                 b=ARRAY_S,
-                rate_mbit=max(blueprint.link_mbit, 1),
                 distance_km=blueprint.distance_km,
                 rtt_us=blueprint.rtt_us,
+                set_values=set_latency,
             ),
         ),
         network_links=(
@@ -219,6 +230,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 rate_mbit=_lan_mbit(blueprint),
                 distance_km=blueprint.distance_km,
                 rtt_us=blueprint.rtt_us,
+                set_values=set_latency,
             ),
         ),
         san_links=tuple(
@@ -241,7 +253,10 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 core_group_site=PRIMARY,
             ),
             heartbeat=default_heartbeat(blueprint.era),
-            requirements=Requirements(vcpus_per_core=None if _is_classic(blueprint) else USUAL_VCPUS_PER_CORE),
+            requirements=Requirements(
+                vcpus_per_core=None if _is_classic(blueprint) else USUAL_VCPUS_PER_CORE,
+                distance_km=blueprint.distance_km,
+            ),
             spreads_vms=blueprint.spread,
         ),
     )
@@ -362,7 +377,7 @@ def _nodes(blueprint: Blueprint) -> tuple[Node, ...]:
         )
         for network in default_networks()
     )
-    return tuple(
+    nodes = (
         Node(
             id=node_id,
             name=node_id.upper(),
@@ -375,10 +390,22 @@ def _nodes(blueprint: Blueprint) -> tuple[Node, ...]:
             hba_rate_mbit=hardware.hba_mbit,
             memory_mib=size.memory_mib,
             nics=nics,
-            votes=0 if node_id in blueprint.no_votes else 1,
         )
         for node_id in node_ids(blueprint)
     )
+    return tuple(_with_set_values(node, blueprint) for node in nodes)
+
+
+def _with_set_values(node: Node, blueprint: Blueprint) -> Node:
+    """The classic cluster's servers are not sized by the usual method, so their sizes count as set."""
+    if _is_classic(blueprint):
+        node = as_set(node, ValueKind.MEMORY, ValueKind.CPU)
+    if node.id in blueprint.no_votes:
+        node = as_set(node.evolve(votes=0), ValueKind.VOTE)
+    memory_mib = blueprint.node_memory_mib
+    if node.site == SECONDARY:
+        memory_mib = blueprint.secondary_memory_mib or memory_mib
+    return with_set_size(node, blueprint.node_size, memory_mib)
 
 
 def _sufficient_node_mib(blueprint: Blueprint) -> int:

@@ -17,8 +17,10 @@ from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.products import on_pools, product_named, products_of, without_replication
+from designer.model.set_values import as_automatic, as_set, set_in_all
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.advice import products_for, usual_witness_of, witnesses_for
@@ -199,25 +201,28 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
         **witness_parts,
     )
     notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
-    reshaped = with_following_network(design, with_fitting_pools(design, _with_fitting_lan(design, reshaped)))
+    reshaped = with_following_network(design, with_fitting_pools(design, reshaped))
     return reshaped.evolve(notes=notes, layout=arrange(reshaped, design.layout))
 
 
 def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
     """Return the design with the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
-    ends = _main_sites(design)
-    silent = dict(zip(ends, (shape.silent_primary, shape.silent_secondary), strict=False))
+    silent = dict(zip(_main_sites(design), (shape.silent_primary, shape.silent_secondary), strict=False))
     voting = {
         node.id: node
         for site, count in silent.items()
         for node in _site_nodes(design, site, len(design.nodes_in(site.id)), count)
     }
-    parts = _witness_parts(design, shape.witness, ends, words)
     nodes = tuple(voting.get(node.id, node) for node in design.nodes)
+    return with_witness_at(design.evolve(nodes=nodes), shape.witness, words)
+
+
+def with_witness_at(design: Design, place: WitnessPlace, words: DefaultNames = ENGLISH_NAMES) -> Design:
+    parts = _witness_parts(design, place, _main_sites(design), words)
     if not parts:
-        return design.evolve(nodes=nodes)
+        return design
     notes = tuple(note.evolve(about=None) for note in design.notes)
-    changed = design.evolve(nodes=nodes, notes=notes, layout=design.layout.evolve(places=(), routes=()), **parts)
+    changed = design.evolve(notes=notes, layout=design.layout.evolve(places=(), routes=()), **parts)
     notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
     changed = with_following_network(design, changed)
     return changed.evolve(notes=notes, layout=arrange(changed, design.layout))
@@ -245,17 +250,6 @@ def _on_product(design: Design, product: StorageProduct, words: DefaultNames) ->
                 choice = replace(choice, copies=pool.copies)
         choice = choice.keeping(paths, before.mediator)
     return with_storage(design, choice, words)
-
-
-def _with_fitting_lan(before: Design, design: Design) -> Design:
-    """Let the bandwidth between the sites follow the node count, where it had the usual value."""
-    plan, port = plan_of(design), max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
-    usual, wanted = (plan.lan_mbit(max(node_counts(state)), port) for state in (before, design))
-    links = (
-        link.evolve(rate_mbit=wanted) if link.rate_mbit == usual and not link.owned else link
-        for link in design.network_links
-    )
-    return design if usual == wanted else design.evolve(network_links=tuple(links))
 
 
 _MainSites = tuple[Site, ...]
@@ -293,14 +287,16 @@ def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[No
     nodes = list(design.nodes_in(site.id)[:count])
     taken = set(design.by_id)
     names = {node.name for node in design.nodes}
-    model = design.nodes_in(site.id)[-1]
+    model = design.nodes_in(site.id)[-1].evolve(set_values=set_in_all(design.nodes_in(site.id)))
     while len(nodes) < count:
         node_id = next_id(model.id.rstrip("0123456789") or model.id, taken)
         taken.add(node_id)
         name = _next_name(model.name, names)
         names.add(name)
         nodes.append(model.without_addresses().evolve(id=node_id, name=name, owned=False))
-    return tuple(node.evolve(votes=0 if index >= count - silent else 1) for index, node in enumerate(nodes))
+    voting = [as_automatic(node.evolve(votes=1), ValueKind.VOTE) for node in nodes[: count - silent]]
+    voteless = [as_set(node.evolve(votes=0), ValueKind.VOTE) for node in nodes[max(count - silent, 0) :]]
+    return (*voting, *voteless)
 
 
 def _next_name(model: str, taken: set[str]) -> str:

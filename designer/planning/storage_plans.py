@@ -16,9 +16,11 @@ from designer.model.node import Node
 from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
+from designer.model.set_values import as_automatic, is_fixed
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for, rack_link_mbit
 from designer.planning.extent import main_sites, node_counts
@@ -65,7 +67,7 @@ class StoragePlan:
     def fitted_node(self, design: Design, node: Node) -> Node:
         """Return a node of ``design``, which is on another product, with the hardware to reach these stores."""
         hbas = node.hbas or (limits.MIN_HOST_PATHS.value if design.pools else 0)
-        return node.evolve(hbas=hbas, drives=0, pool_reserve_mib=0)
+        return without_drives(node).evolve(hbas=hbas, pool_reserve_mib=0)
 
     def usual_copies(self, site_nodes: int) -> Copies:
         return 2
@@ -136,7 +138,8 @@ class _Unreplicated(StoragePlan):
 
     def fitted_node(self, design: Design, node: Node) -> Node:
         is_host = len(design.nodes_in(node.site)) == 1 and node.id not in design.pool_by_node
-        return super().fitted_node(design, node).evolve(drives=node.drives if is_host else 0)
+        fitted = super().fitted_node(design, node)
+        return fitted.with_fields_of(node, ("drives", "set_values")) if is_host else fitted
 
     def node_drives(self, role: SiteRole, volumes_gib: int, site_nodes: int, copies: Copies | None) -> Drives | None:
         return mirrored_drives_for(volumes_gib) if site_nodes == 1 else None
@@ -191,7 +194,9 @@ class _OnDrives(StoragePlan):
 
     def fitted_node(self, design: Design, node: Node) -> Node:
         peers = (node, *design.nodes) if self.has_equal_sites else (node,)
-        node = node.with_fields_of(max(peers, key=lambda it: it.drives * it.drive_gib), ("drives", "drive_gib"))
+        if not (node.drives and is_fixed(node, ValueKind.DRIVES)):
+            largest = max(peers, key=lambda peer: peer.drives * peer.drive_gib)
+            node = node.with_fields_of(largest, ("drives", "drive_gib"))
         return node.evolve(hbas=0, pool_reserve_mib=node.pool_reserve_mib or POOL_RESERVE_MIB)
 
 
@@ -375,6 +380,11 @@ def pooled_sites(design: Design) -> frozenset[SiteRole]:
     chosen = design.platform.product.pooled_sites if design.platform else frozenset()
     wanted = chosen if built <= chosen else frozenset(site.role for site in main_sites(design))
     return wanted - {design.site(array.site).role for array in design.arrays} | built
+
+
+def without_drives(node: Node) -> Node:
+    """Return a node whose VMs lie on an array. Should it get drives again, they are automatic."""
+    return as_automatic(node.evolve(drives=0), ValueKind.DRIVES)
 
 
 def free_ids(prefix: str, taken: set[str]) -> Iterator[str]:

@@ -1,17 +1,15 @@
 """What an edit changes in a variant's hardware, as short lines."""
 
 from collections.abc import Callable, Iterable, Iterator
-from functools import partial
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text, gib_text, memory_text, microseconds, rate_text
+from designer.base.units import duration_text, gib_text, memory_text, microseconds, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import products_of
-from designer.planning.sizing.sized import SizedPart
 from designer.planning.storage_choice import storage_choice_of
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms
@@ -27,12 +25,32 @@ def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
     old, new = equipment_of(before), equipment_of(after)
     equipment = (_line(what, old[what], new[what]) for what in new if old[what] != new[what])
-    sizes = (line for part in SizedPart for line in part_changes(part, before, after))
-    return (*equipment, *_renaming(before, after), *sizes)
+    return (*equipment, *_renaming(before, after), *size_changes(before, after), *moves(before, after))
 
 
-def part_changes(part: SizedPart, before: Design, after: Design) -> tuple[Message, ...]:
-    return tuple(_CHANGES[part](before, after))
+def size_changes(before: Design, after: Design) -> tuple[Message, ...]:
+    """Return a line for each generated value that differs, and for the VMs that gain or lose the second site."""
+    return (
+        *_copy_changes(before, after),
+        *_node_changes(msg("Memory per node"), _memory, before, after),
+        *_node_changes(msg("Cores per node"), _cores, before, after),
+        *_node_changes(msg("CPUs"), lambda node: node.cpu_family, before, after),
+        *_node_changes(msg("Votes"), lambda node: str(node.votes), before, after),
+        *_capacity_changes(before, after),
+        *_link_changes(before, after),
+        *_length_changes(before, after),
+    )
+
+
+def moves(before: Design, after: Design) -> tuple[Message, ...]:
+    """Count the VMs that get another node or volume."""
+    pairs = [(before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id]
+    lines = []
+    if moved := sum(old.node != new.node for old, new in pairs):
+        lines.append(msg_n("{n} VM moves to another node", "{n} VMs move to other nodes", moved))
+    if moved := sum(old.luns != new.luns for old, new in pairs):
+        lines.append(msg_n("{n} VM moves to another volume", "{n} VMs move to other volumes", moved))
+    return tuple(lines)
 
 
 def _line(what: _Text, before: _Values, after: _Values) -> Message:
@@ -81,14 +99,6 @@ def _node_changes(title: Message, size: Callable[[Node], _Text], before: Design,
             yield _line(title if len(groups) == 1 else some, (old,), (new,))
 
 
-def _moves(before: Design, after: Design) -> Iterator[Message]:
-    pairs = [(before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id]
-    if moved := sum(old.node != new.node for old, new in pairs):
-        yield msg_n("{n} VM moves to another node", "{n} VMs move to other nodes", moved)
-    if moved := sum(old.luns != new.luns for old, new in pairs):
-        yield msg_n("{n} VM moves to another volume", "{n} VMs move to other volumes", moved)
-
-
 def _copy_changes(before: Design, after: Design) -> Iterator[Message]:
     pairs = ((before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id)
     changed = (new for old, new in pairs if (old.kept_local, old.replicated) != (new.kept_local, new.replicated))
@@ -110,6 +120,14 @@ def _copied(design: Design) -> set[str]:
     return {vm.id for vm in (*replicated_vms(design), *(vm for vm in design.vms if mirrored.intersection(vm.luns)))}
 
 
+def _memory(node: Node) -> Message:
+    return memory_text(node.memory_mib)
+
+
+def _cores(node: Node) -> Message:
+    return _times(node.sockets, str(node.cores_per_socket))
+
+
 def _drives(node: Node) -> Message:
     return _times(node.drives, gib_text(node.drive_gib)) if node.drives else msg("none")
 
@@ -124,7 +142,7 @@ def _capacity_changes(before: Design, after: Design) -> Iterator[Message]:
             yield _line(lun.name, was, now)
     was, now = (_distinct(gib_text(each.usable_gib) for each in d.arrays if each.usable_gib) for d in (before, after))
     if was != now:
-        yield _line(msg("Array capacity"), was, now)
+        yield _line(msg("Array capacity"), was, now or (msg("automatic"),))
     yield from _node_changes(msg("Drives per node"), _drives, before, after)
 
 
@@ -133,6 +151,21 @@ def _link_changes(before: Design, after: Design) -> Iterator[Message]:
     for (was, now), ids in group_by(old | new, lambda key: (old.get(key, ()), new.get(key, ()))).items():
         if was != now:
             yield _line(", ".join(map((after if now else before).name_of, ids)), was, now)
+
+
+def _length_changes(before: Design, after: Design) -> Iterator[Message]:
+    old, new = _lengths(before), _lengths(after)
+    changed = [key for key in new if old.get(key, new[key]) != new[key]]
+    for (was, now), ids in group_by(changed, lambda key: (old[key], new[key])).items():
+        yield _line(", ".join(map(after.name_of, ids)), was, now)
+
+
+def _lengths(design: Design) -> dict[str, _Values]:
+    lengths: dict[str, _Values] = {}
+    for link in design.network_links + design.replication_links:
+        distance = (msg("{value}\u00a0km", value=link.distance_km),) if link.distance_km else ()
+        lengths[link.id] = (*distance, milliseconds_text(link.rtt_us))
+    return lengths
 
 
 def _rates(design: Design) -> dict[str, _Values]:
@@ -151,15 +184,3 @@ def _counted(count: int) -> _Values:
 
 def _times(count: int, what: _Text) -> Message:
     return msg("{n} × {facts}", n=count, facts=what)
-
-
-_CHANGES: dict[SizedPart, Callable[[Design, Design], Iterator[Message]]] = {
-    SizedPart.COPIES: _copy_changes,
-    SizedPart.MEMORY: partial(_node_changes, msg("Memory per node"), lambda node: memory_text(node.memory_mib)),
-    SizedPart.CPU: partial(
-        _node_changes, msg("Cores per node"), lambda node: _times(node.sockets, str(node.cores_per_socket))
-    ),
-    SizedPart.VOLUMES: _capacity_changes,
-    SizedPart.LINKS: _link_changes,
-    SizedPart.PLACEMENT: _moves,
-}

@@ -1,25 +1,25 @@
-"""Whether a variant still fits the requirements, by its assessment, and what Resize would change."""
+"""Whether a variant still fits the requirements, by its assessment, and what Resize would change.
 
-from collections.abc import Collection
+The variant is assessed as it is and, if it misses a target, as Resize would leave it. It is *too small* if Resize
+helps, or would but for a value that is set or owned. Otherwise its fault lies in its choices, such as the node count.
+"""
+
 from enum import Enum, auto
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import shortage_sentences
 from designer.assessment.drawbacks import drawbacks, tier_miss
-from designer.assessment.shortages import vms_without_copy
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
-from designer.model.ownership import owned_ids, with_all_bought
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
-from designer.planning.sizing.nodes import node_needs, size_of
+from designer.planning.generate import generate, with_known_set_values
 from designer.planning.sizing.primary_room import primary_outlasts_components
-from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
-from designer.requirements.changes import part_changes
+from designer.requirements.changes import moves, size_changes
+from designer.requirements.fixed_sizes import fixed_shortages, is_better
 from designer.requirements.resize import unused_nodes_text
 from designer.requirements.update import with_earlier_sizing
 from designer.storage.selection import protected_volumes
@@ -34,25 +34,20 @@ class FitState(Enum):
 
 
 @record
-class PartChange:
-    """What Resize would do to one part. One that is not needed may undo a choice of the user's."""
-
-    part: SizedPart
-    lines: tuple[Message, ...]
-    is_needed: bool
-
-
-@record
 class VariantFit:
+    """``lines`` are the text of the variant's card, and ``changes`` all that Resize would do.
+
+    ``kept`` names the set or owned sizes that are too small, which Resize leaves as they are. The variant
+    ``is_out_of_date`` if Resize would do more than move VMs between nodes that all have work.
+    """
+
     state: FitState
     lines: tuple[Message, ...]
-    changes: tuple[PartChange, ...] = ()
+    changes: tuple[Message, ...] = ()
+    kept: tuple[Message, ...] = ()
+    is_out_of_date: bool = False
     meets_targets: bool = False
     errors: tuple[Message, ...] = ()
-
-    @property
-    def needs_resize(self) -> bool:
-        return any(change.is_needed for change in self.changes)
 
 
 def fits_of(project: Project) -> dict[str, VariantFit]:
@@ -61,90 +56,56 @@ def fits_of(project: Project) -> dict[str, VariantFit]:
 
 
 def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> VariantFit:
-    """A variant is too small if a target or a rule finds a part short which Resize would enlarge.
-
-    Resize starts from ``basis``, the design with what an older import was sized for.
-    """
+    """Resize starts from ``basis``, the design with what an older import was sized for."""
     if not design.vms or any(step.id != "witness" for step in missing_steps(design)):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
     variant = Assessment(design, reliability)
-    short = set(variant.short_parts)
-    resized = {part: sized(design, {part}) for part in ALL_PARTS - {SizedPart.COPIES} if not variant.meets_targets}
-    growing = {part for part, after in resized.items() if any(enlargements(design, after))}
-    if not short & growing:  # a recovery target can depend on a size too
-        short |= {part for part in growing if _failings(Assessment(resized[part], reliability)) < _failings(variant)}
-    # A link is ordered from a carrier, so one that suffices stays.
-    enlarged = growing - ({SizedPart.LINKS} - short) if short & growing else set()
-    unused = unused_nodes_text(design)
-    needed = enlarged | ({SizedPart.PLACEMENT} if unused or variant.idle_count else set())
-    whole = sized(basis or design)
-    # Volumes that still hold the disks get their usual free space back, in every variant alike.
-    is_tight = design.cluster.requirements.workload_growth_percent is not None and _gib(whole) > _gib(design)
-    needed |= {SizedPart.VOLUMES} if is_tight else set()
-    if copies := part_changes(SizedPart.COPIES, design, whole):
-        lacks_copies = bool(vms_without_copy(design))
-        keeps_servers = not lacks_copies and any(node.preset for node in design.nodes)
-        needed |= ALL_PARTS - ({SizedPart.MEMORY, SizedPart.CPU} if keeps_servers else set())
-        enlarged = needed - {SizedPart.PLACEMENT} if lacks_copies or enlarged else enlarged
-    if SizedPart.CPU in growing - short and _has_enough_cores(design, whole):
-        needed, enlarged = needed - {SizedPart.CPU}, enlarged - {SizedPart.CPU}
-    advised = sized(basis or design, needed)
-    changes = tuple(
-        PartChange(part, lines, part in needed)
-        for part in SizedPart
-        if (lines := part_changes(part, design, advised) or part_changes(part, design, whole))
-    )
-    if enlarged:
-        state = FitState.TOO_SMALL
-        texts = [msg("Too small."), *(line for each in changes if each.part in enlarged for line in each.lines)]
-    elif owned := short_owned_text(variant, short):
-        state, texts = FitState.TOO_SMALL, [msg("Too small."), owned, *shortage_sentences(variant), *_errors(variant)]
-    elif variant.meets_targets:
-        state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
-        texts = [msg("Meets every target."), *_errors(variant)]
+    resized = generate(with_known_set_values(basis or design))
+    new_sizes, moved = size_changes(design, resized), moves(design, resized)
+
+    does_resize_help, kept = False, tuple[Message, ...]()
+    if not variant.meets_targets:
+        after = Assessment(resized, reliability) if new_sizes or moved else variant
+        does_resize_help = is_better(after, variant)
+        kept = fixed_shortages(after)
+
+    if kept or (does_resize_help and new_sizes):
+        state, lines = FitState.TOO_SMALL, [msg("Too small."), *new_sizes, *kept]
+        if not does_resize_help:
+            lines += [*shortage_sentences(variant), *_errors(variant)]
     else:
-        state, texts = FitState.MISSES, _misses(variant, is_short=bool(short or variant.idle_count))
-    if copies and not enlarged:
-        texts += [msg("Resize would fit the second site to the tiers:"), *copies]
-    elif is_tight and not enlarged:
-        texts.append(msg("The volumes have less than the usual free space."))
-    all_lines = tuple(filter(None, (*texts, _unconfined_text(whole), unused)))
-    return VariantFit(state, all_lines, changes, variant.meets_targets, variant.errors)
+        state, lines = _verdict(variant, does_resize_help=does_resize_help)
+        if new_sizes:
+            lines += [msg("Its automatic sizes are out of date:"), *new_sizes]
+
+    unused_nodes = unused_nodes_text(design)
+    lines += filter(None, (_unconfined_text(resized), unused_nodes))
+    return VariantFit(
+        state,
+        tuple(lines),
+        changes=(*new_sizes, *moved),
+        kept=kept,
+        is_out_of_date=bool(new_sizes or unused_nodes or does_resize_help),
+        meets_targets=variant.meets_targets,
+        errors=variant.errors,
+    )
 
 
-def short_owned_text(variant: Assessment, short: Collection[SizedPart] = ()) -> Message | None:
-    """Name the owned equipment that would have to grow: in the ``short`` parts, or to miss fewer targets."""
-    design, owned = variant.design, owned_ids(variant.design)
-    if not owned or variant.meets_targets:
-        return None
-    free = sized(with_all_bought(design), short or ALL_PARTS)
-    names = tuple(dict.fromkeys(design.name_of(key) for key, _, _ in enlargements(design, free) if key in owned))
-    if names and (short or _failings(Assessment(free, variant.reliability)) < _failings(variant)):
-        return msg("Owned by the client, so not resized: {names}.", names=names)
-    return None
-
-
-def _has_enough_cores(design: Design, resized: Design) -> bool:
-    """CPUs between two usual sizes can suffice although sizing would round them up."""
-    needs = node_needs(resized)
-    return all(size_of(node).cores >= needs[node.id].cores(node.threads_per_core) for node in design.nodes)
-
-
-def _gib(design: Design) -> int:
-    return sum(lun.r1.size_gib for lun in design.luns)
-
-
-def _failings(variant: Assessment) -> tuple[int, int]:
-    return variant.idle_count, len(variant.missed_targets)
-
-
-def _misses(variant: Assessment, *, is_short: bool) -> list[Message]:
-    head = msg("Larger parts alone do not help.") if is_short else msg("Large enough, but misses a target.")
-    if not is_short and (miss := tier_miss(variant)):
-        head = msg("Large enough, but {miss}.", miss=miss)
-        if len({check.tier for check in variant.missed_targets}) == 1:
-            return [head, *_errors(variant)]
-    return [head, *drawbacks(variant), *_errors(variant)]
+def _verdict(variant: Assessment, *, does_resize_help: bool) -> tuple[FitState, list[Message]]:
+    """Return the state and the lines of a variant that larger parts would not improve."""
+    errors = _errors(variant)
+    if variant.meets_targets:
+        return FitState.FITS_WITH_ERRORS if errors else FitState.FITS, [msg("Meets every target."), *errors]
+    if does_resize_help:
+        return FitState.MISSES, [msg("Large enough, but its VMs are badly placed."), *drawbacks(variant), *errors]
+    if variant.short_parts or variant.idle_count:
+        return FitState.MISSES, [msg("Larger parts alone do not help."), *drawbacks(variant), *errors]
+    miss = tier_miss(variant)
+    if miss is None:
+        return FitState.MISSES, [msg("Large enough, but misses a target."), *drawbacks(variant), *errors]
+    is_only_tier = len({check.tier for check in variant.missed_targets}) == 1
+    others = () if is_only_tier else drawbacks(variant)
+    return FitState.MISSES, [msg("Large enough, but {miss}.", miss=miss), *others, *errors]
 
 
 def _unconfined_text(design: Design) -> Message | None:

@@ -7,9 +7,9 @@ from designer.editing.support.naming import next_node_name
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteLoad
+from designer.planning.generate import generate
 from designer.planning.network.vm_networks import with_vlans_avoiding
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.surroundings import with_inherited_surroundings
@@ -27,7 +27,7 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     """Give a new variant the facts of the first of the ``others``, except where it agrees with any of them.
 
     With ``keeps_stated``, as for an imported one, it also keeps its VMs, its hosts, what it was sized for, and what it
-    alone states. Otherwise it is sized for what it inherits, except for servers that the user chose.
+    alone states. Otherwise it is generated again if it inherits anything that sizes depend on.
     """
     made = design = with_inherited_surroundings(design, others)
     if others and not design.vm_networks:
@@ -44,8 +44,7 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     design = _with_workload(design, others)
     if keeps_stated or (design.vms, *_sizing_facts(design)) == (made.vms, *_sizing_facts(made)):
         return design
-    chosen = {part for part in (SizedPart.MEMORY, SizedPart.CPU) if sized(made, {part}) != made}
-    return sized(design, ALL_PARTS - chosen)
+    return generate(design)
 
 
 def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:

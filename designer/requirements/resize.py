@@ -1,6 +1,4 @@
-"""The command that sizes variants for the present requirements."""
-
-from functools import partial
+"""The commands that generate variants again, for the present requirements."""
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -9,32 +7,37 @@ from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
+from designer.model.set_values import with_automatic
+from designer.planning.generate import generate, rebalanced, with_known_set_values
 from designer.requirements.update import with_earlier_sizing
-
-_PLACEMENT = frozenset({SizedPart.PLACEMENT})
 
 
 @record
 class Resize(BaseCommand):
+    """Generate every automatic value anew. With ``releases_sizes``, the set sizes become automatic first."""
+
     design_ids: tuple[str, ...]
-    parts: frozenset[SizedPart] = ALL_PARTS
+    releases_sizes: bool = False
 
     def label(self, project: Project) -> Message:
         labels = tuple(design.label for design in project.designs if design.id in self.design_ids)
         return msg("Resize {what}", what=labels)
 
     def apply(self, project: Project) -> Project:
-        after = project if self.parts == _PLACEMENT else with_earlier_sizing(project)
+        after = with_earlier_sizing(project)
         for design_id in self.design_ids:
-            after = in_design(after, design_id, partial(sized, parts=self.parts))
+            after = in_design(after, design_id, self._resized)
         return without_stale_scenarios(project, after)
+
+    def _resized(self, design: Design) -> Design:
+        design = with_known_set_values(design)
+        return generate(with_automatic(design) if self.releases_sizes else design)
 
 
 def unused_nodes_text(design: Design) -> Message | None:
     """Name the nodes that run nothing although a fresh placement would give them VMs."""
     empty = [node for node in design.nodes if design.vms and not design.vms_on(node.id)]
-    placed = sized(design, _PLACEMENT) if empty else design
+    placed = rebalanced(design) if empty else design
     names = tuple(node.name for node in empty if placed.vms_on(node.id))
     # With fewer VMs than nodes, another node would be empty instead.
     if sum(not placed.vms_on(node.id) for node in design.nodes) >= len(empty):
@@ -52,5 +55,7 @@ class UseEmptyNodes(BaseCommand):
         return msg("Rebalance VMs")
 
     def apply(self, project: Project) -> Project:
-        unbalanced = tuple(key for key in self.design_ids if unused_nodes_text(project.design(key)))
-        return Resize(unbalanced, _PLACEMENT).apply(project)
+        for design_id in self.design_ids:
+            if unused_nodes_text(project.design(design_id)):
+                project = in_design(project, design_id, rebalanced)
+        return project

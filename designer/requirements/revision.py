@@ -9,6 +9,7 @@ from designer.editing.undo.command import Command, refusing
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.sizing.distance import site_distance_km, with_link_distances
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
@@ -16,7 +17,7 @@ from designer.requirements.prices import with_kept_prices
 from designer.requirements.surroundings import with_edited_surroundings, without_unseen_surroundings
 from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
-from designer.requirements.update import with_earlier_sizing, without_deleted_ids
+from designer.requirements.update import with_earlier_sizing, with_recorded_set_values, without_deleted_ids
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
 
 
@@ -46,8 +47,11 @@ def revise(
     Where the variants differ, what is new follows the one ``shown``. A command that goes on with the revision
     ``continued``, as while a number is typed, reaches the variants that agreed before that one.
     """
-    before, start = (continued.before, continued.alone) if continued else (project, project)
+    recorded = with_recorded_set_values(project)
+    before, start = (continued.before, continued.alone) if continued else (recorded, recorded)
     alone = command.apply(start)
+    if alone is recorded:
+        return RevisedProject(project, project, project)
     if len(alone.designs) > len(start.designs) and (stated := with_earlier_sizing(start)) is not start:
         start, alone = stated, command.apply(stated)
     alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
@@ -79,6 +83,8 @@ def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bo
         else:
             changed = as_new_variant(design, others, keeps_stated=keeps_stated)
         changed = with_settled_tiers(old.get(design.id), changed, others)
+        if design.id in old and site_distance_km(old[design.id]) != site_distance_km(changed):
+            changed = with_link_distances(changed)
         if changed is not design:
             after = after.with_design(kept_apart(design, changed))
     return after

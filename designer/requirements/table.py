@@ -8,7 +8,6 @@ from typing import Any
 from designer.assessment.recovery_texts import limits_text
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text
-from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.properties import replaced, with_setting
 from designer.editing.support.lookups import with_element
@@ -21,7 +20,9 @@ from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CO
 from designer.model.site import Site
 from designer.model.tiers import tier_title
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
+from designer.planning.generate import with_known_set_values
 from designer.planning.network.routing import planned_network, planned_networks
+from designer.planning.sizing.distance import inter_site_links, site_distance_km, with_site_distance
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.tiers import with_tier, with_tier_order
 
@@ -155,13 +156,11 @@ def _of_tiers(fact_id: str, title: Message, *names: str) -> ClientFact:
 
 
 def _distance(design: Design) -> Values:
-    """Routes may differ in length; the longest counts."""
-    links = inter_site_links(design)
-    return {"": max(link.distance_km for link in links)} if links else {}
+    return {"": site_distance_km(design)} if inter_site_links(design) else {}
 
 
 def _with_distance(design: Design, values: Values) -> Design:
-    return _with_fields(design, "distance_km", {link.id: values[""] for link in inter_site_links(design)})
+    return with_site_distance(with_known_set_values(design), values[""])
 
 
 def _with_host_names(design: Design, names: Values) -> Design:

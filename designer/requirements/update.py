@@ -5,6 +5,7 @@ from designer.model.project import Project
 from designer.model.project_data.estate import LeftOutReason
 from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
+from designer.planning.generate import with_known_set_values
 from designer.requirements.stored_texts import sizing_entries
 from designer.requirements.table import FACT_BY_ID, GROWTH, VCPU_RATIO
 from designer.requirements.vms import by_name
@@ -54,6 +55,14 @@ def with_earlier_sizing(project: Project) -> Project:
         write = FACT_BY_ID[fact_id].write
         project = project.evolve(designs=tuple(write(design, {"": value}) for design in project.designs))
     return project
+
+
+def with_recorded_set_values(project: Project) -> Project:
+    """Decide which values of an earlier release's designs count as set. An edit must not come first, or all would."""
+    if all(design.records_set_values for design in project.designs):
+        return project
+    pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
+    return project.evolve(designs=tuple(with_known_set_values(design, basis) for design, basis in pairs))
 
 
 def without_deleted_ids(project: Project) -> Project:

@@ -138,6 +138,7 @@ class _Disks:
                 id=lun_id,
                 name=lun_id.upper(),
                 csv=False,
+                set_values=(),
                 consistency_group=None,
                 r1=lun.r1.evolve(device=""),
                 r2=lun.r2 and lun.r2.evolve(device=""),

@@ -16,7 +16,6 @@ from designer.analysis.bom.costs import unit_price
 from designer.analysis.bom.parts import parts_of
 from designer.app.document.document_controller import DocumentController
 from designer.base.texts import msg
-from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.network import SetSan
@@ -34,6 +33,7 @@ from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
+from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences

@@ -19,7 +19,6 @@ from designer.model.design_platform import Platform
 from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POWERSTORE_METRO
-from designer.planning.sizing.sized import SizedPart
 from designer.requirements.commands import SetFact
 from tests.support.product_designs import design_on
 from tests.support.setups import set_up

@@ -16,7 +16,7 @@ from designer.model.requirements import Tier, TierTargets
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, STORAGE_REPLICA
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 from designer.planning.variants import variant_of
 from tests.support.tiers import tiered
 
@@ -43,7 +43,7 @@ def estates(draw):
         for vm, (vcpus, gib) in zip(design.vms, sizes, strict=True)
     )
     targets = design.cluster.targets.evolve(covers_site_loss=False, restart_on_site=draw(st.booleans()))
-    return sized(design.evolve(vms=vms, cluster=design.cluster.evolve(targets=targets)))
+    return generate(design.evolve(vms=vms, cluster=design.cluster.evolve(targets=targets)))
 
 
 def proposed(design, product):

@@ -22,7 +22,6 @@ from designer.model.storage.catalogue import (
     STORAGE_REPLICA,
 )
 from designer.persistence.files import save
-from designer.planning.sizing.links import with_link_rate
 from designer.report.content import texts_in
 from designer.report.evidence import gather
 from designer.report.sections.summary import summary_section
@@ -31,6 +30,7 @@ from designer.requirements.fit import FitState, fit_of, fits_of
 from tests.support.commands import in_process
 from tests.support.designs import changed_all, with_settings
 from tests.support.networked import Form, sound
+from tests.support.set_values import with_link_rate
 from tests.support.tiers import STANDARD, tiered
 from tests.support.write_loads import with_vms, writing
 

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from designer.model.replica import ReplicaSettings
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 from designer.resilience.evaluation.matrix import events_of
 from tests.support.agreement import tier_differences
 from tests.support.product_designs import offered_designs
@@ -39,7 +39,7 @@ def test_they_agree_on_each_tier(architecture, data):
     tiers = [data.draw(st.sampled_from((TEST, ERP, STANDARD, None))) for _ in design.vms]
     design = tiered(design, *((tier, slice(at, at + 1)) for at, tier in enumerate(tiers) if tier))
     if data.draw(st.booleans()):
-        design = sized(design)
+        design = generate(design)
     other = data.draw(st.sampled_from([event for event in events_of(design) if not {"+", ">"} & set(event)]))
 
     for event in ("site:site-p", *(f"array:{array.id}" for array in design.arrays[:1]), other):

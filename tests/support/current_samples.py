@@ -24,9 +24,9 @@ from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
-from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import StorageChoice
 from tests.support.tiers import STANDARD, TEST, tiered
 
@@ -58,7 +58,7 @@ class _Sample:
 
     def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
-        design = sized(with_network(design, suitable_layout(design)), {SizedPart.LINKS})
+        design = generate(with_network(design, suitable_layout(design)))
         cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
         self._designs.append(design.evolve(description=self.text(description), cluster=cluster))
 
@@ -338,7 +338,7 @@ def stretch_or_replicate() -> Project:
 def _with_tiers(design: Design) -> Design:
     erp = Tier(name="ERP", site=TierTargets(rto_s=3600, rpo_s=900))
     test = ((TEST, third) for third in (slice(48, 84), slice(108, 112)))  # of each size
-    return sized(tiered(design, (erp, slice(114, None)), (STANDARD, slice(114)), *test))
+    return generate(tiered(design, (erp, slice(114, None)), (STANDARD, slice(114)), *test))
 
 
 def _with_manual_site_failover(design: Design) -> Design:

@@ -16,8 +16,8 @@ from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.generate import generate
 from designer.planning.network.layouts import layout_for
-from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.structure.by_architecture import structure_of
 from tests.support.blueprints import built
@@ -46,13 +46,13 @@ def fresh(form, network=None, san=SanProtocol.FC, witness=WitnessPlace.CLOUD):
     """Return eight VMs on hardware that is sized for them."""
     options = {"era": Era.W2025, "vms": 8, "mix": GENERAL, "storage": form.choice, "network": network}
     san = san if form.choice.product.array else SanProtocol.FC
-    return sized(built(advised(Blueprint(form.primary, form.secondary, witness, san=san, **options))))
+    return generate(built(advised(Blueprint(form.primary, form.secondary, witness, san=san, **options))))
 
 
 def sound(form):
     """Return ``fresh`` with the targets that are usual for its architecture, all of which it meets."""
     design = fresh(form)
-    return sized(design.evolve(cluster=structure_of(design).with_usual_targets(design.cluster)))
+    return generate(design.evolve(cluster=structure_of(design).with_usual_targets(design.cluster)))
 
 
 def with_two_vms(product: str, layout: str, era: Era = Era.W2025, *, san: SanProtocol = SanProtocol.FC) -> Design:

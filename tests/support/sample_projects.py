@@ -4,6 +4,7 @@
 """
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 from designer.assets.samples import sample
@@ -21,6 +22,8 @@ from designer.model.project_data.register import (
     Translation,
 )
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
@@ -109,7 +112,7 @@ _ARTICLE_VMS: tuple[tuple[str, int, int, int, int, float, int], ...] = (
 
 
 def _article_design(blueprint: Blueprint, description: str) -> Design:
-    design = build(blueprint)
+    design = build(replace(blueprint, distance_km=60, rtt_us=600))
     vms = tuple(
         vm.evolve(
             name=name,
@@ -125,7 +128,7 @@ def _article_design(blueprint: Blueprint, description: str) -> Design:
         for vm, (name, startup, maximum, demand, weight, dirty, _) in zip(design.vms, _ARTICLE_VMS, strict=True)
     )
     luns = tuple(
-        lun.evolve(
+        as_set(lun, ValueKind.VOLUME_SIZE).evolve(
             name=f"LUN {name}", r1=lun.r1.evolve(size_gib=row[-1]), r2=lun.r2 and lun.r2.evolve(size_gib=row[-1])
         )
         for lun, (name, *row) in zip(design.luns, _ARTICLE_VMS, strict=True)
@@ -144,8 +147,6 @@ def _article_design(blueprint: Blueprint, description: str) -> Design:
         vms=vms,
         luns=luns,
         groups=tuple(group.evolve(name=vm.name) for group, vm in zip(design.groups, vms, strict=True)),
-        replication_links=tuple(link.evolve(rtt_us=600, distance_km=60) for link in design.replication_links),
-        network_links=tuple(link.evolve(rtt_us=600, distance_km=60) for link in design.network_links),
         waivers=_COMPROMISE if blueprint.secondary < blueprint.primary else (),
         cluster=settings.evolve(
             name="HVCLUSTER",

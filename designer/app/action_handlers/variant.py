@@ -93,8 +93,7 @@ class VariantHandlers(WindowPart):
         if (fits := outcome.value) is None or assessed is not self._controller.project:
             return
         if any(fit.changes for fit in fits.values()):
-            whole = "" if any(fit.needs_resize for fit in fits.values()) else self._controller.design_id
-            ResizeDialog(self._controller, self._context, fits, whole=whole, parent=self._window).open_once()
+            ResizeDialog(self._controller, self._context, fits, self._window).open_once()
         else:
             self._controller.notify(Notice(msg("No finished variant would change its size.")))
 

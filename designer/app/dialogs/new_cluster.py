@@ -30,9 +30,9 @@ from designer.planning.advice import advised, check_fit, todays_blueprint, witne
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.planning.generate import generate
 from designer.planning.labels import distinguished, joined_labels
 from designer.planning.network.layouts import layout_for
-from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
 from designer.requirements.table import DISTANCE
@@ -93,15 +93,9 @@ class NewClusterDialog(PreviewDialog):
         assert self._controller is not None
         before, (first, *others) = self._controller.project, self.blueprints()
         adding = as_one_step((AddDesign(first, instead_of=self._controller.design_id), *map(AddDesign, others)))
-        after, node_size = self._controller.revised(adding).project, self.node_size.currentIndex()
-        entered = {
-            SizedPart.CPU: node_size,
-            SizedPart.MEMORY: node_size or self.node_memory.value() or self.secondary_memory.value(),
-            SizedPart.LINKS: self.link.value() or self.migration.value(),
-        }
+        after = self._controller.revised(adding).project
         for design in _added(before, after):
-            resized = sized(design, [part for part in SizedPart if not entered.get(part)])
-            after = after.with_design(kept_apart(design, resized))
+            after = after.with_design(kept_apart(design, generate(design)))
         return PrecomputedCommand(adding, before, after)
 
     def show_classic(self) -> None:

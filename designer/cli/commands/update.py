@@ -73,7 +73,7 @@ def add_options(options: Options) -> None:
     options.repeatable(
         "--in-tier", metavar="PATTERN=NAME", read=_assignment, about=msg("put the VMs whose names match into a tier")
     )
-    options.flag("--resize", about=msg("size the nodes, volumes and links anew, and rebalance the VMs"))
+    options.flag("--resize", about=msg("make all sizes automatic, size them anew, and rebalance the VMs"))
     add_column_options(options)
     add_selection_options(options)
     options.json_flag()
@@ -94,7 +94,7 @@ def run(arguments: Namespace, console: Console) -> int:
         for pattern, _ in arguments.in_tier
         if not any(matching_vms(design, pattern) for design in updated.designs)
     ]
-    project = revise(updated, Resize(ids)).project if arguments.resize else updated
+    project = revise(updated, Resize(ids, releases_sizes=True)).project if arguments.resize else updated
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     variants = [
         (design, hardware_changes(updated.design(design.id), design), fit_of(design, project.reliability))
@@ -127,7 +127,7 @@ def run(arguments: Namespace, console: Console) -> int:
             console.say(msg("{field}: {reason}", field=design.label, reason=head))
             for item in items:
                 console.item(item)
-    if any(fit.state is FitState.TOO_SMALL and fit.needs_resize for _, _, fit in variants) and not arguments.resize:
+    if any(fit.state is FitState.TOO_SMALL and fit.is_out_of_date for _, _, fit in variants) and not arguments.resize:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0

@@ -11,6 +11,8 @@ from designer.topology.carriers import as_carried
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""
+_NOT_SHOWN = {("set_values",), ("requirements", "distance_km")}
+"""Who set a value changes nothing that is built, and the links tell of the sites' distance."""
 
 
 @record
@@ -72,7 +74,7 @@ def _altered(element: str, old: Frozen, new: Frozen, path: tuple[str, ...] = ())
     """Yield the changed properties, recursing while both sides have the same structure."""
     for name in type(new).model_fields:
         first, second = getattr(old, name, None), getattr(new, name)
-        if first == second or (name == "id" and not path):
+        if first == second or (name == "id" and not path) or (*path, name) in _NOT_SHOWN:
             continue
         here = (*path, name)
         if isinstance(first, Frozen) and type(first) is type(second):

@@ -12,7 +12,7 @@ from designer.planning.arithmetic.hardware import NodeSize, node_sizes
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.planning.extent import main_sites, oldest_era
 from designer.planning.sizing.disk_demand import disk_demand_of
-from designer.planning.sizing.nodes import margins_of, with_size
+from designer.planning.sizing.nodes import margins_of, with_set_size
 from designer.planning.storage_plans import plan_for
 
 _SMALL_SITE_NODES, _EXTRA_NODES = 8, 2
@@ -57,7 +57,7 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     def server(site: int, survivors: int) -> tuple[NodeSize, int]:
         model = models[site]
         size = margins.need(loads[site], survivors).size(model.os, model.reserve_mib, model.threads_per_core)
-        return size, least_licences(design, with_size(model.evolve(owned=False), size, None))
+        return size, least_licences(design, with_set_size(model, size, None))
 
     def candidate(counts: tuple[int, int]) -> CountCandidate:
         survivors = contender.survivors(*counts, has_local_vms=len(loads[1]) < len(loads[0]))

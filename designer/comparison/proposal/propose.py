@@ -18,7 +18,6 @@ from designer.comparison.proposal.candidates import owned_counts
 from designer.comparison.proposal.search import CountSearch, sound_shape
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.comparison.ranking.order import is_too_far
-from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.variant_labels import free_label
 from designer.editing.undo.macro import MacroCommand
@@ -26,18 +25,20 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.project import Project
+from designer.model.set_values import with_automatic
 from designer.model.storage.product import StorageProduct
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.extent import main_sites, node_counts, oldest_era
+from designer.planning.generate import generate, with_known_set_values
 from designer.planning.labels import label_beside
 from designer.planning.network.by_architecture import networking_of
-from designer.planning.sizing.sized import sized
+from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of
 from designer.requirements.differences import has_same_vms
-from designer.requirements.fit import short_owned_text
+from designer.requirements.fixed_sizes import fixed_shortages
 from designer.requirements.inheritance import as_new_variant
 from designer.requirements.table import DISTANCE
 from designer.requirements.update import with_earlier_sizing
@@ -81,7 +82,8 @@ def propose(
     def best_of(place: int, product: StorageProduct) -> Assessment | Message:
         own, steps = [design for design in agreeing if _product_of(design) == product], count()
         try:
-            start = _with_sound_parts(own[0] if own else _converted(agreeing, product, words))
+            model = own[0] if own else _converted(agreeing, product, words)
+            start = _with_sound_parts(with_automatic(with_known_set_values(model)))
             search = CountSearch(project, start, product, words=words, witness=witness)
             rivals = [assess(design, project) for design in own]
             best = search.best(rivals, lambda: progress((place + 1 - 0.8 ** next(steps)) / len(products)))
@@ -99,8 +101,8 @@ def propose(
         if is_new := design not in project.designs:
             label = free_label(project, label_beside(design, beside, words))
             design = design.evolve(label=label, description="", layout=arrange(design))
-        if (reason := _shortfall(result, design.label)) and (owned := short_owned_text(result)):
-            reason = sentences(reason, owned)
+        if reason := _shortfall(result, design.label):
+            reason = sentences(reason, *fixed_shortages(result))
         return ProposedVariant(product, design, reason, is_new)
 
     return tuple(map(proposed, products, results))
@@ -148,7 +150,7 @@ def _with_sound_parts(design: Design) -> Design:
 
 
 def _missed_rpos(design: Design) -> int:
-    design = sized(design)
+    design = generate(design)
     loss = evaluated(design, parse_target(f"site:{main_sites(design)[0].id}", design))
     checks = recovery_checks(design, SingleEffects(((FailureKind.SITE, loss),)))
     return sum(check.id == "rpo" and check.is_met is False for check in checks)

@@ -16,9 +16,9 @@ from designer.model.storage.product import StorageProduct
 from designer.planning.advice import usual_witness_of
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.extent import oldest_era
+from designer.planning.generate import generate
 from designer.planning.reshape import Shape, reshape, witness_place
 from designer.planning.sizing.nodes import size_of
-from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import StorageChoice
 from designer.requirements.prices import with_kept_prices
 
@@ -87,7 +87,7 @@ class CountSearch:
     def _variant(self, candidate: CountCandidate) -> Assessment:
         if candidate not in self._built:
             project, shape = self._project, sound_shape(self._start, self._product, *candidate.counts)
-            design = sized(reshape(self._start, replace(shape, witness=self._witness or shape.witness), self._words))
+            design = generate(reshape(self._start, replace(shape, witness=self._witness or shape.witness), self._words))
             added = with_kept_prices(project, AddDerivedDesign(design, design.label).apply(project))
             priced = added.designs[-1].evolve(label=design.label)
             self._built[candidate] = Assessment(priced, project.reliability, added.prices)

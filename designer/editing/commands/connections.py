@@ -24,10 +24,12 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.project import Project
+from designer.model.set_values import values_of
 from designer.model.site import Site
 from designer.model.surroundings import Arrow
 from designer.model.witness import WitnessKind
-from designer.planning.platforms import platform_of, template
+from designer.planning.generate import generate_values
+from designer.planning.platforms import platform_of
 
 _ENDS: dict[type, tuple[str, ...]] = {
     ReplicationLink: ("a", "b"),
@@ -45,6 +47,7 @@ class Connect(DesignCommand):
 
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
     Site and witness or mediator: witness path. A note and another element: callout. A box and anything: arrow.
+    A link between the sites gets its automatic bandwidth, distance and latency.
     """
 
     a: str
@@ -54,8 +57,12 @@ class Connect(DesignCommand):
         return msg("Connect {a} and {b}", a=self._captions(project, self.a), b=self._captions(project, self.b))
 
     def apply(self, project: Project) -> Project:
-        arrow = self._arrow(project)
-        return arrow.apply(project) if arrow else in_design(project, self.design_id, self._edit)
+        if arrow := self._arrow(project):
+            return arrow.apply(project)
+        link_id = self.new_id(project)
+        # The link's figures depend on its cabling, which follows the edit.
+        cabled = in_design(project, self.design_id, self._edit)
+        return in_design(cabled, self.design_id, lambda design: generate_values(design, values_of(design, [link_id])))
 
     def _arrow(self, project: Project) -> "AddArrow | None":
         is_arrow = _kind(project.design(self.design_id), self.a, self.b) is ConnectionKind.ARROW
@@ -200,13 +207,15 @@ def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     link = ReplicationLink(id=free_id("link-replication", design.by_id), name=name, a=a, b=b)
     if twin := next((other for other in design.replication_links if {other.a, other.b} == {a, b}), None):
         return link.evolve(**_inherited(design, twin), protocol=twin.protocol, paths=twin.paths)
-    return link.evolve(protocol=LinkProtocol.SMB) if isinstance(design.store(a), StoragePool) else link
+    if isinstance(design.store(a), StoragePool):
+        return link.evolve(protocol=LinkProtocol.SMB)
+    return link.evolve(protocol=platform_of(design).product.protocol or link.protocol)
 
 
 def _inherited(design: Design, twin: NetworkLink | ReplicationLink) -> dict[str, object]:
     """Return what a further link takes from the first one between the same ends."""
     name = free_name(twin.name.removesuffix(" A"), names_in(design))
-    return {"name": name, **twin.model_dump(include={"rate_mbit", "rtt_us", "distance_km"})}
+    return {"name": name, **twin.model_dump(include={"rate_mbit", "rtt_us", "distance_km", "set_values"})}
 
 
 def _lan(design: Design, a: str, b: str) -> NetworkLink:
@@ -215,7 +224,4 @@ def _lan(design: Design, a: str, b: str) -> NetworkLink:
     link = NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
     if twin := next((other for other in design.network_links if {other.a, other.b} == {a, b}), None):
         return link.evolve(**_inherited(design, twin), networks=editing_of(design).networks_beside(twin))
-    if design.platform is None:
-        return link
-    usual = template(platform_of(design)).network_links[0]
-    return link.evolve(rate_mbit=usual.rate_mbit, rtt_us=usual.rtt_us, distance_km=usual.distance_km)
+    return link

@@ -26,12 +26,14 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.project_data.register import Translation
+from designer.model.set_values import Generated, as_set, is_fixed, kind_at
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.surroundings import Arrow, ExternalBox
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.topology.fibre import rtt_after_change_us
+from designer.topology.fibre import usual_rtt_us
 
 Value = object
 """A scalar, a model value, an enum member or its string value, or a sequence of these."""
@@ -42,8 +44,8 @@ class SetProperty(DesignCommand):
     """Set a field of an element by its dotted path: ``memory_mib``, ``memory.startup_mib``, ``nics.0.rate_mbit``.
 
     Strings are accepted for enum members and lists for tuples. Setting the name or the site acts like the rename and
-    move commands; giving a site another site's role swaps the two roles. A link's latency follows its distance.
-    Ids cannot be set.
+    move commands; giving a site another site's role swaps the two roles. A size, a link's figure or a vote counts
+    as set from then on. An automatic latency follows its link's distance. Ids cannot be set.
     """
 
     element_id: str
@@ -272,14 +274,20 @@ def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> 
             raise
         message = msg("{what}: {field} {problem}.", what=what, field=_label(path), problem=misfit.problem)
         raise refusal("value-refused", message) from error
-    if path == "distance_km" and isinstance(owner, NetworkLink | ReplicationLink) and isinstance(after, type(owner)):
-        return after.evolve(rtt_us=rtt_after_change_us(owner.rtt_us, owner.distance_km, after.distance_km))
+    if isinstance(after, Generated) and (kind := kind_at(after, path)):
+        return _with_following_latency(as_set(after, kind)) if kind is ValueKind.DISTANCE else as_set(after, kind)
     if isinstance(owner, Array) and isinstance(after, Array) and after.family is not owner.family:
         usual = dict(product.array for product in reversed(OFFERED) if product.array)
         is_outdated = owner.model == usual.get(owner.family) or owner.family.value in owner.model.casefold()
         return after.evolve(model=usual.get(after.family, ""), preset="") if is_outdated else after
     is_recabled = (path.startswith("ports") or path.endswith(".port")) and after != owner
     return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after
+
+
+def _with_following_latency(link: Generated) -> Generated:
+    if isinstance(link, NetworkLink | ReplicationLink) and link.distance_km and not is_fixed(link, ValueKind.LATENCY):
+        return link.evolve(rtt_us=usual_rtt_us(link.distance_km))
+    return link
 
 
 def _at_port_speeds(node: Node) -> Node:

@@ -62,8 +62,8 @@ class AddShape(BaseCommand):
 class AddVariant(BaseCommand):
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 
-    ``witness`` None keeps the witness, or takes the usual one of another kind of design. With ``resize_nodes`` the
-    nodes are sized for the VMs. ``storage`` is the id of another product; no ``secondary`` nodes make a single site.
+    ``witness`` None keeps the witness, or takes the usual one of another kind of design. ``storage`` is the id
+    of another product; no ``secondary`` nodes make a single site.
     """
 
     design_id: str
@@ -71,7 +71,6 @@ class AddVariant(BaseCommand):
     secondary: int
     witness: WitnessPlace | None = None
     label_text: str = ""
-    resize_nodes: bool = True
     storage: str = ""
     wording: DefaultNames = ENGLISH_NAMES
 
@@ -84,7 +83,7 @@ class AddVariant(BaseCommand):
         shape = Shape(self.primary, self.secondary, storage=self.storage)
         try:
             shape = replace(shape, witness=self.witness or witness_after(design, shape))
-            variant = variant_of(design, shape, resize_nodes=self.resize_nodes, words=self.wording)
+            variant = variant_of(design, shape, words=self.wording)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
         label = label_beside(variant, project.designs, self.wording)

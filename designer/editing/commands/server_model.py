@@ -7,6 +7,8 @@ from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, refusing
 from designer.model.node import Node
 from designer.model.project import Project
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
 
 MODEL_FIELDS = ("sockets", "cores_per_socket", "threads_per_core", "memory_mib", "cpu_vendor", "cpu_family", "cpu_year")
 
@@ -44,4 +46,5 @@ class UseServerModel(BaseCommand):
             return node
         of_hbas = ("hbas", "hba_rate_mbit") if model.hbas and node.hbas else ()
         stored_price = () if model.cost is None else ("cost",)
-        return node.with_fields_of(model, (*MODEL_FIELDS, "preset", *of_hbas, *stored_price))
+        node = node.with_fields_of(model, (*MODEL_FIELDS, "preset", *of_hbas, *stored_price))
+        return as_set(node, ValueKind.MEMORY, ValueKind.CPU)

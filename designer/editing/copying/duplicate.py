@@ -25,6 +25,7 @@ from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
+from designer.model.set_values import Generated, with_changes_set
 from designer.model.site import Site
 
 
@@ -51,7 +52,10 @@ class PasteProperties(DesignCommand):
         for target in targets:
             pattern = patterns[type(target)]
             properties = {name: getattr(pattern, name) for name in _shared_fields(type(target))}
-            design = with_element(design, target.evolve(**properties))
+            pasted = target.evolve(**properties)
+            if isinstance(target, Generated) and isinstance(pasted, Generated):
+                pasted = with_changes_set(target, pasted)
+            design = with_element(design, pasted)
         return design
 
 

@@ -1,14 +1,28 @@
-"""Quick fixes for a part that is too small. They take the sizes of Resize, but shrink nothing."""
+"""Quick fixes for a part that is too small. They make its sizes automatic where those would grow, and shrink none."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from enum import StrEnum
 from functools import partial
 from math import prod
-from operator import attrgetter
 
 from designer.base.texts import Message, msg
+from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix
 from designer.model.design import Design
-from designer.planning.sizing.sized import SizedPart, sized
+from designer.model.set_values import SIZES, ValueKey, generated_elements, kinds_of, value_of, with_automatic
+from designer.model.value_kind import ValueKind
+from designer.planning.generate import generate_values, with_known_set_values
+from designer.planning.sizing.capacity import needed_capacity_gib
+
+
+class SizedPart(StrEnum):
+    """What can be too small. ``VOLUMES`` includes the drives of pools and the capacity of arrays."""
+
+    MEMORY = "memory"
+    CPU = "cpu"
+    VOLUMES = "volumes"
+    LINKS = "links"
+
 
 PART_BY_RULE = {
     **dict.fromkeys(("ME01", "ME11", "HR04"), SizedPart.MEMORY),
@@ -16,35 +30,52 @@ PART_BY_RULE = {
     **dict.fromkeys(("ST46", "ST49", "ST55", "ST56", "SD09"), SizedPart.VOLUMES),
     **dict.fromkeys(("ST16", "ST18", "SD10", "HR02", "HR03"), SizedPart.LINKS),
 }
-_SIZES = (
-    ("nodes", "memory_mib"),
-    ("nodes", "sockets", "cores_per_socket"),
-    ("nodes", "drives", "drive_gib"),
-    ("arrays", "usable_gib"),
-    ("luns", "r1.size_gib"),
-    ("luns", "r2.size_gib"),
-    ("network_links", "rate_mbit"),
-    ("replication_links", "rate_mbit"),
-)
-"""A collection, and the fields whose product is one size of its elements."""
+KINDS_BY_PART = {
+    SizedPart.MEMORY: (ValueKind.MEMORY,),
+    SizedPart.CPU: (ValueKind.CPU,),
+    SizedPart.VOLUMES: (ValueKind.VOLUME_SIZE, ValueKind.DRIVES),
+    SizedPart.LINKS: (ValueKind.BANDWIDTH,),
+}
 
 
-def enlargements(before: Design, after: Design) -> Iterator[tuple[str, str, int]]:
-    """Yield the element, field and new value of each size that grew."""
-    for collection, *paths in _SIZES:
-        for element in getattr(after, collection):
-            pair = before.find(element.id), element
-            if all(getattr(each, paths[0].partition(".")[0], None) is not None for each in pair):
-                old, new = ([attrgetter(path)(each) for path in paths] for each in pair)
-                if prod(new) > prod(old):
-                    yield from ((element.id, path, value) for path, value in zip(paths, new, strict=True))
+def enlargements(before: Design, after: Design, kinds: Collection[ValueKind] = SIZES) -> Iterator[ValueKey]:
+    """Yield each size of these kinds that is larger in ``after``."""
+    earlier = {element.id: element for element in generated_elements(before)}
+    for element in generated_elements(after):
+        old = earlier.get(element.id)
+        if old is None or type(old) is not type(element):
+            continue
+        for kind in kinds_of(element):
+            # The smaller copy limits a volume; the other sizes are products, such as sockets times cores.
+            amount = min if kind is ValueKind.VOLUME_SIZE else prod
+            if kind in kinds and amount(value_of(element, kind)) > amount(value_of(old, kind)):
+                yield element.id, kind
+
+
+def overfull_arrays(design: Design) -> dict[str, int]:
+    """Return the capacity that each array needs whose entered capacity is less."""
+    needed_gib = needed_capacity_gib(design)
+    entered = {array.id: array.usable_gib for array in design.arrays if array.usable_gib is not None}
+    return {key: needed_gib[key] for key, usable_gib in entered.items() if needed_gib.get(key, 0) > usable_gib}
 
 
 def _enlarge(part: SizedPart, steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
-    changes = list(enlargements(steps.design, sized(steps.design, frozenset({part}))))
-    for change in changes:
-        steps.set(*change)
-    return msg("Enlarge {what}", what=steps.named(dict.fromkeys(key for key, _, _ in changes)))
+    enlarged_ids = []
+    for kind in KINDS_BY_PART[part]:
+        design = with_known_set_values(steps.design)
+        every = [(element.id, kind) for element in generated_elements(design) if kind in kinds_of(element)]
+        generated = generate_values(with_automatic(design, [kind]), every)
+        if values := tuple(enlargements(design, generated, [kind])):
+            steps.do(MakeAutomatic(steps.design_id, values))
+            enlarged_ids += [element_id for element_id, _ in values]
+
+    if part is SizedPart.VOLUMES:
+        design = steps.design
+        for array_id, needed_gib in overfull_arrays(design).items():
+            if not design.array(array_id).owned:
+                steps.set(array_id, "usable_gib", needed_gib)
+                enlarged_ids.append(array_id)
+    return msg("Enlarge {what}", what=steps.named(enlarged_ids))
 
 
 CAPACITY_FIXES: dict[str, MakeFix] = {rule: partial(_enlarge, part) for rule, part in PART_BY_RULE.items()}

@@ -16,13 +16,16 @@ from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
+from designer.model.set_values import is_fixed, values_of
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.model.value_kind import ValueKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.arithmetic.packing import volume_size_gib
 from designer.planning.extent import main_sites, node_counts
+from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.sized import SizedPart, sized
+from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,
@@ -83,7 +86,9 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
         if any(design.site(pool.site).role in product.pooled_sites for pool in design.pools[:1] if pool.site):
             choice = replace(choice, copies=old.copies)
     if product == platform_of(design).product:  # the drawing has only become complete
-        after = sized(with_storage(design, choice, words), () if design.replication_links else {SizedPart.LINKS})
+        after = with_storage(design, choice, words)
+        if not design.replication_links:
+            after = generate_values(after, values_of(after, [link.id for link in inter_site_links(after)]))
     else:
         after = with_product(design, choice, words)
     after = after.evolve(layout=design.layout.without(frozenset(design.by_id.keys() - after.by_id.keys())))
@@ -148,13 +153,13 @@ def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
 
 
 def _with_room_for(design: Design, vms: Collection[VirtualMachine]) -> Design:
-    """Store the VMs, and grow those of their volumes that are then overfull."""
+    """Store the VMs, and grow those of their automatic volumes that are then overfull."""
     if not vms:
         return design
     design = with_element(design, *vms)
     usages = volume_usage(design)
     for volume in map(design.lun, {vm.luns[0] for vm in vms} & usages.keys()):
-        if usages[volume.id].is_overfull:
+        if usages[volume.id].is_overfull and not is_fixed(volume, ValueKind.VOLUME_SIZE):
             size_gib = volume_size_gib(usages[volume.id].used_gib, shared=volume.csv)
             design = with_element(design, resized(volume, size_gib))
     logs = plan_for(platform_of(design).product).missing_logs(design.luns, design.vms, design.by_id)

@@ -22,18 +22,23 @@ from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
+from designer.model.set_values import values_of
 from designer.model.site import Site, SiteRole
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.extent import main_sites
+from designer.planning.generate import generate_values
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
+from designer.planning.sizing.distance import site_distance_km, with_stated_distance
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
-from designer.planning.storage_plans import plan_for
+from designer.planning.storage_plans import plan_for, without_drives
 from designer.planning.structure.storage_change import with_enough_drives
 from designer.replica.clusters import voting_clusters
 from designer.replica.links import site_links
 from designer.storage.lookup import kind_for
+from designer.storage.racks import rack_links
 
 
 def prepared(design: Design) -> Design:
@@ -75,7 +80,9 @@ def with_lan(design: Design) -> Design:
         b=sites[1].id,
         networks=tuple(network.id for network in design.networks),
     )
-    return with_new(design, [lan])
+    design = with_stated_distance(design, site_distance_km(design) or usual.distance_km)
+    design = with_new(design, [lan])
+    return generate_values(design, values_of(design, [lan.id]))
 
 
 def with_witness_paths(design: Design) -> Design:
@@ -127,6 +134,7 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         design = cabled(with_element(without(design, slow), node), (node.id,))
         if design.platform is not None and design.network_layout is None:
             design = with_network(design, suitable_layout(design))
+        design = generate_values(design, [(node.id, ValueKind.MEMORY), (node.id, ValueKind.CPU)])
     opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
     if opens_primary and design.platform is not None and not is_unstretched(design):
         preferred = usual.cluster.quorum.preferred_site and node.site
@@ -134,7 +142,9 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
     design = auto_storage.with_node_storage(before, design, node)
     is_pool_due = not kind_for(platform.product).has_arrays and not auto_storage.has_storage_at_both_sites(design)
-    return auto_storage.with_wired_storage(design, words) if is_pool_due else design
+    design = auto_storage.with_wired_storage(design, words) if is_pool_due else design
+    # The links between racks carry the storage ports of every node, so they grow with the node count.
+    return generate_values(design, [(link.id, ValueKind.BANDWIDTH) for link in rack_links(design)])
 
 
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:
@@ -147,7 +157,7 @@ def _with_array(before: Design, design: Design, array: Array, words: DefaultName
     if not before.arrays:
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
     design = auto_storage.with_wired_storage(design, words)
-    return with_element(design, *(node.evolve(drives=0) for node in design.nodes_in(array.site)))
+    return with_element(design, *map(without_drives, design.nodes_in(array.site)))
 
 
 def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:

@@ -33,6 +33,7 @@ from designer.model.note import Note
 from designer.model.policy import QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.products import products_of
+from designer.model.set_values import set_in_all
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
@@ -94,7 +95,8 @@ def new_node(design: Design, site: Site, name: str) -> Node:
     if like is None:
         nics = tuple(Nic(network=network.id) for network in design.networks)
         return Node(id=new_id, name=wanted, site=site.id, nics=nics)
-    return like.without_addresses().evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
+    like = like.without_addresses().evolve(set_values=set_in_all(design.nodes_in(like.site)))
+    return like.evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
 
 
 def with_first_networks(design: Design) -> Design:

@@ -11,10 +11,11 @@ from designer.model.design_platform import Platform
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.model.replica import ReplicaSettings
+from designer.model.set_values import values_of
 from designer.model.site import SiteRole
+from designer.planning.generate import generate_values
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
-from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import StorageChoice, is_unstretched, mediator_places
 from designer.planning.structure import unstretched
 from designer.planning.structure.era_change import in_era
@@ -78,7 +79,8 @@ def _reshaped(design: Design, new: Platform) -> Design:
     """Give a half-drawn design the sites, clusters and links of the platform."""
     if new.product.replicates_vms:
         design = without(design, tuple(link.id for link in design.replication_links))
-        return sized(unstretched.with_replica(design, _replication(design, new)), {SizedPart.LINKS})
+        design = unstretched.with_replica(design, _replication(design, new))
+        return generate_values(design, values_of(design, [link.id for link in design.network_links]))
     design = unstretched.as_one_cluster(design)
     standby = design.site_with_role(SiteRole.SECONDARY)
     return without(design, (standby.id,)) if standby and new.product.is_for_one_site else design

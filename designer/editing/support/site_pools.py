@@ -10,7 +10,7 @@ from designer.model.reference import limits
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.layout_update import with_parts
 from designer.planning.platforms import platform_of
-from designer.planning.storage_plans import plan_for
+from designer.planning.storage_plans import plan_for, without_drives
 from designer.planning.structure.storage_change import with_enough_drives, with_fitting_pools
 from designer.replica.sizing import disks_gib
 
@@ -41,7 +41,7 @@ def with_following_drives(before: Design, design: Design) -> Design:
     def fitted(node: Node) -> Node:
         if design.arrays_in(node.site) and node.id not in design.pool_by_node:
             needs_hbas = (node.id, node.site) in moved and not node.hbas and not design.uses_iscsi
-            return node.evolve(drives=0, hbas=limits.MIN_HOST_PATHS.value if needs_hbas else node.hbas)
+            return without_drives(node).evolve(hbas=limits.MIN_HOST_PATHS.value if needs_hbas else node.hbas)
         peers = [peer for peer in design.nodes_in(node.site) if (peer.id, peer.site) not in moved]
         if node.site not in sites or (node in peers and len(peers) > 1):
             return node

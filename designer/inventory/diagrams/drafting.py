@@ -15,8 +15,11 @@ from designer.inventory.names import sanitize_name
 from designer.inventory.placement import place
 from designer.model.array import MIRRORVIEW_FAMILIES, Array, ReplicationLicence
 from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import EnablerProduct
+from designer.model.set_values import as_set
 from designer.model.site import SiteRole
+from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import ARRAY_P, ARRAY_S, LAN, REPLICATION, WitnessPlace
 
 _HALVES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
@@ -136,12 +139,11 @@ class _Drafting:
         if (delay := vocabulary.delay_of(line.label)) is not None:
             changes["rtt_us"] = delay
         rate = vocabulary.rate_of(line.label)
+        link = design.by_id[link_id]
+        if isinstance(link, ReplicationLink | NetworkLink):
+            link = link if delay is None else as_set(link, ValueKind.LATENCY)
+            link = as_set(link.evolve(rate_mbit=rate), ValueKind.BANDWIDTH) if rate else link
         for field in ("replication_links", "network_links", "witness_paths"):
-            links = tuple(
-                link.evolve(**changes, **({"rate_mbit": rate} if rate and field != "witness_paths" else {}))
-                if link.id == link_id
-                else link
-                for link in getattr(design, field)
-            )
+            links = tuple(link.evolve(**changes) if old.id == link_id else old for old in getattr(design, field))
             design = design.evolve(**{field: links})
         return design

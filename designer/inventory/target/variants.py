@@ -12,16 +12,15 @@ from designer.inventory.target.proposal import plan_for
 from designer.inventory.target_options import Sized
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.requirements import Requirements
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import PRIMARY, SECONDARY, build
+from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.san import fitted_to_san
 from designer.planning.network.vm_networks import with_vlans_avoiding
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.nodes import with_size
-from designer.planning.sizing.sized import SizedPart, sized
+from designer.planning.sizing.nodes import with_set_size
 from designer.planning.structure.volumes import Stores
 from designer.replica.clusters import each_cluster
 from designer.storage.capacity.raw_limits import exceeds_raw_limits, raw_tb
@@ -55,7 +54,7 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
     names = {} if options.pseudonyms else demand.sites.names
     cluster = empty.cluster.evolve(
         targets=empty.cluster.targets.evolve(headroom_percent=target.headroom_percent),
-        requirements=Requirements(
+        requirements=empty.cluster.requirements.evolve(
             workload_growth_percent=target.growth_percent,
             vcpus_per_core=target.vcpus_per_core,
             confirmed=target.confirmed,
@@ -67,10 +66,9 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
     sites = tuple(site.evolve(name=names.get(site.id) or site.name) for site in empty.sites)
     if not target.nodes:
         empty = networking_of(empty).with_routes(empty)
-    design = sized(fitted_to_san(empty, _with_vms(empty.evolve(sites=sites, cluster=cluster), plan)))
-    if target.node_size or target.node_memory_mib:
-        nodes = tuple(with_size(node, target.node_size, target.node_memory_mib) for node in design.nodes)
-        design = sized(design.evolve(nodes=nodes), {SizedPart.PLACEMENT})
+    design = fitted_to_san(empty, _with_vms(empty.evolve(sites=sites, cluster=cluster), plan))
+    nodes = tuple(with_set_size(node, target.node_size, target.node_memory_mib) for node in design.nodes)
+    design = generate(design.evolve(nodes=nodes))
     return design.evolve(layout=arrange(design))
 
 

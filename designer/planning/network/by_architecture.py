@@ -13,9 +13,7 @@ from designer.model.policy import AccessPoint
 from designer.model.reference import limits
 from designer.model.replica import ReplicaProduct
 from designer.planning.network import switching
-from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.storage_choice import is_unstretched
-from designer.planning.storage_plans import plan_of
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.topology.carriers import management_network
 
@@ -39,21 +37,12 @@ class Networking:
         return switching.with_route_ends(design, _loose(design))
 
     def with_new_links(self, before: Design, design: Design) -> Design:
-        """End new and reconnected links on switches, and let a pool's routes follow the node count."""
+        """End new and reconnected links on switches."""
         if before.replica:
             design = self.with_routes(design)
         elif any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
             design = switching.with_second_route(design)
-        design = switching.with_route_ends(design, _reconnected(before, design))
-        if not design.nodes:
-            return design
-        port = port_rate_mbit(design.nodes[0])
-        usual, wanted = (plan_of(state).lan_mbit(_largest_site(state), port) for state in (before, design))
-        links = (
-            link.evolve(rate_mbit=wanted) if usual != wanted and link.rate_mbit == usual and not link.owned else link
-            for link in design.network_links
-        )
-        return design.evolve(network_links=tuple(links))
+        return switching.with_route_ends(design, _reconnected(before, design))
 
     def with_dns_ttl(self, design: Design) -> Design:
         return design
@@ -130,7 +119,3 @@ def _loose(design: Design) -> set[str]:
 def _reconnected(before: Design, design: Design) -> set[str]:
     ends = {link.id: (link.a, link.b) for link in before.network_links}
     return _loose(design) & {link.id for link in design.network_links if ends.get(link.id) != (link.a, link.b)}
-
-
-def _largest_site(design: Design) -> int:
-    return max(Counter(node.site for node in design.nodes).values(), default=1)

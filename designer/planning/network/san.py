@@ -54,12 +54,8 @@ def fitted_to_san(before: Design, design: Design) -> Design:
 
 
 def _with_transport(design: Design, link: ReplicationLink) -> ReplicationLink:
-    """Arrays that replicate over Fibre Channel use IP where the hosts do. Paths at port speed keep port speed."""
+    """Arrays that replicate over Fibre Channel use IP where the hosts do."""
     product = next(iter(products_of(design)), design.platform.product if design.platform else None)
     if product is None or product.protocol is not LinkProtocol.FC or link.carrier is not None:
         return link
-    changed = link.evolve(protocol=product.ip_protocol if design.uses_iscsi else LinkProtocol.FC)
-    speeds = next(((node.hba_rate_mbit, port_rate_mbit(node)) for node in design.nodes), (0, 0))
-    old, new = speeds if design.uses_iscsi else speeds[::-1]
-    is_at_port_speed = changed.protocol is not link.protocol and link.rate_mbit == old * link.paths
-    return changed.evolve(rate_mbit=new * link.paths) if is_at_port_speed and not link.owned else changed
+    return link.evolve(protocol=product.ip_protocol if design.uses_iscsi else LinkProtocol.FC)

@@ -64,6 +64,7 @@ def with_second_route(design: Design) -> Design:
     second = only.evolve(
         id=_free_id(design, only.id.removesuffix("-b") if side == "B" else f"{only.id[:56]}-b"),
         owned=False,
+        set_values=() if only.owned else only.set_values,
         name=f"{stem} {other}",
         route=side if first.route == other else other,
         switches=(),

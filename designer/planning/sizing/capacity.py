@@ -8,7 +8,9 @@ from math import ceil
 from designer.base.grouping import multimap
 from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.design import Design
+from designer.model.set_values import is_fixed
 from designer.model.tiers import is_from_backup
+from designer.model.value_kind import ValueKind
 from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.arithmetic.packing import (
     MOST_USUAL_CSVS,
@@ -36,23 +38,55 @@ from designer.storage.lookup import kind_of
 _MAX_GIB = 1 << 30
 
 
+def with_packed_volumes(design: Design) -> Design:
+    """Put the VMs on the CSVs, and make each volume writable at the site of its VMs."""
+    design = _packed(_with_local_csvs(design))
+    own = _own_luns(design)
+    sites = {key: design.node(vm.node).site for vm in design.vms for key in vm.luns if key in own}
+    return design.evolve(luns=tuple(_written_at(design, lun, sites.get(lun.id, "")) for lun in design.luns))
+
+
 def with_sized_volumes(design: Design) -> Design:
-    """An array's capacity, where one is entered, only grows."""
-    design = _with_sizes(_packed(_with_local_csvs(design)))
-    needed = Counter[str]()
-    for copy in (copy for cluster in each_cluster(design) for lun in cluster.luns for copy in lun.copies):
-        needed[copy.array] += copy.size_gib
-    arrays = tuple(
-        array
-        if array.usable_gib is None or array.owned
-        else array.evolve(usable_gib=max(array.usable_gib, needed[array.id]))
-        for array in design.arrays
-    )
+    """Size each automatic volume for the disks on it. One with a disk of unknown size only grows."""
+    unknown, equal = _of_unknown_use(design), {lun.id for lun in _equal_csvs(design)}
+    is_coarse = not local_csvs(design)  # large steps could cost more than the dropped copies save
+
+    def fitted(lun: LunPair) -> LunPair:
+        if is_fixed(lun, ValueKind.VOLUME_SIZE) or not (lun.id in usage or lun.id in equal):
+            return lun
+        used_gib = _grown(design, usage[lun.id].used_gib if lun.id in usage else 0)
+        size_gib = volume_size_gib(used_gib, shared=lun.csv and is_coarse)
+        least_gib = lun.r1.size_gib if lun.id in unknown else 0
+        return resized(lun, min(max(size_gib, least_gib), _MAX_GIB))
+
+    # A volume's share of a VM on several volumes follows its size, so repeat until nothing changes.
+    while True:
+        usage = volume_usage(design)
+        if (luns := tuple(map(fitted, design.luns))) == design.luns:
+            return design
+        design = design.evolve(luns=luns)
+
+
+def with_sized_drives(design: Design) -> Design:
+    """Give the nodes of pools, and single hosts, the fewest drives that hold their volumes."""
     with_drives = design.pool_by_node.keys() | own_disks_gib(design).keys()
     if local_vms(design):  # a standby host may have lost its last replica
         with_drives |= design.node_ids - each_cluster(design)[0].node_ids
-    nodes = tuple(node.evolve(drives=0) if node.id in with_drives and not node.owned else node for node in design.nodes)
-    return with_enough_drives(design.evolve(arrays=arrays, nodes=nodes))
+    emptied = tuple(
+        node.evolve(drives=0) if node.id in with_drives and not is_fixed(node, ValueKind.DRIVES) else node
+        for node in design.nodes
+    )
+    return with_enough_drives(design if emptied == design.nodes else design.evolve(nodes=emptied))
+
+
+def needed_capacity_gib(design: Design) -> dict[str, int]:
+    """Return the space that the volumes take, by the id of their array or pool."""
+    needed = Counter[str]()
+    for cluster in each_cluster(design):
+        for lun in cluster.luns:
+            for copy in lun.copies:
+                needed[copy.array] += copy.size_gib
+    return needed
 
 
 def movable_volumes(design: Design) -> frozenset[str]:
@@ -140,6 +174,9 @@ def _packed(design: Design) -> Design:
         size_gib = _grown(design, sum(vm.disk_gib or 0 for vm in vms)) * 100 / VOLUME_FILL_PERCENT
         others = sum(lun.csv for lun in design.luns) - count - len(local_csvs(design))
         count = csvs_for_data(size_gib, USUAL_VOLUMES - others)
+    # A CSV whose size is set is never dropped.
+    least = max((place for place, lun in enumerate(csvs, 1) if is_fixed(lun, ValueKind.VOLUME_SIZE)), default=0)
+    count = max(count, least)
     homes: dict[str, dict[str, int]] = {key: {} for key in ("", *(site.id for site in design.sites))}
     is_one_sided = kind_of(design, csvs[0]).has_one_source
     for key, load in weights(vms, lambda vm: vm.disk_gib or 1).items():
@@ -147,15 +184,30 @@ def _packed(design: Design) -> Design:
     if count < sum(map(bool, homes.values())):
         return design
     sites = _csv_sites(design, csvs[0], homes, count)
+    sites += sites[:1] * (least - len(sites))
     luns = [_written_at(design, lun, site) for lun, site in zip(_counted(design, csvs, len(sites)), sites, strict=True)]
     placed: dict[str, str] = {}
     for home, loads in homes.items():
-        placed |= balance(loads, {lun.id: 1 for lun, site in zip(luns, sites, strict=True) if site == home}, {})
+        own = [lun for lun, site in zip(luns, sites, strict=True) if site == home]
+        disks_gib = sum(design.vm(key).disk_gib or 0 for key in loads)
+        placed |= balance(loads, _shares(own, _grown(design, disks_gib)), {})
     moved = tuple(vm.evolve(luns=(placed[vm.id],)) if vm.id in placed else vm for vm in design.vms)
     first = design.luns.index(csvs[0])
     rest = (lun for lun in design.luns[first:] if lun.id not in old)
     design = with_parts(design, luns=(*design.luns[:first], *luns, *rest), vms=moved)
     return design if len(luns) == len(csvs) else _with_logs(design)
+
+
+def _shares(csvs: Sequence[LunPair], disks_gib: float) -> dict[str, int]:
+    """Return how much of the data each CSV takes, relative to the others. Automatic ones take equal shares."""
+    shares = {lun.id: lun.r1.size_gib for lun in csvs if is_fixed(lun, ValueKind.VOLUME_SIZE)}
+    automatic = [lun.id for lun in csvs if lun.id not in shares]
+    if not automatic:
+        return shares
+    needed_gib = disks_gib * 100 / VOLUME_FILL_PERCENT
+    left_gib = needed_gib - sum(shares.values())
+    share_gib = ceil(max(left_gib / len(automatic), needed_gib / len(csvs), 1))
+    return {lun.id: shares.get(lun.id, share_gib) for lun in csvs}
 
 
 def _csv_sites(design: Design, model: LunPair, homes: Mapping[str, Mapping[str, int]], count: int) -> tuple[str, ...]:
@@ -180,7 +232,7 @@ def _counted(design: Design, csvs: Sequence[LunPair], count: int) -> list[LunPai
     """Return the first ``count`` CSVs, padded with copies."""
     model, luns = csvs[0], list(csvs[:count])
     ids, names = free_ids("lun-", set(design.by_id)), free_ids("CSV-", {lun.name for lun in design.luns})
-    model = model.evolve(r1=model.r1.evolve(device=""), r2=model.r2 and model.r2.evolve(device=""))
+    model = model.evolve(r1=model.r1.evolve(device=""), r2=model.r2 and model.r2.evolve(device=""), set_values=())
     return luns + [model.evolve(id=next(ids), name=next(names)) for _ in range(count - len(luns))]
 
 
@@ -199,26 +251,6 @@ def _written_at(design: Design, lun: LunPair, site_id: str) -> LunPair:
         return lun
     r1, r2 = sorted(lun.copies, key=lambda copy: copy.array == lun.writable_array)
     return lun.evolve(r1=r1, r2=r2, writable=None) if kind_of(design, lun).has_one_source else lun
-
-
-def _with_sizes(design: Design) -> Design:
-    """A volume whose use is not fully known only grows. Its share of a VM on several follows its size, so repeat."""
-    unknown, own, equal = _of_unknown_use(design), _own_luns(design), {lun.id for lun in _equal_csvs(design)}
-    sites = {key: design.node(vm.node).site for vm in design.vms for key in vm.luns if key in own}
-    is_coarse = not local_csvs(design)  # large steps could cost more than the dropped copies save
-
-    def fitted(lun: LunPair) -> LunPair:
-        if lun.id in usage or lun.id in equal:
-            used_gib = _grown(design, usage[lun.id].used_gib if lun.id in usage else 0)
-            size_gib = volume_size_gib(used_gib, shared=lun.csv and is_coarse)
-            lun = resized(lun, min(max(size_gib, lun.r1.size_gib if lun.id in unknown else 0), _MAX_GIB))
-        return _written_at(design, lun, sites.get(lun.id, ""))
-
-    while True:
-        usage = volume_usage(design)
-        if (luns := tuple(map(fitted, design.luns))) == design.luns:
-            return design
-        design = design.evolve(luns=luns)
 
 
 def _grown(design: Design, disks_gib: int) -> float:

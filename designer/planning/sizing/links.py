@@ -1,6 +1,6 @@
 """Give the links between the sites the usual size above their need. The sizes are assumptions (docs/model/links.md)."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from math import ceil
 
@@ -8,7 +8,11 @@ from designer.base.grouping import group_by
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase
+from designer.model.set_values import Generated, as_set, is_fixed, with_each
 from designer.model.tiers import tier_groups, tier_targets
+from designer.model.value_kind import ValueKind
+from designer.planning.arithmetic.hardware import hardware_of
+from designer.planning.extent import node_counts
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import bandwidth_need
@@ -20,47 +24,43 @@ from designer.topology.carriers import carriers_of, is_on_routes
 
 _ETHERNET_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 40_000, 100_000)
 _FIBRE_CHANNEL_MBIT = (1000, 2000, 4000, 8000, 16_000, 32_000, 64_000)
-_LEAST_MIRROR_MBIT, _MOST_MBIT = 1000, 10_000_000
+_GIGABIT, _LEAST_MIRROR_MBIT, _MOST_MBIT = 1000, 1000, 10_000_000
 _FIBRE_CHANNEL_SPAN = 8
 """A Fibre Channel switch runs down to an eighth of its speed."""
 
 
 def with_sized_links(design: Design) -> Design:
-    """Size replication links, the routes that carry storage traffic, rack links and the WAN between two clusters."""
+    """Give each automatic link between the sites its bandwidth. No circuit is larger than the most that can be had."""
+    rates = {route.id: _route_mbit(design, route, 0) for route in site_links(design)}
     if design.replica is not None:
-        return with_link_rate(design, _wan_mbit(design))
-    rates = dict(_rack_rates(design))
+        wan_mbit = _available(design, _wan_mbit(design))
+        rates |= {link.id: wan_mbit for link in replica_links(design)}
+    needs = list(_rack_rates(design))
     for links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).values():
-        for link_id, mbit in _mirror_rates(design, links):
-            rates[link_id] = max(mbit, rates.get(link_id, 0))
-    return with_rates(design, rates)
+        needs += _mirror_rates(design, links)
+    for link_id, mbit in needs:
+        rates[link_id] = max(mbit, rates.get(link_id, 0))
+
+    def with_rate(element: Generated) -> Generated:
+        if element.id not in rates or is_fixed(element, ValueKind.BANDWIDTH):
+            return element
+        return element.evolve(rate_mbit=min(rates[element.id], _MOST_MBIT))
+
+    return with_each(design, with_rate)
 
 
-def with_rates_of_protocols(before: Design, design: Design) -> Design:
-    """Size the replication links whose protocol has changed. A rate that the user chose is only rounded up."""
-    olds = {link.id: link for link in before.replication_links}
-    was, now = ({link.id: link.rate_mbit for link in with_sized_links(it).replication_links} for it in (before, design))
-    rates = {}
-    for link in design.replication_links:
-        if (old := olds.get(link.id, link)).protocol is not link.protocol:
-            sizes = _FIBRE_CHANNEL_MBIT if link.protocol is LinkProtocol.FC else _ETHERNET_MBIT
-            kept = link.paths * usual_mbit(link.rate_mbit / link.paths, sizes)
-            rates[link.id] = now[link.id] if old.rate_mbit == was[link.id] else kept
-    return with_rates(design, rates)
+def with_set_rate(design: Design, link_ids: Collection[str], rate_mbit: int) -> Design:
+    def with_rate(element: Generated) -> Generated:
+        return as_set(element.evolve(rate_mbit=rate_mbit), ValueKind.BANDWIDTH) if element.id in link_ids else element
+
+    return with_each(design, with_rate)
 
 
-def with_link_rate(design: Design, rate_mbit: int) -> Design:
-    """Give replication a stated bandwidth. Where routes carry it, they are what is bought, and each gets that rate."""
-    mirrors = design.replication_links
-    routes = replica_links(design) if design.replica else [ln for link in mirrors for ln in carriers_of(design, link)]
-    return with_rates(design, {link.id: rate_mbit for links in (mirrors, routes) for link in links})
-
-
-def lacks_bandwidth(design: Design) -> bool:
+def replication_carriers(design: Design) -> list[NetworkLink]:
+    """Return the routes or the WAN over which the VMs are replicated."""
     if design.replica is not None:
-        return replica_load(design).is_short
-    links, mirrored = design.replication_links, [lun for lun in design.luns if lun.r2]
-    return bool(links) and bandwidth_need(design, links, mirrored).replication > sum(link.rate_mbit for link in links)
+        return list(replica_links(design))
+    return [route for link in design.replication_links for route in carriers_of(design, link)]
 
 
 def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int:
@@ -98,7 +98,7 @@ def _mirror_rates(design: Design, links: Sequence[ReplicationLink]) -> Iterator[
             total = sum(_route_mbit(design, line, each) for line in routes)
         else:
             path_mbit = share(sum(other.paths for other in links), has_host_io=is_shared)
-            each = total = link.paths * usual_mbit(path_mbit, _path_sizes(design, link))
+            each = total = link.paths * _available(design, usual_mbit(path_mbit, _path_sizes(design, link)))
         yield link.id, total
         yield from ((line.id, _route_mbit(design, line, each)) for line in routes)
 
@@ -111,31 +111,29 @@ def _path_sizes(design: Design, link: ReplicationLink) -> Sequence[int]:
 
 
 def _route_mbit(design: Design, route: NetworkLink, needed_mbit: float) -> int:
-    """A route has a node's port speed for live migration. A lower rate is a choice, and stays while it is enough."""
-    port = _port_mbit(design)
-    if needed_mbit > port:
-        return usual_mbit(needed_mbit)
-    return route.rate_mbit if needed_mbit <= route.rate_mbit <= port else port
+    """A route has at least the speed of a node's port, for live migration; between racks, that of all storage ports."""
+    if is_fixed(route, ValueKind.BANDWIDTH):
+        return route.rate_mbit
+    site_nodes = max(node_counts(design), default=0)
+    least_mbit = plan_of(design).lan_mbit(max(site_nodes, 1), _port_mbit(design))
+    return _available(design, least_mbit if needed_mbit <= least_mbit else usual_mbit(needed_mbit))
 
 
 def _rack_rates(design: Design) -> Iterator[tuple[str, int]]:
     if links := rack_links(design):
-        nodes = max(len(design.nodes_in(site.id)) for site in design.sites)
-        ports = plan_of(design).lan_mbit(nodes, _port_mbit(design))
-        writes = bandwidth_need(design, links, design.luns, copies_across_racks(design)).replication
-        yield from ((link.id, ports if writes <= ports else usual_mbit(writes)) for link in links)
+        writes_mbit = bandwidth_need(design, links, design.luns, copies_across_racks(design)).replication
+        link_ids = {link.id for link in links}
+        for route in design.network_links:
+            if route.id in link_ids:
+                yield route.id, _route_mbit(design, route, writes_mbit)
 
 
 def _port_mbit(design: Design) -> int:
-    return max(map(port_rate_mbit, design.nodes), default=0)
+    """Until the first node is drawn, its ports are those of the chosen Windows version."""
+    if design.nodes:
+        return max(map(port_rate_mbit, design.nodes))
+    return hardware_of(design.platform.era).nic_mbit if design.platform else _GIGABIT
 
 
-def with_rates(design: Design, rates: Mapping[str, int]) -> Design:
-    changes = {
-        name: tuple(
-            link if link.owned else link.evolve(rate_mbit=min(rates.get(link.id, link.rate_mbit), _MOST_MBIT))
-            for link in links
-        )
-        for name, links in (("replication_links", design.replication_links), ("network_links", design.network_links))
-    }
-    return design.evolve(**changes)
+def _available(design: Design, circuit_mbit: int) -> int:
+    return min(circuit_mbit, design.cluster.requirements.max_link_mbit or circuit_mbit)

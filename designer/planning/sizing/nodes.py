@@ -12,6 +12,8 @@ from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.reference.cpu_generations import without_model
 from designer.model.requirements import USUAL_VCPUS_PER_CORE
+from designer.model.set_values import as_set, is_fixed
+from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
@@ -74,52 +76,78 @@ def node_needs(design: Design) -> dict[str, NodeNeed]:
         needs |= dict.fromkeys(alike, reduce(NodeNeed.joined, _needs(cluster, margins, alike, local)))
     if standby := design.node_ids - cluster.node_ids:
         needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
-    for site in {node.site for node in design.nodes if node.owned}:
-        needs |= _around_owned(design, design.nodes_in(site), needs)
+    for site in design.sites:
+        needs |= _around_fixed(design, design.nodes_in(site.id), needs)
     return needs
 
 
-def _around_owned(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNeed]) -> dict[str, NodeNeed]:
-    """A site's new nodes make up for what its owned ones lack, even with one down where VMs must stay at the site."""
-    owned, new = [it for it in nodes if it.owned], [it.id for it in nodes if not it.owned]
-    has_spare = design.cluster.targets.restart_on_site or each_cluster(design)[0].node_ids == {it.id for it in nodes}
-    left = max(len(new) - (has_spare), 1)
-    need = needs[owned[0].id]
-    mib = max(sum(need.memory_mib - it.available_mib for it in owned), 0) // left
-    cores = max(sum(need.shared_cores - size_of(it).cores for it in owned), 0) / left
-    return dict.fromkeys(new, NodeNeed(need.memory_mib + mib, need.shared_cores + cores, need.widest))
+def _around_fixed(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNeed]) -> dict[str, NodeNeed]:
+    """Let a site's automatic nodes make up for what its set or owned ones lack.
+
+    Where the VMs must stay at the site, that has to hold with one of the automatic nodes down.
+    """
+    if not nodes:
+        return {}
+    need = needs[nodes[0].id]
+    is_whole_cluster = each_cluster(design)[0].node_ids == {node.id for node in nodes}
+    spare = 1 if design.cluster.targets.restart_on_site or is_whole_cluster else 0
+
+    fixed_memory = [node for node in nodes if is_fixed(node, ValueKind.MEMORY)]
+    lacking_mib = max(sum(need.memory_mib - node.available_mib for node in fixed_memory), 0)
+    added_mib = lacking_mib // max(len(nodes) - len(fixed_memory) - spare, 1)
+
+    fixed_cpus = [node for node in nodes if is_fixed(node, ValueKind.CPU)]
+    lacking_cores = max(sum(need.shared_cores - size_of(node).cores for node in fixed_cpus), 0)
+    added_cores = lacking_cores / max(len(nodes) - len(fixed_cpus) - spare, 1)
+
+    larger = NodeNeed(need.memory_mib + added_mib, need.shared_cores + added_cores, need.widest)
+    return {node.id: larger for node in nodes}
 
 
-def with_sized_nodes(design: Design, *, memory: bool, cpu: bool) -> Design:
+def with_sized_nodes(design: Design) -> Design:
+    if not design.nodes:
+        return design
     needs = node_needs(design)
-    nodes = [fitted_node(node, needs[node.id], memory=memory, cpu=cpu) for node in design.nodes]
-    if cpu and (confined_vms(design) or any(node.owned for node in nodes)):  # live migration needs one CPU family
-        family = max(nodes, key=lambda node: (node.owned, size_of(node).cores)).cpu_family
-        nodes = [
-            it.evolve(cpu_family=family) if {family, it.cpu_family} <= {*cpu_families(it.os)} and not it.owned else it
-            for it in nodes
-        ]
+    nodes = [fitted_node(node, needs[node.id]) for node in design.nodes]
+    if confined_vms(design) or any(is_fixed(node, ValueKind.CPU) for node in nodes):
+        nodes = _with_one_cpu_family(nodes)
     return design.evolve(nodes=tuple(nodes))
 
 
-def fitted_node(node: Node, need: NodeNeed, *, memory: bool = True, cpu: bool = True) -> Node:
+def _with_one_cpu_family(nodes: Sequence[Node]) -> list[Node]:
+    """Nodes of different sizes take the family of an owned one, or of the largest, since live migration needs one."""
+    family = max(nodes, key=lambda node: (node.owned, size_of(node).cores)).cpu_family
+    changed = []
+    for node in nodes:
+        follows = not node.owned and {family, node.cpu_family} <= set(cpu_families(node.os))
+        changed.append(node.evolve(cpu_family=family) if follows else node)
+    return changed
+
+
+def fitted_node(node: Node, need: NodeNeed) -> Node:
+    """Return the node with the usual size for this need in its automatic values."""
     if node.owned:
         return node
     pool_mib = node.pool_reserve_mib if node.reserve_mib is None else 0
     size = replace(need, memory_mib=need.memory_mib + pool_mib).size(node.os, node.reserve_mib, node.threads_per_core)
-    node = _with_cpus(node, size) if cpu else node
-    return node.evolve(memory_mib=size.memory_mib) if memory else node
+    if not is_fixed(node, ValueKind.MEMORY):
+        node = node.evolve(memory_mib=size.memory_mib)
+    if not is_fixed(node, ValueKind.CPU):
+        return _with_cpus(node, size)
+    return node if node.preset else _with_cpus(node, size_of(node))
 
 
 def size_of(node: Node) -> NodeSize:
     return NodeSize(node.sockets, node.cores_per_socket, node.memory_mib)
 
 
-def with_size(node: Node, size: NodeSize | None, memory_mib: int | None) -> Node:
-    """Apply what the user stated, if anything."""
-    if node.owned:
-        return node
-    return (_with_cpus(node, size) if size else node).evolve(memory_mib=memory_mib or (size or node).memory_mib)
+def with_set_size(node: Node, size: NodeSize | None, memory_mib: int | None) -> Node:
+    """Set what the architect stated, if anything. ``memory_mib`` overrides the memory of ``size``."""
+    if size is not None:
+        node = as_set(_with_cpus(node, size).evolve(memory_mib=size.memory_mib), ValueKind.CPU, ValueKind.MEMORY)
+    if memory_mib:
+        node = as_set(node.evolve(memory_mib=memory_mib), ValueKind.MEMORY)
+    return node
 
 
 def _with_cpus(node: Node, size: NodeSize) -> Node:

@@ -27,7 +27,7 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
     if (local := confined_vms(design)) and primary_outlasts_components(design):
         design = with_confined(design, local) if local == local_vms(design) else design  # the site may have new nodes
-        sites = PrimaryRoom(design, _fixed_sites(design, sites), memory=on_equal_nodes).sites()
+        sites = PrimaryRoom(design, _fixed_sites(design, sites)).sites()
     elif is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
         sites = dict(zip(loads, apportion(Counter(node.site for node in design.nodes), len(loads)), strict=True))
     present: dict[str, set[str]] = {node.id: set() for node in design.nodes}
@@ -56,11 +56,11 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     return design.evolve(vms=tuple(vms.values()), groups=groups)
 
 
-def confinable_vms(design: Design, *, memory: bool, cpu: bool) -> set[str]:
+def confinable_vms(design: Design) -> set[str]:
     if not any(is_from_backup(design, vm) for vm in design.vms) or not primary_outlasts_components(design):
         return set()
     sites = _fixed_sites(design, _sites(design, movable_volumes(design)))
-    return PrimaryRoom(design, sites, memory=memory, cpu=cpu).confinable()
+    return PrimaryRoom(design, sites).confinable()
 
 
 def _fixed_sites(design: Design, sites: dict[str, str]) -> dict[str, str]:

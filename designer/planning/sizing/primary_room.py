@@ -33,10 +33,10 @@ def primary_outlasts_components(design: Design) -> bool:
 class PrimaryRoom:
     """What the primary site runs with a node down, on the nodes that it needs anyway once the secondary is lost.
 
-    ``sites`` holds the site of each VM that has no choice. Without ``memory`` or ``cpu``, that size cannot grow.
+    ``sites`` holds the site of each VM that has no choice.
     """
 
-    def __init__(self, design: Design, sites: Mapping[str, str], *, memory: bool, cpu: bool = True) -> None:
+    def __init__(self, design: Design, sites: Mapping[str, str]) -> None:
         self._design, self._sites = design, sites
         self._home, self._away = (site.id for site in main_sites(design))
         nodes, margins = design.nodes_in(self._home), margins_of(design)
@@ -44,8 +44,8 @@ class PrimaryRoom:
         need, fixed_mib = margins.need(design.vms, len(nodes)), margins.local_mib(fixed, len(nodes))
         need = need.joined(NodeNeed(fixed_mib if design.cluster.targets.restart_on_site else 0, 0, 0))
         fitted = [fitted_node(node, need) for node in nodes]
-        node_mib = min(node.available_mib for node in (*fitted, *(() if memory else nodes)))
-        cores = min(size_of(node).cores for node in (*fitted, *(() if cpu else nodes)))
+        node_mib = min(node.available_mib for node in fitted)
+        cores = min(size_of(node).cores for node in fitted)
         left, largest_mib = len(nodes) - 1, max(map(memory_need_mib, design.vms))
         today = left * 100 / (100 + margins.growth_percent)
         self._free_mib = min(node_mib * today, node_mib * left - largest_mib * (left - 1))

@@ -7,7 +7,7 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.extent import main_sites
 from designer.planning.layout_update import with_parts
 from designer.planning.storage_choice import local_csvs
-from designer.planning.structure.volumes import resized
+from designer.planning.structure.volumes import enlarged
 from designer.replica.clusters import each_cluster
 
 
@@ -49,7 +49,7 @@ def without_local_csvs(design: Design) -> Design:
     if not local or not others:
         return design
     target = min(others, key=lambda lun: lun.writable_array != next(iter(local.values())).r1.array)
-    grown = resized(target, sum(lun.r1.size_gib for lun in (target, *local.values())))
+    grown = enlarged(target, sum(lun.r1.size_gib for lun in local.values()))
     vms = (vm.evolve(luns=tuple({target.id if key in local else key: 0 for key in vm.luns})) for vm in design.vms)
     luns = (grown if lun is target else lun for lun in design.luns if lun.id not in local)
     return with_parts(design, vms=tuple(vms), luns=tuple(luns))

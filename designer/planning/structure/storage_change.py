@@ -21,8 +21,10 @@ from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays
 from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
+from designer.model.set_values import is_fixed
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import HostPaths
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.arithmetic.packing import drives_for, drives_needed, mirrored_drives_for
@@ -70,7 +72,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
 
 def with_enough_drives(design: Design) -> Design:
-    """Give each cluster with a pool, and each single host, enough equal drives; sufficient ones stay as they are."""
+    """Give each cluster with a pool, and each single host, enough equal drives; sufficient and fixed ones stay."""
     nodes = {
         node.id: node.evolve(pool_reserve_mib=0)
         if node.pool_reserve_mib and node.id not in design.pool_by_node
@@ -84,13 +86,14 @@ def with_enough_drives(design: Design) -> Design:
             members = [nodes[node.id] for node in cluster.nodes]
             if any(node.drives < drives_needed(*need, node.drive_gib) for node in members):
                 drives, drive_gib = drives_for(*need)
-                owned = ((node.drives, node.drive_gib) for node in members if node.owned and node.drives)
-                drives, drive_gib = next(owned, (drives, drive_gib))  # a pool needs equal nodes
-                for node in (node for node in members if not node.owned):
+                fixed = [node for node in members if is_fixed(node, ValueKind.DRIVES)]
+                if model := next((node for node in fixed if node.drives), None):  # a pool needs equal nodes
+                    drives, drive_gib = model.drives, model.drive_gib
+                for node in (node for node in members if node not in fixed):
                     reserve = node.pool_reserve_mib or (0 if node.drives else POOL_RESERVE_MIB)
                     nodes[node.id] = node.evolve(drives=drives, drive_gib=drive_gib, pool_reserve_mib=reserve)
     for key, needed_gib in own_disks_gib(design).items():
-        if mirrored_gib(nodes[key]) < needed_gib and not nodes[key].owned:
+        if mirrored_gib(nodes[key]) < needed_gib and not is_fixed(nodes[key], ValueKind.DRIVES):
             drives, drive_gib = mirrored_drives_for(needed_gib)
             nodes[key] = nodes[key].evolve(drives=drives, drive_gib=drive_gib)
     return design if tuple(nodes.values()) == design.nodes else design.evolve(nodes=tuple(nodes.values()))

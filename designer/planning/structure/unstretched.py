@@ -13,6 +13,7 @@ from designer.model.era import facts
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.policy import QuorumMode
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, ReplicaSettings
+from designer.model.set_values import set_in_all
 from designer.model.site import Site, SiteRole
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
@@ -20,7 +21,6 @@ from designer.model.write_load import entered_change_percent
 from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.layout_update import with_parts
-from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
@@ -125,8 +125,11 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
 
     home = next(site for site in design.sites if site.role is SiteRole.PRIMARY)
     site = Site(id=free("site-s"), name=words.secondary_site, role=SiteRole.SECONDARY)
+    shared_sizes = set_in_all(design.nodes_in(home.id))
     twins = tuple(
-        node.without_addresses().evolve(id=free(f"s{number}"), name=f"S{number}", site=site.id, owned=False)
+        node.without_addresses().evolve(
+            id=free(f"s{number}"), name=f"S{number}", site=site.id, owned=False, set_values=shared_sizes
+        )
         for number, node in enumerate(design.nodes_in(home.id), start=1)
     )
     paths = [WitnessPath(id=free("path-s"), name="Path S", site=site.id) for _ in design.witness_paths[:1]]
@@ -142,12 +145,10 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
 def as_one_cluster(design: Design) -> Design:
     """Stretch the cluster over both sites: its networks, its link and the owners of its roles."""
     links, home = site_links(design), design.site_with_role(SiteRole.PRIMARY)
-    rate = max(map(port_rate_mbit, design.nodes), default=0)
     lan = (
         link.evolve(
             name=_renamed(link, "WAN", "LAN"),
             networks=tuple(network.id for network in design.networks),
-            rate_mbit=max(link.rate_mbit, rate),
         )
         if link in links
         else link

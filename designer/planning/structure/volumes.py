@@ -8,7 +8,9 @@ from designer.model.array import Array, LunCopy, LunPair, PairState, Replication
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, products_of
+from designer.model.set_values import is_fixed
 from designer.model.storage.product import StorageProduct
+from designer.model.value_kind import ValueKind
 from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice, local_csvs
@@ -129,6 +131,11 @@ def resized(lun: LunPair, size_gib: int) -> LunPair:
     return lun.evolve(r1=lun.r1.evolve(size_gib=size_gib), r2=lun.r2 and lun.r2.evolve(size_gib=size_gib))
 
 
+def enlarged(lun: LunPair, added_gib: int) -> LunPair:
+    """Make room for more data, unless the volume's size is set."""
+    return lun if is_fixed(lun, ValueKind.VOLUME_SIZE) else resized(lun, lun.r1.size_gib + added_gib)
+
+
 def _replaced(design: Design, choice: StorageChoice, protected: Sequence[LunPair]) -> frozenset[str]:
     """Return the ids of the LUNs whose VMs move to other volumes."""
     csvs = frozenset(lun.id for lun in protected if lun.csv)
@@ -215,9 +222,7 @@ class _Packer:
         site_of = {store: site for site, store in self._stores.by_site.items()}
         members = self._members(vms, [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs])
         filled = [(lun, group) for lun, group in zip(csvs, members, strict=True) if group]
-        luns = [
-            resized(lun, lun.r1.size_gib + volume_size_gib(self._used_gib(group), shared=True)) for lun, group in filled
-        ]
+        luns = [enlarged(lun, volume_size_gib(self._used_gib(group), shared=True)) for lun, group in filled]
         return luns, {vm.id: lun.id for lun, group in filled for vm in group}
 
     def _members(self, vms: Sequence[VirtualMachine], sites: Sequence[str]) -> list[list[VirtualMachine]]:

@@ -7,11 +7,11 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text, rate_text
 from designer.comparison.diff.change_texts import element_text
 from designer.comparison.diff.difference import difference
-from designer.editing.commands.distance import inter_site_links
 from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
+from designer.planning.sizing.distance import inter_site_links
 from designer.report.versions.changed_requirements import Topic, instead
 from designer.requirements.changes import equipment_of
 from designer.requirements.vms import VM_FACTS

@@ -2,6 +2,7 @@
 
 import hashlib
 import re
+from typing import Any
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
@@ -20,6 +21,17 @@ _FAILURES: dict[FailureKind, Message | SiteText] = {
     FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
     FailureKind.LINK: msg("A link or switch fails"),
 }
+
+_WHO_SET = {"__all__": {"set_values"}}
+_NOT_PRINTED: dict[str, Any] = {
+    "records_set_values": True,
+    "nodes": _WHO_SET,
+    "luns": _WHO_SET,
+    "network_links": _WHO_SET,
+    "replication_links": _WHO_SET,
+    "cluster": {"requirements": {"distance_km"}},
+}
+"""What the program adds to a design of an earlier release without changing it. The links hold the distance too."""
 
 
 def history(project: Project) -> tuple[Baseline, ...]:
@@ -48,7 +60,8 @@ def content_fingerprint(project: Project) -> str:
     """Hash what the documents say. Defaults are left out, so that a later format's new fields change nothing."""
     template = project.document.template.evolve(paper=Paper.A4)
     details = project.document.evolve(version="", status=DocumentStatus.DRAFT, date="", template=template)
-    content = project.evolve(document=details, kept_baselines=()).model_dump_json(exclude_defaults=True)
+    printed = project.evolve(document=details, kept_baselines=())
+    content = printed.model_dump_json(exclude_defaults=True, exclude={"designs": {"__all__": _NOT_PRINTED}})
     return hashlib.sha256(content.encode()).hexdigest()
 
 

@@ -10,7 +10,7 @@ from designer.editing.undo.command import BaseCommand
 from designer.inventory.target_options import Target
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.planning.sizing.sized import ALL_PARTS, SizedPart, sized
+from designer.planning.generate import generate
 from designer.requirements.commands import SetFact
 from designer.requirements.inheritance import as_new_variant
 from designer.requirements.inventory_update.plan import UpdateFromInventory
@@ -33,11 +33,9 @@ class AddSizedVariants(BaseCommand):
     def apply(self, project: Project) -> Project:
         for command in (self.update, *self._stated(project.design(self.design_id))):
             project = command.apply(project)
-        fixed = {SizedPart.MEMORY, SizedPart.CPU} if self.target.node_size else set()
-        parts = ALL_PARTS - fixed - ({SizedPart.MEMORY} if self.target.node_memory_mib else set())
         known = sorted(project.designs, key=lambda design: design.id != self.design_id)
         first, *others = (
-            sized(as_new_variant(design, known, keeps_stated=False), parts)
+            generate(as_new_variant(design, known, keeps_stated=False))
             for design in (self.variants.design, *self.variants.others)
         )
         return replace(self.variants, design=first, others=tuple(others), assumptions=(), estate=None).apply(project)

@@ -11,8 +11,8 @@ from designer.assessment.site_link import link_need
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.write_load import WriteOrigin, write_load
+from designer.planning.generate import generate
 from designer.planning.reshape import shape_of
-from designer.planning.sizing.sized import sized
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.structure.storage_change import with_storage
 from designer.planning.variants import variant_of
@@ -121,7 +121,7 @@ def test_variants_with_different_writes_are_named_and_can_be_aligned():
 
     assert "Average writes" in str(differences_note([source, other.evolve(id="other")]))
     assert differences_note([source, aligned.evolve(id="other")]) is None
-    assert sized(aligned).network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 × 1.3 ÷ 0.8 = 1,636
+    assert generate(aligned).network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 × 1.3 ÷ 0.8 = 1,636
     assert with_workload_of(aligned, source) == aligned
 
 

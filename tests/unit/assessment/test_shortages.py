@@ -13,13 +13,13 @@ from designer.comparison.summary import answers
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, OTHER_REPLICATION, STORAGE_REPLICA
-from designer.planning.sizing.links import with_link_rate
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 from designer.report.content import texts_in
 from designer.report.evidence import gather
 from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
 from tests.support.networked import Form, fresh, sound
+from tests.support.set_values import with_link_rate
 from tests.support.shipped import compared
 from tests.support.write_loads import with_vms, writing
 
@@ -37,7 +37,7 @@ def plain(text):
 
 def with_writes(form, total_mib_s):
     design = sound(form)
-    return sized(writing(design, total_mib_s / len(design.vms)))
+    return generate(writing(design, total_mib_s / len(design.vms)))
 
 
 def missed(design):

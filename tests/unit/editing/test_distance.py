@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.editing.commands.distance import set_distance
+from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.properties import SetProperty
 from designer.model.link import NetworkLink
 from designer.model.project import Project
@@ -35,7 +35,7 @@ def test_the_distance_between_the_sites_leaves_a_link_to_the_third_site_alone() 
     far = NetworkLink(id="link-far", name="Far", a="site-p", b=design.witness.site, distance_km=5)
     design = design.evolve(network_links=(*design.network_links, far))
 
-    after = set_distance(design, 300).apply(Project(designs=(design,))).design(design.id)
+    after = SetDistance(design.id, 300).apply(Project(designs=(design,))).design(design.id)
 
     *between, last = (*after.replication_links, *after.network_links)
     assert ({link.distance_km for link in between}, last) == ({300}, far)

@@ -13,7 +13,7 @@ from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.advice import todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 from designer.planning.storage_choice import storage_choice_of
 from designer.requirements.commands import UseEverywhere
 from designer.storage.capacity.usage import volume_usage
@@ -67,6 +67,6 @@ def test_workload_reaches_a_variant_on_other_storage(product, vms):
         (vm.id, vm.memory, vm.disk_gib) for vm in TODAY.vms
     ]
     assert (after.nodes, storage_choice_of(after)) == (other.nodes, storage_choice_of(other))
-    after = sized(after)
+    after = generate(after)
     assert not any(usage.is_overfull for usage in volume_usage(after).values())
     assert [finding.rule for finding in analyse(after) if finding.severity == "error"] == []

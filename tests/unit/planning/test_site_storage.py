@@ -9,7 +9,7 @@ from designer.model.products import product_named
 from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 from designer.planning.structure.storage_change import with_storage
 from designer.replica.clusters import each_cluster
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -60,7 +60,7 @@ def test_each_cluster_has_its_own_storage_with_room_for_its_volumes(product, sha
     assert ([pool.copies for pool in design.pools], [array.site for array in design.arrays]) == (copies, arrays)
     assert all(8000 <= pool.volumes_gib <= pool.usable_gib for pool in pools)
     assert all(bool(node.drives) == (node.site not in arrays) for node in design.nodes)
-    assert sized(design) == design
+    assert generate(design) == design
 
 
 def test_nodes_with_a_pool_get_memory_for_it():

@@ -33,9 +33,9 @@ from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised
 from designer.planning.arithmetic.vm_mix import GENERAL, VM_MIXES
 from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.generate import generate, rebalanced
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.nodes import size_of
-from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import Variant, storage_choice_of, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import with_product
@@ -115,7 +115,7 @@ def test_what_is_generated_meets_its_capacity_targets(product, primary, secondar
         )
         design = draft.design
         assert draft.sizes[0].size == size_of(design.nodes[0])
-    assert sized(design) == design
+    assert generate(design) == design
     assert missed(design).isdisjoint({"headroom", "vcpu-ratio", "disk-space"})
     assert secondary == 1 or "restart-on-site" not in missed(design)
 
@@ -126,7 +126,7 @@ def test_new_facts_give_the_sizes_of_a_fresh_import(product):
     small, large = imported(product), imported(product, numbers=range(26, 2, -1), growth_percent=60, vcpus_per_core=2)
     for old, fresh in ((small, large), (large, small)):
         edited = with_vms(old, fresh.vms, fresh.groups).evolve(cluster=fresh.cluster)
-        assert solution(sized(edited)) == solution(fresh)
+        assert solution(generate(edited)) == solution(fresh)
 
 
 @pytest.mark.sweep(every=7)
@@ -175,7 +175,7 @@ def test_another_product_keeps_the_servers_and_the_lan_that_the_user_chose(produ
 def test_more_memory_keeps_the_servers_model_and_price():
     design = imported(ACTIVECLUSTER)
     named = design.nodes[0].evolve(preset="R760", cpu_family="Xeon 6", cost=9.0)
-    assert sized(with_element(design, named.evolve(memory_mib=GIB))).nodes[0] == named
+    assert generate(with_element(design, named.evolve(memory_mib=GIB))).nodes[0] == named
 
 
 def test_placement_heeds_owners_and_anti_affinity_and_changes_no_hardware():
@@ -183,7 +183,7 @@ def test_placement_heeds_owners_and_anti_affinity_and_changes_no_hardware():
     apart = (design.group_of(key).evolve(anti_affinity=("dc",)) for key in ("vm-01", "vm-04", "vm-07"))
     confined = design.group_of("vm-02").evolve(possible_owners=("p3", "s1"))
     design = with_element(design, *apart, confined, *(vm.evolve(node="p3") for vm in design.vms))
-    placed = sized(design, {SizedPart.PLACEMENT})
+    placed = rebalanced(design)
     assert [len(placed.vms_on(node.id)) for node in placed.nodes] == [3, 3, 3, 0, 0, 0]
     assert len({placed.vm(key).node for key in ("vm-01", "vm-04", "vm-07")}) == 3
     assert placed.evolve(vms=design.vms, groups=design.groups) == design
@@ -200,7 +200,7 @@ def test_vms_return_to_the_sites_that_the_inventory_names():
 def test_a_named_csv_keeps_its_vms():
     design = generated(ACTIVECLUSTER, 2, 2)
     design = with_element(design, design.luns[0].evolve(name="SQL"), design.vms[0].evolve(disk_gib=3920))
-    resized = sized(design)
+    resized = generate(design)
     assert [vm.id for vm in resized.vms if vm.luns == ("lun-01",)] == ["vm-01", "vm-05"]
     assert resized.lun("lun-01").r1.size_gib == (3920 + 80) / 0.8
 
@@ -211,8 +211,8 @@ def test_a_half_drawn_design_can_be_sized(product):
     design = generated(product, *counts(product, 2), vms=3, spread=True)
     groups = (design.sites, design.nodes, design.arrays, design.pools, design.luns, design.vms, design.network_links)
     for gone in (part for group in groups for part in (group, group[: len(group) // 2], group[len(group) // 2 :])):
-        once = sized(without(design, tuple(element.id for element in gone)))
-        assert sized(once) == once
+        once = generate(without(design, tuple(element.id for element in gone)))
+        assert generate(once) == once
 
 
 @pytest.mark.slow

@@ -13,9 +13,9 @@ from designer.model.requirements import Tier, TierTargets
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.generate import generate, rebalanced
 from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of
-from designer.planning.sizing.sized import SizedPart, sized
 from designer.planning.storage_choice import storage_choice_of, usual_choice
 from designer.planning.variants import variant_of, with_product
 from designer.replica.clusters import clusters_of, each_cluster
@@ -29,7 +29,7 @@ from tests.unit.planning.test_sized import GIB, counts, drafted, generated, solu
 def plain(product, primary=3, secondary=3, network=NetworkLayout.CONVERGED):
     """24 VMs of 48 GiB, 8 vCPUs and 1,000 GiB."""
     design = generated(product, primary, secondary, vms=24, vm_memory_mib=48 * GIB, spread=True, network=network)
-    return sized(design.evolve(vms=tuple(vm.evolve(vcpus=8, disk_gib=1000) for vm in design.vms)))
+    return generate(design.evolve(vms=tuple(vm.evolve(vcpus=8, disk_gib=1000) for vm in design.vms)))
 
 
 def eased(design, count=12):
@@ -57,7 +57,7 @@ def card(design):
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_half_the_vms_need_half_the_second_site(product):
     # 12 × 48 GiB ÷ 3 nodes ÷ 0.9 = 213 GiB; 12 × 1,000 GiB ÷ 0.8 = 15,000 GiB.
-    design = sized(eased(plain(product)))
+    design = generate(eased(plain(product)))
     assert {node.memory_mib // GIB for node in design.nodes_in("site-s")} == {256}
     assert (stored_gib(design, "array-p"), stored_gib(design, "array-s")) == (30_000, 15_000)
     assert design.nodes_in("site-p") == plain(product).nodes_in("site-p")
@@ -66,13 +66,15 @@ def test_half_the_vms_need_half_the_second_site(product):
 
 def test_a_campus_pool_keeps_its_copies():
     design = eased(plain(S2D_CAMPUS))
-    assert sized(design).luns == design.luns
+    assert generate(design).luns == design.luns
     assert "12 VMs are kept at one site" in card(design)[1]
 
 
 def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
     design = plain(product_named("other-replication"))
-    design = sized(eased(design.evolve(cluster=design.cluster.evolve(replica=design.replica.evolve(by_arrays=True)))))
+    design = generate(
+        eased(design.evolve(cluster=design.cluster.evolve(replica=design.replica.evolve(by_arrays=True))))
+    )
     assert sum(lun.r1.size_gib for lun in clusters_of(design).standby.luns) == 15_000
     assert with_product(design, storage_choice_of(design)).luns == design.luns
 
@@ -80,40 +82,40 @@ def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
 @pytest.mark.parametrize("shape", [(1, 1), (3, 3, None)], ids=["one node", "one route"])
 def test_no_vm_is_confined_to_a_site_that_one_failure_stops(shape):
     design = eased(plain(ACTIVECLUSTER, *shape))
-    assert sized(design) == design
+    assert generate(design) == design
     assert "12 VMs that are restored from backup keep both sites: the primary site depends" in card(design)[1]
 
 
 def test_the_primary_takes_what_it_runs_with_a_node_down():
     # One node of 768 GiB, less its reserve and 10 %, holds 13 VMs of 48.4 GiB.
-    assert len(kept(sized(eased(plain(ACTIVECLUSTER, 2, 2), 20)))) == 13
+    assert len(kept(generate(eased(plain(ACTIVECLUSTER, 2, 2), 20)))) == 13
 
 
 def test_rebalancing_lets_confined_vms_use_a_new_node():
-    design = sized(eased(plain(ACTIVECLUSTER)))
+    design = generate(eased(plain(ACTIVECLUSTER)))
     design = design.evolve(nodes=(*design.nodes, design.nodes[0].evolve(id="p4", name="P4")))
-    assert sized(design, {SizedPart.PLACEMENT}).groups[0].hosts == {"p1", "p2", "p3", "p4"}
+    assert rebalanced(design).groups[0].hosts == {"p1", "p2", "p3", "p4"}
 
 
 def test_rebalancing_drops_no_copy():
-    assert not kept(sized(eased(plain(HYPER_V_REPLICA)), {SizedPart.PLACEMENT}))
+    assert not kept(rebalanced(eased(plain(HYPER_V_REPLICA))))
 
 
 def test_with_tiers_every_vm_that_must_survive_gets_a_replica():
     design = plain(HYPER_V_REPLICA)
     design = design.evolve(vms=tuple(vm.evolve(replicated=False) for vm in design.vms))
-    assert [sum(vm.replicated for vm in sized(it).vms) for it in (design, eased(design, 4))] == [0, 20]
+    assert [sum(vm.replicated for vm in generate(it).vms) for it in (design, eased(design, 4))] == [0, 20]
 
 
 def test_the_link_meets_a_tiers_rpo():
     # The peak is 358 Mbit/s. To send 300 s of it in 60 s takes 1,790, which is 80 % of 2,237.
-    design = sized(tiered(plain(HYPER_V_REPLICA), (Tier(name="A", site=TierTargets(rpo_s=360)), slice(4))))
+    design = generate(tiered(plain(HYPER_V_REPLICA), (Tier(name="A", site=TierTargets(rpo_s=360)), slice(4))))
     assert design.network_links[0].rate_mbit == 5000
 
 
 def test_a_vm_comes_to_another_variant_with_both_sites():
     empty = plain(HYPER_V_REPLICA).evolve(vms=(), groups=())
-    vms = with_workload_of(empty, sized(eased(plain(HYPER_V_REPLICA)))).vms
+    vms = with_workload_of(empty, generate(eased(plain(HYPER_V_REPLICA)))).vms
     assert {(vm.kept_local, vm.replicated) for vm in vms} == {(False, True)}
 
 
@@ -126,7 +128,7 @@ def test_another_product_does_not_depend_on_an_earlier_resize(old, new):
         lambda it: variant_of(it, Shape(*counts(product, 4), WitnessPlace.CLOUD, storage=new)),
         lambda it: with_product(it, usual_choice(product, 3, 3)),
     ):
-        first, second = change(design), change(sized(design))
+        first, second = change(design), change(generate(design))
         assert (first.vms, solution(first)) == (second.vms, solution(second))
 
 
@@ -136,7 +138,7 @@ def test_the_card_offers_to_drop_copies_and_to_bring_them_back(product):
     design = eased(plain(product))
     fit, text = card(design)
     assert "12 VMs lose their second copy" in text
-    design = sized(design, {change.part for change in fit.changes if change.is_needed})
+    design = generate(design, {change.part for change in fit.changes if change.is_needed})
     assert not card(design)[0].changes
     fit, text = card(untiered(design))
     assert fit.state is FitState.TOO_SMALL
@@ -164,10 +166,10 @@ def test_easing_is_stable_reversible_and_never_larger(product, nodes, vms, first
     start = drafted(
         range(vms), storage=product, nodes=(counts(product, nodes),), network=NetworkLayout.CONVERGED
     ).design
-    some, design = sized(eased(start, first)), eased(start, first + more)
-    most = sized(design)
-    assert sized(most) == most == sized(eased(some, first + more))
-    assert sized(untiered(most)) == sized(untiered(design))
+    some, design = generate(eased(start, first)), eased(start, first + more)
+    most = generate(design)
+    assert generate(most) == most == generate(eased(some, first + more))
+    assert generate(untiered(most)) == generate(untiered(design))
     assert missed(most) <= missed(design)
     assert not {key[0] for key in missed(most)} & {"headroom", "vcpu-ratio", "disk-space"}
     assert all(new <= old for new, old in zip(sizes(most), sizes(start), strict=True))

@@ -10,9 +10,9 @@ from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.generate import generate
 from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import NodeNeed, node_needs
-from designer.planning.sizing.sized import sized
 from designer.planning.variants import variant_of
 from designer.report.sections.inventory.materials import bill_list
 from designer.requirements.fit import FitState, fit_of
@@ -44,7 +44,7 @@ def test_only_the_rest_is_priced() -> None:
 
 def test_resize_leaves_it_and_names_what_is_too_small() -> None:
     design = _owned()
-    after = sized(design)
+    after = generate(design)
     assert all(after.by_id[key] == design.by_id[key] for key in owned_ids(design))
     fit = fit_of(after, TypedReliability())
     assert fit.state is FitState.TOO_SMALL

@@ -5,7 +5,6 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.risk_texts import what_happens
 from designer.model.project import Project
-from designer.planning.sizing.sized import SizedPart
 from designer.requirements.fit import fit_of
 from tests.support.designs import changed_all
 from tests.support.shipped import sample_project

@@ -5,8 +5,8 @@ import pytest
 from designer.model.era import Era
 from designer.model.node import CpuVendor
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.sizing.nodes import NodeSize, with_size
-from designer.planning.sizing.sized import with_balanced_vms
+from designer.planning.sizing.nodes import NodeSize, with_set_size
+from designer.planning.sizing.placement import with_balanced_vms
 
 
 @pytest.mark.parametrize(
@@ -17,7 +17,7 @@ def test_a_model_with_other_cores_is_named_by_its_generation(family, cores, expe
     node = build(Blueprint(1, 1, era=Era.W2025)).nodes[0]
     node = node.evolve(cpu_vendor=CpuVendor.AMD, cpu_family=family, sockets=1, cores_per_socket=32)
 
-    assert with_size(node, NodeSize(1, cores, node.memory_mib), None).cpu_family == expected
+    assert with_set_size(node, NodeSize(1, cores, node.memory_mib), None).cpu_family == expected
 
 
 @pytest.mark.parametrize(("stem", "hosts"), [("web-0", 1), ("PRG-DC0", 2)])

@@ -61,9 +61,7 @@ class NewVariantDialog(PreviewDialog):
         larger = f"{shape.primary + 1}+{shape.secondary and shape.secondary + 1}"
         self.counts.setText(larger.removesuffix(self._present.offer.implied_counts))
         self.witness = form.choice(msg("Witness"))
-        self.resizes = form.flag(msg("Size the nodes' memory for the VMs"))
-        self.resizes.setChecked(True)
-        form.note(msg("The Windows version and the VMs are kept; the VMs are rebalanced."), is_wide=True)
+        form.note(msg("The VMs and the sizes that you set are kept; the rest is generated."), is_wide=True)
         extend(self.left, form, STRETCH)
         self.wizard = secondary_button(context, msg("From scratch…"), self._ask_wizard, icon="wand")
         self.foot.insertWidget(0, self.wizard)
@@ -94,7 +92,6 @@ class NewVariantDialog(PreviewDialog):
                 primary,
                 secondary,
                 witness,
-                resize_nodes=self.resizes.isChecked(),
                 storage=product.id if product else "",
                 wording=words,
             )

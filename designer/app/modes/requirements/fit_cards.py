@@ -82,10 +82,7 @@ class FitCards(QWidget):
         self._refresh.ask()
 
     def _preview(self) -> None:
-        place = next(place for place, card in enumerate(self.cards) if card.button is self.sender())
-        design_id, fits = self._controller.project.designs[place].id, self._fits()
-        whole = "" if fits[design_id].needs_resize else design_id
-        ResizeDialog(self._controller, self._context, fits, whole=whole, parent=self).open_once()
+        ResizeDialog(self._controller, self._context, self._fits(), self).open_once()
 
 
 class FitCard(QFrame):
@@ -108,4 +105,4 @@ class FitCard(QFrame):
         self.text.setText("\n".join(map(self._context.text, fit.lines)))
         self.button.setVisible(bool(fit.changes))
         self.button.setAccessibleDescription(f"{label}: {self.text.text()}")
-        restyle(self.button, "kind", "" if fit.needs_resize else "link")
+        restyle(self.button, "kind", "" if fit.is_out_of_date else "link")

@@ -15,7 +15,6 @@ from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds, milliseconds_text, percent_text
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.distance import inter_site_links
 from designer.help.choice_labels import name_of_choice
 from designer.help.network_help import layout_name
 from designer.help.role_texts import role_counts
@@ -23,6 +22,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import tier_groups
+from designer.planning.sizing.distance import inter_site_links
 from designer.replica.sizing import production_vms, replicated_vms
 from designer.topology.carriers import is_on_routes
 

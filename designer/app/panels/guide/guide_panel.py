@@ -19,7 +19,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
 from designer.base.texts import msg
-from designer.editing.commands.distance import set_distance
+from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.next_steps import FAILOVER, NextStep, next_steps
 from designer.help.network_help import LAYOUT_MEANINGS
@@ -197,4 +197,4 @@ class GuidePanel(QStackedWidget):
     def _set_distance(self, distance_km: int) -> None:
         if (design := self._controller.design) is not None:
             self._controller.break_merging()
-            self._controller.run(set_distance(design, distance_km))
+            self._controller.run(SetDistance(design.id, distance_km))

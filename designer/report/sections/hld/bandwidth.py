@@ -16,6 +16,8 @@ from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microsec
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
+from designer.model.set_values import with_automatic
+from designer.model.value_kind import ValueKind
 from designer.model.write_load import BURST_FACTOR, WriteLoad, write_load
 from designer.planning.sizing.far_paths import READ_PERCENT
 from designer.planning.sizing.link_need import with_margins
@@ -161,7 +163,8 @@ def _times(
 def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) -> Message | None:
     if load.is_between_racks or any(carriers_of(design, link) for link in links):
         return msg("Replication shares bandwidth and failures with the cluster traffic.")
-    usual_mbit = sum(link.rate_mbit for link in with_sized_links(design).replication_links if link.id in load.links)
+    usual = with_sized_links(with_automatic(design, [ValueKind.BANDWIDTH]))
+    usual_mbit = sum(link.rate_mbit for link in usual.replication_links if link.id in load.links)
     if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit or load.capacity_mbit == usual_mbit:
         return None
     if load.assumed_mbit:

@@ -7,7 +7,7 @@ import pytest
 from designer.assets.samples import INVENTORY
 from designer.cli.main import main
 from designer.persistence.codec import decode
-from designer.planning.sizing.sized import sized
+from designer.planning.generate import generate
 
 
 @pytest.mark.parametrize(("options", "ports"), [((), 0), (("--network", "separate-storage"), 4)])
@@ -32,7 +32,7 @@ def test_import_on_iscsi_has_switches_and_no_host_adapters(tmp_path: Path, produ
     (design,) = decode(out.read_bytes(), out.name).designs
     assert design.uses_iscsi
     assert {node.hbas for node in design.nodes} == {0}
-    assert sized(design) == design
+    assert generate(design) == design
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,30 @@
+"""The command that makes set values automatic again."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import element_of
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.set_values import Generated, ValueKey, as_automatic, with_each
+from designer.planning.generate import generate_values, with_known_set_values
+
+
+@record
+class MakeAutomatic(DesignCommand):
+    """Give these values the numbers that are generated for them, now and at every Resize. Nothing else changes."""
+
+    values: tuple[ValueKey, ...]
+
+    def label(self, project: Project) -> Message:
+        element_ids = dict.fromkeys(element_id for element_id, _ in self.values)
+        return msg("Use automatic values for {what}", what=self._captions(project, *element_ids))
+
+    def _edit(self, design: Design) -> Design:
+        """Refuse unknown elements."""
+        wanted = {(element_of(design, element_id).id, kind) for element_id, kind in self.values}
+
+        def released(element: Generated) -> Generated:
+            return as_automatic(element, *(kind for kind in element.set_values if (element.id, kind) in wanted))
+
+        return generate_values(with_each(with_known_set_values(design), released), wanted)

@@ -1,0 +1,139 @@
+"""Which values the architect has set, and which are automatic (docs/sizing.md).
+
+A node, a link and a volume each list their ``set_values``. Typing 768 GiB into a node's memory adds ``MEMORY`` to that
+list, and from then on generating leaves the memory alone. The node's cores are not in the list, so they still follow
+the workload. The sizes of equipment that the client owns stay too: a value is *fixed* if it is set or owned.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from operator import attrgetter
+from typing import TypeVar
+
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.node import Node
+from designer.model.value_kind import ValueKind
+
+Generated = Node | LunPair | NetworkLink | ReplicationLink
+"""An element with values that can be automatic."""
+ValueKey = tuple[str, ValueKind]
+"""One value of a design: the id of its element, and its kind."""
+_Element = TypeVar("_Element", bound=Generated)
+
+SIZES = (ValueKind.MEMORY, ValueKind.CPU, ValueKind.DRIVES, ValueKind.VOLUME_SIZE, ValueKind.BANDWIDTH)
+"""The kinds that are bought."""
+
+_OF_LINKS = {
+    ValueKind.BANDWIDTH: ("rate_mbit",),
+    ValueKind.DISTANCE: ("distance_km",),
+    ValueKind.LATENCY: ("rtt_us",),
+}
+_PATHS: dict[type, dict[ValueKind, tuple[str, ...]]] = {
+    Node: {
+        ValueKind.MEMORY: ("memory_mib",),
+        ValueKind.CPU: ("sockets", "cores_per_socket"),
+        ValueKind.DRIVES: ("drives", "drive_gib"),
+        ValueKind.VOTE: ("votes",),
+    },
+    LunPair: {ValueKind.VOLUME_SIZE: ("r1.size_gib", "r2.size_gib")},
+    NetworkLink: _OF_LINKS,
+    ReplicationLink: _OF_LINKS,
+}
+"""The fields that hold each value, as dotted paths."""
+_COLLECTIONS = ("nodes", "luns", "network_links", "replication_links")
+
+
+def kinds_of(element: object) -> tuple[ValueKind, ...]:
+    """Return the kinds of values that the element has; none for an element such as a VM."""
+    return tuple(_PATHS.get(type(element), ()))
+
+
+def kind_at(element: object, path: str) -> ValueKind | None:
+    """Return the value to which a field belongs, such as ``CPU`` for a node's ``sockets``."""
+    for kind, paths in _PATHS.get(type(element), {}).items():
+        if path in paths:
+            return kind
+    return None
+
+
+def value_of(element: Generated, kind: ValueKind) -> tuple[int, ...]:
+    """Return the numbers in the value's fields, such as ``(2, 16)`` for two sockets of 16 cores."""
+    if isinstance(element, LunPair):
+        return tuple(copy.size_gib for copy in element.copies)
+    return tuple(attrgetter(path)(element) for path in _PATHS[type(element)][kind])
+
+
+def is_fixed(element: Generated, kind: ValueKind) -> bool:
+    """Whether generating must leave the value as it is."""
+    is_owned = not isinstance(element, LunPair) and element.owned
+    return kind in element.set_values or (is_owned and kind in SIZES)
+
+
+def as_set(element: _Element, *kinds: ValueKind) -> _Element:
+    return _with_set_values(element, {*element.set_values, *kinds})
+
+
+def as_automatic(element: _Element, *kinds: ValueKind) -> _Element:
+    return _with_set_values(element, set(element.set_values).difference(kinds))
+
+
+def with_changes_set(before: _Element, after: _Element) -> _Element:
+    """Return ``after`` with the values set in which it differs from ``before``."""
+    changed = [kind for kind in kinds_of(after) if value_of(before, kind) != value_of(after, kind)]
+    return as_set(after, *changed)
+
+
+def set_in_all(nodes: Sequence[Node]) -> tuple[ValueKind, ...]:
+    """Return the sizes that are set alike in all these nodes, which a further node of their site takes over.
+
+    The size of a single server among several, or of one that the client owns, says nothing about the next.
+    """
+    shared = []
+    for kind in (ValueKind.MEMORY, ValueKind.CPU, ValueKind.DRIVES):
+        are_set = all(kind in node.set_values and not node.owned for node in nodes)
+        if are_set and len({value_of(node, kind) for node in nodes}) == 1:
+            shared.append(kind)
+    return tuple(shared)
+
+
+def generated_elements(design: Design) -> Iterator[Generated]:
+    for name in _COLLECTIONS:
+        yield from getattr(design, name)
+
+
+def values_of(design: Design, element_ids: Iterable[str]) -> list[ValueKey]:
+    """Return every value of these elements that can be automatic."""
+    return [(element_id, kind) for element_id in element_ids for kind in kinds_of(design.find(element_id))]
+
+
+def with_each(design: Design, change: Callable[[Generated], Generated]) -> Design:
+    """Apply a change to every node, volume and link. If it changes none, the result is the very same design."""
+    changes = {}
+    for name in _COLLECTIONS:
+        elements = tuple(map(change, getattr(design, name)))
+        if elements != getattr(design, name):
+            changes[name] = elements
+    return design.evolve(**changes) if changes else design
+
+
+def with_automatic(design: Design, kinds: Collection[ValueKind] = SIZES) -> Design:
+    """Make these kinds automatic in every element. The numbers stay until the design is generated again.
+
+    An array's capacity counts as a volume size: it is automatic while none is entered.
+    """
+    design = with_each(design, lambda element: as_automatic(element, *kinds))
+    if ValueKind.VOLUME_SIZE not in kinds:
+        return design
+    return design.evolve(
+        arrays=tuple(array if array.owned else array.evolve(usable_gib=None) for array in design.arrays)
+    )
+
+
+def _with_set_values(element: _Element, kinds: Collection[ValueKind]) -> _Element:
+    """The list has one order, so that equal designs stay equal."""
+    ordered = tuple(kind for kind in ValueKind if kind in kinds)
+    if ordered == element.set_values:
+        return element
+    changed: _Element = element.evolve(set_values=ordered)  # type: ignore[assignment]  # evolve keeps the type
+    return changed

@@ -1,0 +1,81 @@
+"""The distance between the two sites, and the length and latency that it gives their links (docs/model/links.md)."""
+
+from typing import TypeVar
+
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.products import products_of
+from designer.model.set_values import is_fixed
+from designer.model.storage.product import StorageProduct
+from designer.model.value_kind import ValueKind
+from designer.planning.extent import main_sites
+from designer.topology.carriers import sites_of
+from designer.topology.fibre import usual_rtt_us
+
+_UNKNOWN_RTT_US = 1000
+"""The latency that is assumed while the distance is not known."""
+_Link = TypeVar("_Link", NetworkLink, ReplicationLink)
+
+
+def inter_site_links(design: Design) -> tuple[NetworkLink | ReplicationLink, ...]:
+    """Return the LAN and replication links between the two sites; not those to a third site."""
+    sites = {site.id for site in main_sites(design)}
+    return (
+        *(link for link in design.network_links if {link.a, link.b} == sites),
+        *(link for link in design.replication_links if {*sites_of(design, link)} == sites),
+    )
+
+
+def site_distance_km(design: Design) -> int:
+    """Return the stated distance. While there is none, the longest link stands for it, a typed one first."""
+    if stated_km := design.cluster.requirements.distance_km:
+        return stated_km
+    links = inter_site_links(design)
+    typed = [link for link in links if is_fixed(link, ValueKind.DISTANCE) and link.distance_km]
+    return max((link.distance_km for link in typed or links), default=0)
+
+
+def with_site_distance(design: Design, distance_km: int) -> Design:
+    """State the distance, and let the links' automatic lengths and latencies follow."""
+    return _with_links_at(with_stated_distance(design, distance_km), distance_km)
+
+
+def with_stated_distance(design: Design, distance_km: int) -> Design:
+    requirements = design.cluster.requirements
+    if requirements.distance_km == distance_km:
+        return design
+    return design.evolve(cluster=design.cluster.evolve(requirements=requirements.evolve(distance_km=distance_km)))
+
+
+def with_link_distances(design: Design) -> Design:
+    """Give the links between the sites their automatic length and latency."""
+    return _with_links_at(design, site_distance_km(design))
+
+
+def automatic_rtt_us(distance_km: int, product: StorageProduct | None) -> int:
+    """Return the latency of this much fibre; without a distance, a usual value well within the product's limit."""
+    if distance_km:
+        return usual_rtt_us(distance_km)
+    if product is None or product.max_rtt_us is None:
+        return _UNKNOWN_RTT_US
+    return min(_UNKNOWN_RTT_US, product.max_rtt_us.value // 4)
+
+
+def _with_links_at(design: Design, distance_km: int) -> Design:
+    link_ids = {link.id for link in inter_site_links(design)}
+    product = next(iter(products_of(design)), None)
+
+    def following(link: _Link) -> _Link:
+        if link.id not in link_ids:
+            return link
+        if not is_fixed(link, ValueKind.DISTANCE):
+            link = link.evolve(distance_km=distance_km)
+        if not is_fixed(link, ValueKind.LATENCY):
+            link = link.evolve(rtt_us=automatic_rtt_us(link.distance_km, product))
+        return link
+
+    network_links = tuple(following(link) for link in design.network_links)
+    replication_links = tuple(following(link) for link in design.replication_links)
+    if (network_links, replication_links) == (design.network_links, design.replication_links):
+        return design
+    return design.evolve(network_links=network_links, replication_links=replication_links)
