@@ -127,6 +127,12 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("The most vCPUs on a physical core after growth and the worst failure. Empty: not checked."),
         standing=JUDGEMENT,
     ),
+    "Requirements.max_link_mbit": Meaning(
+        msg(
+            "The most bandwidth that can be had between the sites. A variant that needs more misses a target, "
+            "and no faster circuit is ordered. Empty: no limit."
+        )
+    ),
     "Requirements.domain": Meaning(msg("The Active Directory domain that the nodes join.")),
     "Requirements.dns_servers": Meaning(msg("The IP addresses of the nodes' DNS servers, separated by commas.")),
     "EnablerSettings.product": Meaning(

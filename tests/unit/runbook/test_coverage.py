@@ -256,10 +256,10 @@ NO_SETTING: dict[str, str] = {
     "says what is ordered": "*.owned Site.fabrics_owned",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
-    "VirtualMachine.kept_local",
+    "VirtualMachine.kept_local *.set_values Design.records_set_values",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted Requirements.workload_growth_percent Requirements.vcpus_per_core "
-    "Requirements.tiers VirtualMachine.tier",
+    "Requirements.max_link_mbit Requirements.tiers VirtualMachine.tier",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "
     "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms "
     "ReplicaSettings.move_subnet_ms ReplicaSettings.product_failover_ms",
