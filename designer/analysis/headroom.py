@@ -120,7 +120,7 @@ def after_growth(design: Design, figure: Message) -> Message:
 
 
 def _growth(design: Design) -> int:
-    return design.cluster.requirements.workload_growth_percent or 0
+    return design.cluster.requirements.planned_growth_percent
 
 
 def _in_normal_operation(design: Design) -> Iterator[Headroom]:

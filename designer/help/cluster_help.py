@@ -121,7 +121,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         standing=JUDGEMENT,
     ),
     "Requirements.workload_growth_percent": Meaning(
-        msg("How much the VMs' memory, vCPUs, disks and writes will grow. Empty: not checked."), standing=JUDGEMENT
+        msg("How much the VMs' memory, vCPUs, disks and writes will grow. Empty: none is planned."), standing=JUDGEMENT
     ),
     "Requirements.vcpus_per_core": Meaning(
         msg("The most vCPUs on a physical core after growth and the worst failure. Empty: not checked."),

@@ -542,9 +542,6 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The number of round trips per mirrored write. Empty: the protocol's minimum."),
         ("S57",),
     ),
-    "ReplicationLink.growth_percent": Meaning(
-        msg("The write growth to allow for over the link's lifetime."), standing=JUDGEMENT
-    ),
     "ReplicationLink.safety_percent": Meaning(msg("A margin above the peak for unmeasured load."), standing=JUDGEMENT),
     "ReplicationLink.utilisation_percent": Meaning(
         msg("The maximum link utilisation at the peak. Near 100 %, writes queue."), standing=JUDGEMENT

@@ -140,8 +140,9 @@ class ReplicationLink(Frozen):
     the routes that carry a replication network carry the link too: see :mod:`designer.topology.carriers`.
 
     ``round_trips`` is per mirrored write; None uses the protocol's minimum. The link is sized for peak writes plus
-    ``growth_percent`` and ``safety_percent``, at ``utilisation_percent``; ``compression`` is the gateways' ratio
-    (docs/model/links.md). ``cost`` is one-off, ``cost_per_year`` recurring.
+    the workload's growth and ``safety_percent``, at ``utilisation_percent``; ``compression`` is the gateways' ratio
+    (docs/model/links.md). ``cost`` is one-off, ``cost_per_year`` recurring. ``growth_percent`` has no effect: it is
+    kept for the files and scripts of earlier releases.
     """
 
     id: IdText

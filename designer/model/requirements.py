@@ -93,6 +93,7 @@ class Requirements(Frozen):
     def network(self, network_id: str) -> StatedNetwork:
         return next((stated for stated in self.networks if stated.id == network_id), StatedNetwork(id=network_id))
 
-    def growth_or(self, percent: int) -> int:
-        """Return the stored growth, or ``percent`` where there is none."""
-        return percent if self.workload_growth_percent is None else self.workload_growth_percent
+    @property
+    def planned_growth_percent(self) -> int:
+        """The growth that servers, volumes and links are all sized for. Where none is stated, none is planned."""
+        return self.workload_growth_percent or 0

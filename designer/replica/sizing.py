@@ -21,9 +21,8 @@ from designer.replica.links import replica_mbit
 
 PEAK_FACTOR = 3
 PEAK_S = 3600
-GROWTH_PERCENT = 30
 USABLE_PERCENT = 80
-"""Assumptions: the peak's height and length, growth where none is stored, and the link's usable share."""
+"""Assumptions: the peak's height and length, and the link's usable share."""
 
 LOG_LIMIT_PERCENT = 50
 """A VM must be resynchronized once its log passes this share of its disks (S274)."""
@@ -46,7 +45,7 @@ class ReplicaLoad:
     link_mbit: float
     interval_s: int = 300
     peak_factor: float = PEAK_FACTOR
-    growth_percent: int = GROWTH_PERCENT
+    growth_percent: int = 0
     log_limit_percent: int = LOG_LIMIT_PERCENT
     """0 for a product of whose logs nothing is known."""
 
@@ -134,7 +133,7 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
         replica_mbit(design),
         max(vms_by_interval(design)),
         max(round(writes.peak_mib_s / average, 12), 1) if gib else PEAK_FACTOR,
-        design.cluster.requirements.growth_or(GROWTH_PERCENT),
+        design.cluster.requirements.planned_growth_percent,
         LOG_LIMIT_PERCENT if _settings(design).product is ReplicaProduct.HYPER_V else 0,
     )
 

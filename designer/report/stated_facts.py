@@ -22,6 +22,7 @@ from designer.requirements.stored_texts import (
     sizing_entries,
 )
 from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.update import earlier_sizing
 
 _ORIGINS = {
     FactOrigin.STATED: msg_in("origin of a fact", "stated"),
@@ -34,10 +35,13 @@ _QUESTION = re.compile(r"Warning: (Rows? \d|Column “|Sheet “|Workbook:)")
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
-def stated_facts(design: Design) -> Iterator[tuple[Message, Text, Message]]:
+def stated_facts(project: Project, design: Design) -> Iterator[tuple[Message, Text, Message]]:
     """Yield the title, value and origin of each fact that the sizes rest on."""
     if not design.vms:
         return
+    # An older import states its growth in a sentence, which is printed instead.
+    if GROWTH.read(design)[""] is None and GROWTH.id not in earlier_sizing(project):
+        yield GROWTH.title, msg_in("growth", "none planned"), _ORIGINS[FactOrigin.DEFAULT]
     for fact in (GROWTH, VCPU_RATIO, HEADROOM, DISTANCE):
         if (value := fact.read(design).get("")) is not None:
             yield fact.title, fact.text(value), _ORIGINS[fact.origin(design)]

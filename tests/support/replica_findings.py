@@ -6,13 +6,14 @@ from designer.model.replica import ReplicaAuthentication, ReplicaProduct, Replic
 from designer.model.workload import ServiceRole, VirtualMachine
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.unstretched import replicated
+from tests.support.write_loads import growing
 
 
 def ten_terabytes(link_mbit=300, **settings):
-    """Ten VMs of 931 GiB, 10,000 GB in all: 46.3 Mbit/s at 5 % a day, for which a link of 226 Mbit/s is needed."""
+    """Ten VMs of 931 GiB, 10,000 GB in all: 46.3 Mbit/s at 5 % a day, which need 226 Mbit/s after 30 % growth."""
     design = changed_all(replicated(vms=10, settings=ReplicaSettings(**settings)), "vms", disk_gib=931)
     luns = tuple(lun.evolve(r1=lun.r1.evolve(size_gib=20_000)) for lun in design.luns)
-    return changed(design.evolve(luns=luns), "network_links", "link-lan", rate_mbit=link_mbit)
+    return changed(growing(design).evolve(luns=luns), "network_links", "link-lan", rate_mbit=link_mbit)
 
 
 def with_second_link(design, rate_mbit, **fields):
@@ -61,7 +62,7 @@ def _far_path():
 
 def host_adapters(rate_mbit):
     """One standby host receives all 10,000 GB, which need 226 Mbit/s."""
-    design = changed_all(replicated(3, 1, vms=10), "vms", disk_gib=931)
+    design = changed_all(growing(replicated(3, 1, vms=10)), "vms", disk_gib=931)
     return changed(design, "nodes", "s1", nics=tuple(nic.evolve(rate_mbit=rate_mbit) for nic in design.node("s1").nics))
 
 

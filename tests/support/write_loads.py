@@ -19,6 +19,10 @@ def with_settings(design, **fields):
     return design.evolve(cluster=design.cluster.evolve(**fields))
 
 
+def growing(design, percent=30):
+    return with_settings(design, requirements=design.cluster.requirements.evolve(workload_growth_percent=percent))
+
+
 def writing(design, mib_s=2.0):
     """Every VM writes this much, at all times."""
     return with_vms(design, write_mib_s=mib_s, peak_write_mib_s=mib_s)

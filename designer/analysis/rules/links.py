@@ -26,7 +26,9 @@ from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
 from designer.model.products import family_of, product_for, product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.set_values import with_each
 from designer.model.storage.product import StorageProduct
+from designer.planning.sizing.distance import links_shorter_than_sites, site_distance_km
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_for
 from designer.storage.racks import rack_links
@@ -89,11 +91,18 @@ def srdf_distance(design: Design) -> Iterator[Observation]:
 
 
 def latency_below_distance(design: Design) -> Iterator[Observation]:
-    """ST51: light needs 0.01 ms for the round trip through each km of fibre, so no link is faster."""
+    """ST51: light needs 0.01 ms for the round trip through each km of fibre, so no link is faster.
+
+    A link between the sites must also suit their distance. If its figures hide an error of ST13 to ST15, it is an
+    error.
+    """
     circuits = (link for link in design.replication_links if not is_on_routes(design, link))
     links: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *circuits)
+    too_short = links_shorter_than_sites(design)
     for link in links:
-        if link.rtt_us < (least_us := least_rtt_us(link.distance_km)):
+        if link in too_short:
+            yield _shorter_than_sites(design, link)
+        elif link.rtt_us < (least_us := least_rtt_us(link.distance_km)):
             yield Observation(
                 (link.id,),
                 msg(
@@ -105,6 +114,37 @@ def latency_below_distance(design: Design) -> Iterator[Observation]:
                 ),
                 msg("Enter the measured latency, or correct the distance."),
             )
+
+
+def _shorter_than_sites(design: Design, link: NetworkLink | ReplicationLink) -> Observation:
+    distance_km = site_distance_km(design)
+    least_us = least_rtt_us(distance_km)
+    text = msg(
+        "{link} has a length of {length}\u00a0km and a latency (RTT) of {rtt}, but the sites are {km}\u00a0km apart, "
+        "which takes at least {least}.",
+        link=link.name,
+        length=link.distance_km,
+        rtt=milliseconds_text(link.rtt_us),
+        km=distance_km,
+        least=milliseconds_text(least_us),
+    )
+    remedy = msg("Make its distance and latency automatic, or correct the distance between the sites.")
+
+    at_best = link.evolve(distance_km=distance_km, rtt_us=max(link.rtt_us, least_us))
+    if _distance_error_count(_with_link(design, at_best)) > _distance_error_count(design):
+        text = sentences(text, msg("That is too far for this replication."))
+        return Observation((link.id,), text, remedy, severity=Severity.ERROR)
+    return Observation((link.id,), text, remedy)
+
+
+def _with_link(design: Design, changed: NetworkLink | ReplicationLink) -> Design:
+    return with_each(design, lambda element: changed if element.id == changed.id else element)
+
+
+def _distance_error_count(design: Design) -> int:
+    """Count the errors of ST13, which has no warnings, and of ST14 and ST15."""
+    graded = (*srdf_distance(design), *slow_writes(design))
+    return len(list(replication_too_far(design))) + sum(found.severity is Severity.ERROR for found in graded)
 
 
 def slow_writes(design: Design) -> Iterator[Observation]:

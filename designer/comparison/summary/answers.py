@@ -212,7 +212,7 @@ def link_need(variant: Assessment) -> OverviewAnswer:
         if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:
             latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
     reason = sentences(
-        msg("Replication needs {rate} at its peak, with a margin for growth.", rate=rate),
+        msg("Replication needs {rate} at its peak, with margins and any planned growth.", rate=rate),
         msg("The VMs write {rate} on average.", rate=need.writes.text),
     )
     text = msg("about {rate}", rate=rate) if need.is_assumed else rate

@@ -3,17 +3,20 @@
 from collections import Counter
 
 from designer.base.texts import Message, msg
+from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, NetworkRole
 from designer.model.node import Node
 from designer.model.switch import Switch
+from designer.model.value_kind import ValueKind
 from designer.planning.network.cables import networks_by_switch, ports_used
 from designer.planning.network.host_ports import usual_teaming
 from designer.planning.network.layouts import suitable_layout
 from designer.planning.network.routing import planned_networks
 from designer.planning.network.vm_networks import guest_vlans
+from designer.planning.sizing.distance import inter_site_links, links_shorter_than_sites
 
 _PORT_COUNTS = (24, 48, 64, 96, 128)
 _VLANS = range(2, 4095)
@@ -128,7 +131,20 @@ def _switches_at(design: Design, site: str) -> list[str]:
     return [switch.id for switch in design.switches if switch.site == site]
 
 
+def _automatic_latency(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """A link that is shorter than the distance between its sites gets that distance too."""
+    links = [link for link in inter_site_links(steps.design) if link.id in subjects]
+    if not links:
+        return None
+    too_short = links_shorter_than_sites(steps.design)
+    values = [(link.id, ValueKind.LATENCY) for link in links]
+    values += [(link.id, ValueKind.DISTANCE) for link in links if link in too_short]
+    steps.do(MakeAutomatic(steps.design_id, tuple(values)))
+    return msg("Use automatic values for {what}", what=steps.named(link.id for link in links))
+
+
 NETWORK_FIXES: dict[str, MakeFix] = {
+    "ST51": _automatic_latency,
     "NE05": _add_layout,
     "NE06": _leave_single_switch,
     "NE07": _cable_alternately,

@@ -254,4 +254,4 @@ def _written_at(design: Design, lun: LunPair, site_id: str) -> LunPair:
 
 
 def _grown(design: Design, disks_gib: int) -> float:
-    return disks_gib * (100 + (design.cluster.requirements.workload_growth_percent or 0)) / 100
+    return disks_gib * (100 + design.cluster.requirements.planned_growth_percent) / 100

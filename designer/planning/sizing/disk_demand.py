@@ -59,7 +59,7 @@ def disk_demand_of(design: Design) -> DiskDemand:
     primary_gib = sum(disks.values())
     secondary_gib = sum(disks[vm.id] * (1 + history_share(design, vm)) for vm in replicated_vms(design))
 
-    growth_percent = design.cluster.requirements.workload_growth_percent or 0
+    growth_percent = design.cluster.requirements.planned_growth_percent
     volumes = None if design.cluster.automatic_csvs else sum(lun.csv for lun in design.luns)
     return DiskDemand(primary_gib, secondary_gib, growth_percent, volumes, _chosen_copies(design))
 

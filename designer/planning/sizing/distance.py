@@ -10,7 +10,7 @@ from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import main_sites
 from designer.topology.carriers import sites_of
-from designer.topology.fibre import usual_rtt_us
+from designer.topology.fibre import least_rtt_us, usual_rtt_us
 
 _UNKNOWN_RTT_US = 1000
 """The latency that is assumed while the distance is not known."""
@@ -33,6 +33,22 @@ def site_distance_km(design: Design) -> int:
     links = inter_site_links(design)
     typed = [link for link in links if is_fixed(link, ValueKind.DISTANCE) and link.distance_km]
     return max((link.distance_km for link in typed or links), default=0)
+
+
+def links_shorter_than_sites(design: Design) -> list[NetworkLink | ReplicationLink]:
+    """Return the links between distant sites that have no length, or less latency than the stated distance causes.
+
+    While no distance is stated, links may differ in length as they like.
+    """
+    if not site_distance_km(design):
+        return []
+    least_us = least_rtt_us(design.cluster.requirements.distance_km)
+    too_short = []
+    for link in inter_site_links(design):
+        is_too_fast = link.rtt_us < least_us and link.distance_km < site_distance_km(design)
+        if is_too_fast or not link.distance_km:
+            too_short.append(link)
+    return too_short
 
 
 def with_site_distance(design: Design, distance_km: int) -> Design:

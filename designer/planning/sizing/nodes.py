@@ -64,7 +64,7 @@ class Margins:
 
 def margins_of(design: Design) -> Margins:
     wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
-    return Margins(wanted.workload_growth_percent or 0, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
+    return Margins(wanted.planned_growth_percent, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
 
 
 def node_needs(design: Design) -> dict[str, NodeNeed]:

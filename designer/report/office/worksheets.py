@@ -144,7 +144,7 @@ def _registers(project: Project, design: Design) -> Table:
     blanks: tuple[Text, ...] = ("",) * (len(titles) - 4)
     facts: tuple[Row, ...] = tuple(
         ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin, *blanks)
-        for title, value, origin in stated_facts(design)
+        for title, value, origin in stated_facts(project, design)
     )
     return Table("", tuple(map(Column, titles)), (*rows, *facts))
 

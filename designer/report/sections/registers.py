@@ -45,7 +45,8 @@ def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: 
 
 def _sizing_assumptions(evidence: Evidence, *, is_brief: bool) -> Table | None:
     """The builder's documents state all but the growth among the targets and the links."""
-    facts = tuple(row for row in stated_facts(evidence.chosen.design) if not is_brief or row[0] == GROWTH.title)
+    rows = stated_facts(evidence.project, evidence.chosen.design)
+    facts = tuple(row for row in rows if not is_brief or row[0] == GROWTH.title)
     columns = Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))
     return Table("", columns, facts) if facts else None
 

@@ -377,7 +377,7 @@ def test_typing_a_bandwidth_changes_both_routes_in_one_step(inspector, controlle
 
 
 @pytest.mark.parametrize("growth", [None, 20])
-def test_a_link_has_its_own_growth_only_where_none_is_stored(growth):
+def test_a_link_has_no_growth_of_its_own(growth):
     design = with_setting(_project().designs[0], "requirements.workload_growth_percent", growth)
     paths = {spec.path for section in sections_of(design, design.replication_links[0]) for spec in section.fields}
-    assert ("growth_percent" in paths) == (growth is None)
+    assert "growth_percent" not in paths

@@ -10,7 +10,7 @@ from tests.support.switched import on_iscsi, replicating_over_route_a, switched
 WRITES_MBIT = 30 * 8.388608
 """30 MiB/s on each LUN; with 70 % reads that is 100 MiB/s of I/O."""
 IO_MBIT = 100 * 8.388608
-MARGINS = 1.3 * 1.2 / 0.8
+MARGINS = 1.2 / 0.8
 
 
 def load_of(design, node="p1"):

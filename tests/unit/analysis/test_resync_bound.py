@@ -92,13 +92,13 @@ def test_the_runbook_predicts_no_time_where_writes_saturate_the_link():
 
 
 def test_assumed_writes_above_the_bandwidth_are_a_warning_that_says_so():
-    """25 × 2 MiB/s × 5 are 2,097.2 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 4,089.4. 24 VMs fit."""
-    (finding,) = ST16.findings(cluster(25))
+    """32 × 2 MiB/s × 5 are 2,684.4 Mbit/s; × 1.2 ÷ 0.8 = 4,026.5. 31 VMs fit."""
+    (finding,) = ST16.findings(cluster(32))
 
     assert finding.severity is Severity.WARNING
-    assert "require 4,090\u00a0Mbit/s" in str(finding.message)
+    assert "require 4,027\u00a0Mbit/s" in str(finding.message)
     assert "is an assumption: 5\u00a0% of the disks a day" in str(finding.message)
-    assert not list(ST16.findings(cluster(24)))
+    assert not list(ST16.findings(cluster(31)))
     assert [finding.severity for finding in ST16.findings(cluster(240))] == [Severity.WARNING]
 
 

@@ -61,6 +61,10 @@ def link(**changes: object) -> Design:
     return changed(sound(), "replication_links", "link-replication", **changes)
 
 
+def apart(km: int, rtt_us: int) -> Design:
+    return changed(link(distance_km=km, rtt_us=rtt_us), "network_links", "link-lan", distance_km=km, rtt_us=10 * km)
+
+
 def lun(design: Design | None = None, **changes: object) -> Design:
     return changed(design or sound(), "luns", "lun-01", **changes)
 
@@ -301,11 +305,11 @@ CASES: dict[str, Case] = {
     ),
     # 0.5 + 0.1 + round trip + 8 KiB at 4 Gbit/s (0.02 ms): 5.0 ms lies at a round trip of 4.38 ms.
     "ST15": (lambda: link(rtt_us=4_400), lambda: link(rtt_us=4_370)),
-    # 2 × 8.3886 Mbit a MiB × 1.3 × 1.2 ÷ 0.8 = 32.716 Mbit/s for each MiB/s; 4,000 are reached at 122.27.
-    "ST16": (lambda: written(122.3), lambda: written(122.2)),
+    # 2 × 8.3886 Mbit a MiB × 1.2 ÷ 0.8 = 25.166 Mbit/s for each MiB/s; 4,000 are reached at 158.95.
+    "ST16": (lambda: written(159.0), lambda: written(158.9)),
     "ST17": (lambda: link(paths=1), lambda: link(paths=2)),
-    # One path of two leaves 2,000 Mbit/s, reached at 61.13 MiB/s.
-    "ST18": (lambda: written(61.2), lambda: written(61.1)),
+    # One path of two leaves 2,000 Mbit/s, reached at 79.47 MiB/s.
+    "ST18": (lambda: written(79.5), lambda: written(79.4)),
     "ST19": (lambda: lun(domino=True), lambda: lun(domino=False)),
     "ST20": (
         lambda: changed(sound(), "arrays", "array-s", write_intent_log=False),
@@ -318,7 +322,7 @@ CASES: dict[str, Case] = {
     "ST25": (lambda: link(shares_host_fabric=True), lambda: link(shares_host_fabric=False)),
     "ST26": (lambda: many_mirrors("CX4-120"), lambda: many_mirrors("CX4-240")),
     # 5 MiB/s × 4 h × 2 = 144,000 MiB = 1,207,960 Mbit; 83.9 Mbit/s stay taken: 92,112 s at 97, 85,586 s at 98.
-    "ST51": (lambda: link(distance_km=300, rtt_us=2_999), lambda: link(distance_km=300, rtt_us=3_000)),
+    "ST51": (lambda: apart(300, rtt_us=2_999), lambda: apart(300, rtt_us=3_000)),
     "ST27": (lambda: written(5.0, rate_mbit=97), lambda: written(5.0, rate_mbit=98)),
     "ST52": (lambda: link(rate_mbit=1_000_000), lambda: link(rate_mbit=8000)),
     "ST53": (lambda: lun(write_mib_s=2.1, peak_write_mib_s=2.0), lambda: lun(write_mib_s=2.0, peak_write_mib_s=2.0)),
@@ -749,7 +753,7 @@ def test_rule_is_broken_in_its_other_ways_too(rule_id, design):
         ("ST12", lambda: changed_all(sound(), "luns", mode=ReplicationMode.ASYNC)),
         ("ST13", lambda: lun(link(rtt_us=5000), technology=ReplicationTechnology.STORAGE_REPLICA)),
         ("ST16", lambda: link(rate_mbit=168)),  # two VMs at an assumed 10 MiB/s need 167.8 Mbit/s
-        ("ST18", lambda: written(122.3)),
+        ("ST18", lambda: written(159.0)),
         ("ST18", lambda: written(10.0, paths=1)),
         (
             "CL08",

@@ -10,12 +10,12 @@ from tests.support.replica import replicated
 from tests.support.write_loads import with_vms, writing
 
 
-def test_six_vms_without_a_rate_need_about_23_mbit():
-    """6 × 4 GiB a day = 0.2844 MiB/s; × 5 × 8.388608 × 1.3 × 1.2 ÷ 0.8 = 23.3 Mbit/s."""
+def test_six_vms_without_a_rate_need_about_18_mbit():
+    """6 × 4 GiB a day = 0.2844 MiB/s; × 5 × 8.388608 × 1.2 ÷ 0.8 = 17.9 Mbit/s."""
     demand = demand_of(replicated(2, 2, vms=6, volumes=2))
 
     assert demand.writes.average_mib_s == demand.writes.assumed_mib_s == pytest.approx(0.2844, abs=1e-4)
-    assert demand.links[0].required_mbit == pytest.approx(23.3, abs=0.1)
+    assert demand.links[0].required_mbit == pytest.approx(17.9, abs=0.1)
 
 
 @pytest.mark.parametrize(

@@ -121,7 +121,7 @@ def test_variants_with_different_writes_are_named_and_can_be_aligned():
 
     assert "Average writes" in str(differences_note([source, other.evolve(id="other")]))
     assert differences_note([source, aligned.evolve(id="other")]) is None
-    assert generate(aligned).network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 × 1.3 ÷ 0.8 = 1,636
+    assert generate(aligned).network_links[0].rate_mbit == 2000  # 336 Mbit/s × 3 ÷ 0.8 = 1,260
     assert with_workload_of(aligned, source) == aligned
 
 

@@ -62,9 +62,9 @@ def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     assert f"The link is too slow for the writes It has 50 Mbit/s and needs {needed}." in summary
 
 
-@pytest.mark.parametrize(("rate_mbit", "is_short"), [(136, True), (137, False)])
+@pytest.mark.parametrize(("rate_mbit", "is_short"), [(104, True), (105, False)])
 def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short):
-    """10 MiB/s are 83.9 Mbit/s; with 30 % of growth on 80 % of the link, 136.3."""
+    """10 MiB/s are 83.9 Mbit/s; on 80 % of the link, 104.9."""
     design = with_link_rate(with_writes(FORMS[2], 10), rate_mbit)
 
     assert ("bandwidth" in missed(design)) is is_short

@@ -69,8 +69,8 @@ def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
 
     assert [str(cell.text) for cell in switch] == ["–", "Shutdown and boot", "Live migration"]
     assert [cell.is_best for cell in switch] == [False, False, True]
-    # 12 disks of 80 GiB change by 51.5 GB a day, which is 4.8 Mbit/s; × 3 × 1.3 ÷ 0.8, rounded up.
-    assert str(link[1].text) == "about 24\u00a0Mbit/s"
+    # 12 disks of 80 GiB change by 51.5 GB a day, which is 4.8 Mbit/s; × 3 ÷ 0.8, rounded up.
+    assert str(link[1].text) == "about 18\u00a0Mbit/s"
     assert [cell.is_best for cell in link] == [False, True, False]
 
 

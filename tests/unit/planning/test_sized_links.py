@@ -29,7 +29,7 @@ def rates(links):
     return [link.rate_mbit for link in links]
 
 
-@pytest.mark.parametrize(("growth", "need", "path"), [(0, 1258, 2000), (None, 1636, 2000), (100, 2517, 5000)])
+@pytest.mark.parametrize(("growth", "need", "path"), [(0, 1258, 2000), (None, 1258, 2000), (100, 2517, 5000)])
 def test_each_path_is_the_size_above_the_need(growth, need, path):
     design = writing(on("storage-replica"), 100, growth)  # 838.9 Mbit/s × growth × 1.2 ÷ 0.8
     assert round(link_loads(design)[0].required_mbit) == need

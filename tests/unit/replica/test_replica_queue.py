@@ -39,7 +39,7 @@ def test_the_rpo_follows_a_lower_peak(peak_mbit):
 
 
 def test_the_needed_link_is_the_least_on_which_no_log_of_a_grown_peak_waits():
-    needed = load(0).needed_mbit
+    needed = load(0, growth_percent=30).needed_mbit
 
     assert oldest_s(needed * 0.8, 300, peak_mbit=39) <= 600 < oldest_s((needed - 1) * 0.8, 300, peak_mbit=39)
 

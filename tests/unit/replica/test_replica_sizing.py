@@ -11,7 +11,7 @@ from designer.replica.sizing import ReplicaLoad, replica_load
 from tests.support.replica_findings import ten_terabytes, with_second_link
 from tests.support.unstretched import replicated
 
-TEN_TB = ReplicaLoad(data_gb=10_000, change_percent=5, link_mbit=300)
+TEN_TB = ReplicaLoad(data_gb=10_000, change_percent=5, link_mbit=300, growth_percent=30)
 
 
 def test_the_mean_rate():

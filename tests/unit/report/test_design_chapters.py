@@ -115,9 +115,9 @@ def test_compression_is_a_printed_factor_and_ample_bandwidth_is_remarked_on():
     how, needed = rows(section, "Link")["Needed for the writes"]
 
     assert how.endswith("÷ 2 (compression)")
-    assert needed == "99 Mbit/s"  # 6 × 2 MiB/s × 8.389 × 1.3 × 1.2 ÷ 0.8 ÷ 2 = 98.2
+    assert needed == "76 Mbit/s"  # 6 × 2 MiB/s × 8.389 × 1.2 ÷ 0.8 ÷ 2 = 75.5
     assert "12 MiB/s (entered by the architect)" in text_of(section)
-    assert "10.2 times the bandwidth needed" in text_of(section)
+    assert "13.2 times the bandwidth needed" in text_of(section)
     assert "times the" not in text_of(
         storage_section(Assessment(changed_all(design, "replication_links", rate_mbit=200)))
     )

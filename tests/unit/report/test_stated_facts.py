@@ -76,8 +76,18 @@ def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
     assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "at most 100 %"] in table
 
 
+@pytest.mark.parametrize(("stored", "growths"), [([], ["none planned"]), ([20], [])])
+def test_the_assumptions_say_that_no_growth_is_planned_unless_a_sentence_states_one(stored, growths):
+    project = with_sentences(loaded(None), *map(growth_sentence, stored))
+
+    facts = stated_facts(project, project.designs[0])
+
+    assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == growths
+
+
 def test_each_assumption_has_its_origin():
-    facts = stated_facts(changed_all(loaded(30, 4), "vms", measured_write_mib_s=2))
+    design = changed_all(loaded(30, 4), "vms", measured_write_mib_s=2)
+    facts = stated_facts(Project(designs=(design,)), design)
 
     assert {("30 %", "stated"), ("4", "default"), ("16 MiB/s", "measured")} <= {
         (shown(value), shown(origin)) for _, value, origin in facts

@@ -106,12 +106,12 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
 
 
 def test_the_link_follows_from_the_disks_and_the_change_rate():
-    # 4 × 80 GiB = 343.6 GB; 5 % a day = 1.59 Mbit/s; × 3 × 1.3 ÷ 0.8 = 7.8 Mbit/s
+    # 4 × 80 GiB = 343.6 GB; 5 % a day = 1.59 Mbit/s; × 3 ÷ 0.8 = 5.97 Mbit/s
     text = chapter("3+2", Profile.HLD, Chapter.STORAGE)
 
     assert "4 of 4, with 344 GB of disks." in text
     assert "0.19 MiB/s (assumed: 5 % of the disks a day)" in text
-    assert "Link needed\n8 Mbit/s" in text
+    assert "Link needed\n6 Mbit/s" in text
     assert "(from the entered daily change rate), 2 % of the disks a day" in chapter(
         "1+1", Profile.HLD, Chapter.STORAGE
     )

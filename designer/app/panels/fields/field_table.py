@@ -700,7 +700,6 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         SectionSpec(
             msg("Sizing"),
             (
-                _amount("growth_percent", q.PERCENT),
                 _amount("safety_percent", q.PERCENT),
                 _amount("utilisation_percent", q.PERCENT),
                 _amount("compression", q.RATIO),

@@ -184,7 +184,6 @@ def _of_storage(design: Design, element: Array | ReplicationLink | SanLink | Wit
         case ReplicationLink():
             on_arrays = is_classic or not all(kind.replicates_by_nodes for kind in kinds_of(design))
             applies = {"shares_host_fabric": element.shares_host_fabric or (on_arrays and not design.switches)}
-            applies["growth_percent"] = design.cluster.requirements.workload_growth_percent is None
         case SanLink():
             is_remote = design.node(element.node).site != design.array(element.array).site
             applies = {"carried_by": is_remote and not design.uses_iscsi}

@@ -95,11 +95,11 @@ def load(design: Design):
 
 
 def test_load_of_a_line_sums_its_luns():
-    """Two LUNs of 25 MiB/s at the peak: 50 × 8.388608 = 419.4 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 817.9."""
+    """Two LUNs of 25 MiB/s at the peak: 50 × 8.388608 = 419.4 Mbit/s; × 1.2 ÷ 0.8 = 629.1."""
     found = load(written(5.0, 25.0, rate_mbit=1000, paths=2))
 
     assert found.peak_mbit == pytest.approx(419.43, abs=0.01)
-    assert found.required_mbit == pytest.approx(817.89, abs=0.01)
+    assert found.required_mbit == pytest.approx(629.15, abs=0.01)
     assert found.capacity_mbit == 1000
     assert found.surviving_mbit == 500
     assert found.is_saturated_when_a_path_is_lost
@@ -119,7 +119,7 @@ def test_compression_makes_writes_smaller_everywhere():
     found = load(written(5.0, 25.0, rate_mbit=1000, compression=2.0))
 
     assert found.peak_mbit == pytest.approx(209.72, abs=0.01)
-    assert found.required_mbit == pytest.approx(408.94, abs=0.01)
+    assert found.required_mbit == pytest.approx(314.57, abs=0.01)
 
 
 def test_link_over_an_ip_line_carries_no_more_than_the_line():
@@ -129,11 +129,11 @@ def test_link_over_an_ip_line_carries_no_more_than_the_line():
 
 
 def test_writes_that_nobody_measured_are_assumed():
-    """5 % of 160 GiB a day are 0.795 Mbit/s; × 5 = 3.98; × 1.3 × 1.2 ÷ 0.8 = 7.75."""
+    """5 % of 160 GiB a day are 0.795 Mbit/s; × 5 = 3.98; × 1.2 ÷ 0.8 = 5.97."""
     found = load(sound())
 
     assert found.unmeasured == ("lun-01", "lun-02")
-    assert (found.peak_mbit, found.required_mbit) == pytest.approx((3.98, 7.75), abs=0.01)
+    assert (found.peak_mbit, found.required_mbit) == pytest.approx((3.98, 5.97), abs=0.01)
     assert not found.is_saturated_when_a_path_is_lost
 
 

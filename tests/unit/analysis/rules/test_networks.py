@@ -218,10 +218,10 @@ def test_a_layout_brings_no_warning_of_its_own(product, san):
 
 
 def test_host_paths_to_the_far_array_need_bandwidth_too():
-    """100 MiB/s of writes need 1.6 Gbit/s. With 70 % reads, the hosts of a site without its array need 5.5."""
+    """100 MiB/s of writes need 1.3 Gbit/s. With 70 % reads, the hosts of a site without its array need 4.2."""
     design = on_iscsi()
     design = changed_all(design, "luns", write_mib_s=100 / len(design.luns), peak_write_mib_s=100 / len(design.luns))
 
-    assert not found(changed_all(design, "network_links", rate_mbit=3000), "ST16")
-    (finding,) = found(changed_all(design, "network_links", rate_mbit=2500), "ST16")
+    assert not found(changed_all(design, "network_links", rate_mbit=2500), "ST16")
+    (finding,) = found(changed_all(design, "network_links", rate_mbit=2000), "ST16")
     assert "array failure" in str(finding.message)

@@ -112,7 +112,7 @@ def test_figures_hold_the_line_and_what_is_licensed(check):
     assert write["total_ms"] == pytest.approx(0.5 + 0.1 + 1.0 + 0.0205, abs=0.001)
     assert found["lines"][0]["unmeasured"] == ["lun-01", "lun-02"]
     peak_mbit = 5 * 0.05 * 160 * 2**30 * 8 / 1e6 / 86_400  # five times 5 % of 160 GiB a day
-    assert found["lines"][0]["required_mbit"] == pytest.approx(peak_mbit * 1.3 * 1.2 / 0.8)
+    assert found["lines"][0]["required_mbit"] == pytest.approx(peak_mbit * 1.2 / 0.8)
     assert {licence["product"]: licence["count"] for licence in found["licences"]} == {
         "Windows Server 2008 R2 SP1 Enterprise": 3,
         "MirrorView/CE": 3,
