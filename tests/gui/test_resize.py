@@ -2,6 +2,7 @@
 
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QLabel
 
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.modes.requirements import fit_cards
@@ -18,9 +19,12 @@ from designer.model.array import ArrayFamily
 from designer.model.design_platform import Platform
 from designer.model.link import SanProtocol
 from designer.model.project import Project
+from designer.model.set_values import as_set
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POWERSTORE_METRO
+from designer.model.value_kind import ValueKind
 from designer.requirements.commands import SetFact
 from tests.support.product_designs import design_on
+from tests.support.set_values import with_own_values_set
 from tests.support.setups import set_up
 from tests.support.unstretched import replicated, single_site
 
@@ -28,9 +32,10 @@ GIB = 1024
 
 
 def one_site(nodes, memory_gib):
-    """Twelve VMs of 32 GiB, on servers with far more cores than they need."""
+    """Twelve VMs of 32 GiB, on servers with automatic memory and far more cores set than they need."""
     design = single_site(nodes, vm_memory_mib=32 * GIB)
     servers = (node.evolve(memory_mib=memory_gib * GIB, cores_per_socket=48, cost=9000) for node in design.nodes)
+    servers = (as_set(node.evolve(cpu_family="Xeon 6"), ValueKind.CPU) for node in servers)
     requirements = design.cluster.requirements.evolve(vcpus_per_core=4, workload_growth_percent=0)
     targets = design.cluster.targets.evolve(covers_site_loss=False)
     return design.evolve(
@@ -63,7 +68,7 @@ def texts(cards):
 
 
 @pytest.mark.slow
-def test_one_step_resizes_all_that_are_too_small_and_shrinks_nothing(show_cards, controller):
+def test_one_button_resizes_all_variants_up_and_down_and_keeps_what_is_set(show_cards, controller):
     # After a node fails, 384 GiB of VMs have 2 × 192, 1 × 256 and 3 × 512 GiB.
     cards = show_cards(one_site(3, 192), one_site(2, 256), one_site(4, 512))
     before = controller.project
@@ -72,25 +77,40 @@ def test_one_step_resizes_all_that_are_too_small_and_shrinks_nothing(show_cards,
 
     cards.cards[0].button.click()
     dialog = cards.findChild(ResizeDialog)
-    assert not dialog.ticks[before.designs[0].id, SizedPart.CPU].isChecked()
+    assert not dialog.findChildren(QCheckBox)
     assert "servers" in dialog.prices.text()
     dialog.accept()
 
     servers = [design.nodes[0] for design in controller.project.designs]
-    assert [(node.memory_mib // GIB, node.cores_per_socket) for node in servers] == [(256, 48), (512, 48), (512, 48)]
+    assert [(node.memory_mib // GIB, node.cores_per_socket) for node in servers] == [(256, 48), (512, 48), (256, 48)]
     assert texts(cards) == ["Meets every target."] * 3
     controller.undo()
     assert controller.project is before
 
 
 @pytest.mark.slow
-def test_the_menu_shrinks_the_shown_variant_if_none_is_too_small(open_window, workspace):
+def test_the_menu_resizes_all_variants(open_window, workspace):
     window = open_window(Project(designs=(one_site(3, 512), one_site(4, 512))))
 
     window.actions_set.trigger("variant.resize")
     window.findChild(ResizeDialog).accept()
 
-    assert [design.nodes[0].memory_mib // GIB for design in workspace.controller.project.designs] == [256, 512]
+    assert [design.nodes[0].memory_mib // GIB for design in workspace.controller.project.designs] == [256, 256]
+
+
+def test_the_card_and_the_preview_name_a_set_size_that_is_too_small(show_cards, controller):
+    cards = show_cards(one_site(2, 512), one_site(3, 512))
+    for node_id in ("p1", "p2"):
+        controller.run(SetProperty(controller.design_id, node_id, "memory_mib", 256 * GIB))
+    too_small = "Memory (P1 and P2): set to 256 GiB; automatic would be 512 GiB."
+    assert texts(cards)[0].split("\n")[:2] == ["Too small.", too_small]
+
+    cards.cards[1].button.click()
+    dialog = cards.findChild(ResizeDialog)
+    assert f"Stays too small. {too_small}" in [it.text().replace("\u00a0", " ") for it in dialog.findChildren(QLabel)]
+    dialog.accept()
+
+    assert [design.nodes[0].memory_mib // GIB for design in controller.project.designs] == [256, 256]
 
 
 def test_the_fix_for_headroom_enlarges_only_the_small_node(controller):
@@ -157,7 +177,7 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
 
     (notice,) = notices
-    assert "Nodes without a vote: P2 → none." in context.text(notice.message)
+    assert "Nodes without a vote" not in context.text(notice.message)
     assert "Mediator: Third site → none." in context.text(notice.message)
 
 
@@ -194,9 +214,10 @@ def test_the_protocol_alone_is_offered_too(controller, notices):
 
 
 def test_growth_that_only_fills_the_volumes_resizes_those_of_all_variants_and_no_server(show_cards, controller):
-    cards = show_cards(one_site(3, 1024), one_site(4, 1024))
+    cards = show_cards(*map(with_own_values_set, (one_site(3, 1024), one_site(4, 1024))))
     controller.run(SetFact(controller.design_id, "growth", 100))  # 3 × 80 GiB × 2 on each CSV of 500 GiB
-    assert texts(cards) == ["Meets every target.\nThe volumes have less than the usual free space."] * 2
+    volumes = "Volumes: 2,000 GiB → 4,000 GiB"
+    assert texts(cards) == [f"Meets every target.\nIts automatic sizes are out of date:\n{volumes}"] * 2
 
     cards.cards[0].button.click()
     cards.findChild(ResizeDialog).accept()

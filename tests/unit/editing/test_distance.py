@@ -2,32 +2,65 @@
 
 import pytest
 
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.distance import SetDistance
+from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.model.link import NetworkLink
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from tests.support.designs import changed, sound
+from designer.planning.advice import advised
+from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.planning.sizing.distance import inter_site_links
+from designer.requirements.revision import revise
+
+D = "two-plus-one"
+
+
+def _revised(design, *commands):
+    project = Project(designs=(design,))
+    for command in commands:
+        project = revise(project, command).project
+    return project.designs[0]
+
+
+def _figures(design):
+    return {link.id: (link.distance_km, link.rtt_us) for link in inter_site_links(design)}
+
+
+def _at(distance_km):
+    return build(advised(Blueprint(2, 1, distance_km=distance_km)))
 
 
 @pytest.mark.parametrize(
-    ("old_km", "old_us", "new_km", "new_us"),
-    [
-        pytest.param(20, 300, 300, 3_100, id="derived, longer"),
-        pytest.param(300, 3_100, 20, 300, id="derived, shorter"),
-        pytest.param(60, 600, 20, 300, id="the fibre alone, shorter"),
-        pytest.param(20, 2_000, 200, 2_000, id="entered and still possible"),
-        pytest.param(20, 2_000, 201, 2_110, id="entered and now impossible"),
-        pytest.param(0, 1_000, 60, 700, id="the default of an unknown distance"),
-        pytest.param(20, 300, 0, 300, id="distance no longer known"),
-    ],
+    ("old_km", "new_km", "new_us"), [(20, 300, 3_100), (300, 20, 300), (0, 60, 700), (20, 0, 1000)]
 )
-def test_the_latency_follows_the_distance(old_km: int, old_us: int, new_km: int, new_us: int) -> None:
-    design = changed(sound(), "replication_links", "link-replication", distance_km=old_km, rtt_us=old_us)
+def test_an_automatic_latency_follows_the_distance(old_km: int, new_km: int, new_us: int) -> None:
+    after = _revised(_at(old_km), SetDistance(D, new_km))
 
-    after = SetProperty(design.id, "link-replication", "distance_km", new_km).apply(Project(designs=(design,)))
+    assert set(_figures(after).values()) == {(new_km, new_us)}
 
-    assert after.design(design.id).find("link-replication").rtt_us == new_us
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_set_latency_and_a_longer_route_stay_in_either_order(order: int) -> None:
+    edits = (SetProperty(D, REPLICATION, "rtt_us", 2_000), SetProperty(D, LAN, "distance_km", 90), SetDistance(D, 60))
+
+    assert _figures(_revised(_at(20), *edits[::order])) == {REPLICATION: (60, 2_000), LAN: (90, 1_000)}
+
+
+def test_while_no_distance_is_stated_a_typed_link_stands_for_it() -> None:
+    edits = (SetProperty(D, LAN, "distance_km", 90), SetProperty(D, LAN, "distance_km", 40))
+
+    assert set(_figures(_revised(_at(0), *edits)).values()) == {(40, 500)}
+
+
+def test_links_that_are_drawn_again_get_the_figures_that_they_had() -> None:
+    design = _at(1200)
+    redrawn = (RemoveElements(D, (REPLICATION, LAN)), Connect(D, "array-p", "array-s"), Connect(D, "site-p", "site-s"))
+
+    after = _revised(design, *redrawn)
+
+    assert set(_figures(after).values()) == {(1200, 12_100)}
+    assert [link.rate_mbit for link in inter_site_links(after)] == [link.rate_mbit for link in inter_site_links(design)]
 
 
 def test_the_distance_between_the_sites_leaves_a_link_to_the_third_site_alone() -> None:

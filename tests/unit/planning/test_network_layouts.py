@@ -17,6 +17,7 @@ from designer.planning.advice import usual_choice
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network, without_network
 from designer.planning.reshape import Shape, reshape
+from designer.planning.sizing.links import with_sized_links
 from designer.planning.structure.era_change import in_era
 from designer.planning.structure.storage_change import with_storage
 from tests.support.networked import cabling, networked, ports_by_network
@@ -154,7 +155,7 @@ def test_a_removed_layout_can_be_set_again() -> None:
 
 
 def _on(design: Design, product: StorageProduct) -> Design:
-    return with_storage(design, usual_choice(product, 2, 2))
+    return with_sized_links(with_storage(design, usual_choice(product, 2, 2)))
 
 
 def test_storage_traffic_crosses_the_routes_only_within_one_pool() -> None:

@@ -42,6 +42,7 @@ from designer.planning.variants import with_product
 from designer.requirements.differences import differences
 from designer.requirements.vms import with_vms
 from tests.support.blueprints import built
+from tests.support.set_values import with_own_values_set
 
 GIB = 1024
 SIZES = ((6, 2, 40), (24, 4, 900), (8, 2, 120), (64, 16, 4300), (24, 8, 300), (96, 8, 7500), (8, 4, 100))
@@ -154,19 +155,18 @@ def test_another_product_gives_a_fresh_design(old, new, has_switches):
     assert {finding.rule for finding in analyse(changed)} <= {finding.rule for finding in analyse(fresh)}
 
 
-def test_replica_gives_back_the_vote_that_site_failover_took():
+def test_another_architecture_keeps_a_vote_that_is_set():
     design = built(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",), era=Era.W2025))
     changed = with_product(design, usual_choice(HYPER_V_REPLICA, 2, 1))
-    assert [node.votes for node in changed.nodes] == [1, 1, 1]
+    assert [node.votes for node in changed.nodes] == [1, 0, 1]
     assert changed.cluster.resiliency.period_s == 10
-    assert "restart-on-site" not in missed(changed)
 
 
 @pytest.mark.parametrize("product", [STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_another_product_keeps_the_servers_and_the_lan_that_the_user_chose(product):
     design = imported(ACTIVECLUSTER)
     nodes = (node.evolve(memory_mib=2000 * GIB, cores_per_socket=10, cost=9.0) for node in design.nodes)
-    design = with_element(design, *nodes, design.network_links[0].evolve(rate_mbit=200_000))
+    design = with_own_values_set(with_element(design, *nodes, design.network_links[0].evolve(rate_mbit=200_000)))
     changed = with_product(design, usual_choice(product, 3, 3))
     assert {(node.memory_mib, node.cores_per_socket, node.cost) for node in changed.nodes} == {(2000 * GIB, 10, 9)}
     assert changed.network_links[0].rate_mbit == 200_000

@@ -138,7 +138,7 @@ def test_the_card_offers_to_drop_copies_and_to_bring_them_back(product):
     design = eased(plain(product))
     fit, text = card(design)
     assert "12 VMs lose their second copy" in text
-    design = generate(design, {change.part for change in fit.changes if change.is_needed})
+    design = generate(design)
     assert not card(design)[0].changes
     fit, text = card(untiered(design))
     assert fit.state is FitState.TOO_SMALL

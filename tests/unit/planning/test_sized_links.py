@@ -7,6 +7,7 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import with_setting
 from designer.model.project import Project
+from designer.model.set_values import with_automatic
 from designer.persistence.files import load
 from designer.planning.sizing.links import with_sized_links
 from designer.replica.sizing import replica_load
@@ -15,13 +16,14 @@ from designer.report.sections.hld.core_network import client_topics
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.findings import found
+from tests.support.set_values import with_link_rate, with_own_values_set
 from tests.support.storage_findings import on
 from tests.support.switched import on_iscsi, switched
 
 
 def writing(design, peak_mib_s, growth=20):
     each = peak_mib_s / len(design.vms)
-    design = changed_all(design, "vms", write_mib_s=each / 2, peak_write_mib_s=each)
+    design = changed_all(with_automatic(design), "vms", write_mib_s=each / 2, peak_write_mib_s=each)
     return with_sized_links(with_setting(design, "requirements.workload_growth_percent", growth))
 
 
@@ -53,17 +55,17 @@ def test_the_wan_follows_the_stored_growth():
     ],
 )
 def test_links_grow_without_a_finding_and_shrink_again(make, product):
-    small = writing(changed_all(make(product), "network_links", rate_mbit=25_000), 10)
+    small = writing(make(product), 10)
     large = writing(small, 4000)
     assert not [rule for rule in ("ST16", "ST18", "ST27", "NE20", "HR03") if found(large, rule) or found(small, rule)]
     assert with_sized_links(large) == large
     assert writing(large, 10) == small
 
 
-def test_a_slower_route_stays_while_it_is_enough():
-    design = changed_all(switched("storage-replica"), "network_links", rate_mbit=2000)
-    assert rates(writing(design, 100).network_links) == [2000, 2000]
-    assert min(rates(writing(design, 200).network_links)) > 3020
+@pytest.mark.parametrize("peak_mib_s", [100, 4000])
+def test_a_set_route_stays_whether_or_not_it_is_enough(peak_mib_s):
+    design = with_link_rate(writing(switched("storage-replica"), peak_mib_s), 2000)
+    assert rates(with_sized_links(design).network_links) == [2000, 2000]
 
 
 def test_the_document_states_the_need_and_accepts_the_size():
@@ -82,6 +84,7 @@ def test_the_first_route_stands_for_both(at, expected):
 
 def test_a_second_wan_is_like_the_first():
     design = changed_all(on("hyper-v-replica"), "network_links", rate_mbit=500, rtt_us=900, distance_km=60)
+    design = with_own_values_set(design)
     first, second = Connect(design.id, "site-s", "site-p").apply(Project(designs=(design,))).designs[0].network_links
     assert (second.name, second.rate_mbit, second.rtt_us, second.distance_km) == ("WAN 2", 500, 900, 60)
     assert second.networks == first.networks

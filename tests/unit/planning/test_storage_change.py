@@ -25,6 +25,7 @@ from designer.planning.sizing.nodes import Margins
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
+from designer.planning.variants import variant_of
 from tests.support.blueprints import built
 
 each_product = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
@@ -154,7 +155,7 @@ def test_reshaping_keeps_mediator_and_uniform_paths():
 
 
 def test_pool_follows_the_node_count():
-    small = reshape(made(S2D_CAMPUS, vms=60, mix=GENERAL), Shape(1, 1, WitnessPlace.THIRD))
+    small = variant_of(made(S2D_CAMPUS, vms=60, mix=GENERAL), Shape(1, 1, WitnessPlace.THIRD))
 
     assert (small.pool.copies, small.network_links[0].rate_mbit) == (2, 2 * 25_000)
     assert not [rule for rule in errors(small) if rule.startswith("SD")]

@@ -8,6 +8,7 @@ from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project_data.reliability import TypedReliability
+from designer.model.set_values import with_automatic
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
@@ -60,7 +61,7 @@ def test_an_added_node_is_bought_and_makes_up_for_the_owned_ones() -> None:
 
 def _with_a_small_owned_node(primary: int, secondary: int) -> Design:
     """Twelve VMs of 4 vCPUs and 1,024 + 32 MiB, at 4 vCPUs a core. P1 is owned, and offers 2 cores and 1,928 MiB."""
-    design = build(Blueprint(primary, secondary, vms=12))
+    design = with_automatic(build(Blueprint(primary, secondary, vms=12)))
     design = changed_all(design, "vms", vcpus=4, memory=VmMemory(startup_mib=1024))
     design = with_settings(design, "targets", headroom_percent=0)
     design = with_settings(design, "requirements", vcpus_per_core=4, workload_growth_percent=0)
@@ -71,7 +72,6 @@ def test_at_one_site_the_new_nodes_make_up_for_an_owned_one_with_one_of_them_dow
     needs = node_needs(_with_a_small_owned_node(4, 0))
 
     # Each of three survivors needs 48 ÷ 4 ÷ 3 = 4 cores, and 12 × 1,056 ÷ 3 + 1,056 × 2/3 = 4,928 MiB.
-    assert needs["p1"] == NodeNeed(4928, 4, 4)
     # P1 lacks 2 cores and 3,000 MiB, which the two new nodes that are left must share.
     assert [needs[node_id] for node_id in ("p2", "p3", "p4")] == [NodeNeed(4928 + 1500, 4 + 1, 4)] * 3
 

@@ -5,25 +5,25 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.risk_texts import what_happens
 from designer.model.project import Project
+from designer.model.value_kind import ValueKind
 from designer.requirements.fit import fit_of
-from tests.support.designs import changed_all
+from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize(("cores", "is_needed"), [(19, True), (20, False)])
-def test_a_server_that_lacks_memory_keeps_cpus_that_suffice(cores, is_needed):
+@pytest.mark.parametrize(("cores", "is_named"), [(19, True), (20, False)])
+def test_of_a_set_server_only_what_is_short_is_named(cores, is_named):
     """120 VMs of 2 vCPUs, at 3 to a core, need 40 cores in each of two surviving nodes."""
     design = changed_all(sample_project("stretch-or-replicate").designs[2], "vms", vcpus=2)
     design = changed_all(design, "nodes", sockets=2, cores_per_socket=cores, memory_mib=512 * 1024)
-    design = design.evolve(
-        cluster=design.cluster.evolve(requirements=design.cluster.requirements.evolve(vcpus_per_core=3))
-    )
+    design = changed_all(design, "nodes", set_values=(ValueKind.MEMORY, ValueKind.CPU))
+    design = with_settings(design, "requirements", vcpus_per_core=3, workload_growth_percent=0)
 
-    needed = {change.part: change.is_needed for change in fit_of(design, Project().reliability).changes}
+    named = [str(line).partition(" ")[0] for line in fit_of(design, Project().reliability).kept]
 
-    assert (needed[SizedPart.MEMORY], needed[SizedPart.CPU]) == (True, is_needed)
+    assert named == (["Memory", "Cores"] if is_named else ["Memory"])
 
 
 def test_vms_that_are_kept_at_one_site_do_not_hide_the_failover_of_the_others():

@@ -18,6 +18,7 @@ from designer.model.node import Nic
 from designer.model.policy import QuorumMode
 from designer.model.project_data.register import DocumentStatus, Revision
 from designer.model.site import SiteRole
+from designer.model.value_kind import ValueKind
 from designer.model.workload import MemoryKind
 from tests.support.builders import project_of, two_plus_one
 
@@ -110,7 +111,11 @@ def test_setting_the_name_does_what_renaming_does():
 def test_setting_what_is_already_so_changes_nothing():
     project = project_of()
 
-    assert SetProperty(D, "p1", "votes", 1).apply(project) is project
+    assert SetProperty(D, "p1", "hbas", 2).apply(project) is project
+
+
+def test_typing_the_present_value_sets_it():
+    assert ValueKind.VOTE in _after(SetProperty(D, "p1", "votes", 1)).node("p1").set_values
 
 
 def test_cluster_settings_are_set():

@@ -6,7 +6,7 @@ from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.placement import MoveElements
-from designer.editing.commands.properties import SetProjectDetail, SetVote
+from designer.editing.commands.properties import SetMemory, SetProjectDetail, SetVote
 from designer.editing.undo.macro import MacroCommand
 from designer.editing.undo.session import Session
 from tests.support.builders import project_of
@@ -34,7 +34,7 @@ def test_a_command_becomes_a_named_step(session):
 def test_a_command_that_changes_nothing_is_no_step(session):
     before = session.project
 
-    assert not session.run(SetVote(D, "p1", 1))
+    assert not session.run(SetMemory(D, "vm-01", 4096))
     assert session.project is before
     assert session.revision == 0
     assert not session.can_undo

@@ -1,0 +1,137 @@
+"""Who set a value is stored, and generating never guesses it."""
+
+from pathlib import Path
+
+import pytest
+
+from designer.analysis.bom.parts import parts_of
+from designer.editing.commands.automatic import MakeAutomatic
+from designer.editing.commands.elements import AddElement
+from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.reshape import AddVariant
+from designer.editing.support.new_elements import ElementKind
+from designer.model.project import Project
+from designer.model.set_values import generated_elements, kinds_of, value_of
+from designer.model.value_kind import ValueKind
+from designer.persistence.files import load
+from designer.planning.generate import generate, with_known_set_values
+from designer.planning.reshape import Shape
+from designer.planning.sizing.nodes import size_of
+from designer.planning.variants import variant_of
+from designer.report.versions.history import content_fingerprint
+from designer.requirements.commands import SetFact
+from designer.requirements.resize import Resize
+from designer.requirements.revision import revise
+from designer.requirements.update import with_recorded_set_values
+from tests.support.commands import in_process
+from tests.support.designs import changed
+
+GIB = 1024
+D = "two-plus-two"
+TODAY = "--storage", "activecluster", "--mix", "general", "--era", "2022"
+OLD_FILES = sorted((Path(__file__).parents[2] / "data").glob("**/*schema*10*.geocluster"))
+
+
+def made(folder, *options):
+    in_process("new", folder / "a.geocluster", *TODAY, *options)
+    return load(folder / "a.geocluster")
+
+
+def revised(project, *commands):
+    for command in commands:
+        project = revise(project, command).project
+    return project
+
+
+def memory_gib(design):
+    return [node.memory_mib // GIB for node in design.nodes]
+
+
+def numbers(project):
+    return [
+        value_of(element, kind)
+        for design in project.designs
+        for element in generated_elements(design)
+        for kind in kinds_of(element)
+    ]
+
+
+@pytest.fixture(scope="module")
+def hundred(tmp_path_factory):
+    """60 × 4 + 30 × 16 + 10 × 32 = 1,040 GiB on a 2+2. Two nodes with 10 % free need 578 GiB each, so they have 768."""
+    return made(tmp_path_factory.mktemp("new"), "--nodes", "2+2", "--vms", "100", "--spread")
+
+
+@pytest.mark.parametrize("resizes_first", [True, False])
+def test_a_new_variant_has_the_same_nodes_before_and_after_resize(hundred, resizes_first):
+    steps = [Resize((D,)), AddVariant(D, 4, 4)]
+
+    project = revised(hundred, SetFact(D, "growth", 40), *(steps if resizes_first else reversed(steps)))
+
+    # 1,040 × 1.4 ÷ 4 ÷ 0.9 = 404 GiB, and 320 vCPUs × 1.4 ÷ 4 ÷ 4 = 28 cores.
+    assert {(node.memory_mib // GIB, size_of(node).cores) for node in project.designs[1].nodes} == {(512, 32)}
+
+
+def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
+    project = made(tmp_path, "--nodes", "1+1", "--vms", "50")
+    (design,) = revised(project, SetFact("one-plus-one", "growth", 40)).designs
+
+    licences = [part.count for part in parts_of(variant_of(design, Shape(2, 2))) if "core-pack" in part.kind]
+
+    assert licences == [4 * 32 // 2]  # 160 vCPUs × 1.4 ÷ 2 ÷ 4 = 28 cores, in packs of two
+
+
+def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
+    typed = revised(hundred, SetProperty(D, "p1", "memory_mib", 768 * GIB), SetFact(D, "growth", 100), Resize((D,)))
+    assert (memory_gib(typed.designs[0])[0], memory_gib(typed.designs[0])[2:]) == (768, [1536, 1536])
+
+    automatic = revised(typed, MakeAutomatic(D, (("p1", ValueKind.MEMORY),)), Resize((D,)))
+    assert memory_gib(automatic.designs[0]) == [1536] * 4
+
+
+@pytest.mark.parametrize(("typed", "is_set"), [(("p2",), False), (("p1", "p2"), True)])
+@pytest.mark.parametrize(
+    "command", [AddVariant(D, 3, 3), AddElement(D, ElementKind.NODE, inside="site-p", wired=True)], ids=type
+)
+def test_a_further_node_takes_a_size_that_is_set_for_its_whole_site(hundred, command, typed, is_set):
+    project = revised(hundred, *(SetProperty(D, key, "memory_mib", 2048 * GIB) for key in typed), command)
+
+    assert (generate(project.designs[-1]).node("p3").memory_mib == 2048 * GIB) is is_set
+
+
+def test_update_resize_makes_every_size_automatic_but_no_vote_or_latency(tmp_path):
+    options = "--node-memory-mib", "65536", "--link-mbit", "300", "--rtt-ms", "3", "--no-vote", "p2"
+    made(tmp_path, "--nodes", "2+2", "--vms", "10", *options)
+
+    in_process("update", tmp_path / "a.geocluster", "-o", tmp_path / "a.geocluster", "--resize")
+
+    (design,) = load(tmp_path / "a.geocluster").designs
+    still_set = {kind for element in generated_elements(design) for kind in element.set_values}
+    assert still_set == {ValueKind.VOTE, ValueKind.LATENCY}
+    assert (memory_gib(design), design.node("p2").votes, design.network_links[0].rtt_us) == ([256] * 4, 0, 3000)
+
+
+def test_in_an_old_file_a_value_counts_as_set_unless_it_is_the_generated_one(hundred):
+    old = changed(hundred.designs[0], "nodes", "s2", memory_mib=1024 * GIB).evolve(records_set_values=False)
+
+    known = with_known_set_values(old)
+
+    assert {it.id: it.set_values for it in generated_elements(known) if it.set_values} == {"s2": (ValueKind.MEMORY,)}
+
+
+def test_that_is_decided_before_the_first_edit(hundred):
+    old = Project(designs=(hundred.designs[0].evolve(records_set_values=False),))
+
+    assert revised(old, SetFact(D, "domain", "")) is old
+    assert memory_gib(revised(old, SetFact(D, "growth", 100), Resize((D,))).designs[0]) == [1536] * 4
+
+
+@pytest.mark.parametrize("path", OLD_FILES, ids=lambda path: path.name)
+def test_deciding_changes_no_size_and_no_issued_document(path):
+    project = load(path)
+
+    decided = with_recorded_set_values(project)
+
+    assert not any(design.records_set_values for design in project.designs)
+    assert numbers(decided) == numbers(project)
+    assert content_fingerprint(decided) == content_fingerprint(project)
