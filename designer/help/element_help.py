@@ -122,7 +122,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The vendor's model name. For known models, the limits on LUNs, hosts and mirrors are checked."),
         standing=JUDGEMENT,
     ),
-    "Array.usable_gib": Meaning(msg("Capacity available for LUNs after RAID and spares. Empty: not checked.")),
+    "Array.usable_gib": Meaning(
+        msg("Capacity available for LUNs after RAID and spares. Empty: as much as its volumes need.")
+    ),
     "Array.storage_processors": Meaning(
         msg("The array's controllers. A single controller is a single point of failure."), standing=TO_VERIFY
     ),
@@ -510,7 +512,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The round-trip time from the site to the witness; at most 200 ms is recommended."), ("S48",), JUDGEMENT
     ),
     "distance_km": Meaning(
-        msg("The cable length. It sets the least latency and the failure rate, and SRDF/S limits it."),
+        msg(
+            "The length of this cable; while automatic, the distance between the sites on Requirements. "
+            "It sets the least latency and the failure rate, and SRDF/S limits it."
+        ),
         ("S57",),
     ),
     "ReplicationLink.paths": Meaning(

@@ -1,5 +1,6 @@
 """Commands that duplicate elements with their links, and Paste Properties."""
 
+from collections.abc import Iterable
 from typing import get_args
 
 from designer.base.frozen import INDIVIDUAL
@@ -25,8 +26,9 @@ from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
-from designer.model.set_values import Generated, with_changes_set
+from designer.model.set_values import Generated, as_set, kind_at, with_changes_set
 from designer.model.site import Site
+from designer.model.value_kind import ValueKind
 
 
 @record
@@ -55,8 +57,17 @@ class PasteProperties(DesignCommand):
             pasted = target.evolve(**properties)
             if isinstance(target, Generated) and isinstance(pasted, Generated):
                 pasted = with_changes_set(target, pasted)
+                pasted = as_set(pasted, *_set_kinds(pattern, properties))
             design = with_element(design, pasted)
         return design
+
+
+def _set_kinds(pattern: Element, names: Iterable[str]) -> list[ValueKind]:
+    """Return the values in these fields that are set in the pattern. They are pasted as set, even if they are equal."""
+    if not isinstance(pattern, Generated):
+        return []
+    copied = {kind_at(pattern, name) for name in names}
+    return [kind for kind in pattern.set_values if kind in copied]
 
 
 def _shared_fields(kind: type[Element]) -> list[str]:

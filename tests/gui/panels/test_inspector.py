@@ -21,6 +21,8 @@ from designer.model.array import ConsistencyGroup
 from designer.model.node import Edition
 from designer.model.note import Note
 from designer.model.project import Project
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
 from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
@@ -231,6 +233,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
     other = design.node("s1").evolve(
         memory_mib=1 << 20, cpu_family="Xeon", edition=Edition.DATACENTER, processor_compatibility=True
     )
+    other = as_set(other, ValueKind.MEMORY)
     nodes = tuple(other if node.id == "s1" else node for node in design.nodes)
     controller.adopt(Project(designs=(design.evolve(nodes=nodes),)), None)
 
@@ -267,12 +270,12 @@ def test_a_choice_is_committed_at_once(inspector: Inspector, controller: Documen
 
 def test_the_origin_says_typed_default_or_computed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
-    assert inspector.row("memory_mib").origin == "default"
+    assert inspector.row("hbas").origin == "default"
     assert inspector.row("reserve_mib").origin == "computed"
 
-    type_into(line(inspector, "memory_mib"), "64 GiB")
+    type_into(line(inspector, "hbas"), "4")
 
-    assert inspector.row("memory_mib").origin == "entered"
+    assert inspector.row("hbas").origin == "entered"
 
 
 @pytest.mark.slow

@@ -39,7 +39,8 @@ def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controll
 
     node = controller.design.node("p1")
     assert (node.sockets, node.cores_per_socket, node.memory_mib) == (4, 8, 256 * 1024)
-    assert inspector.row("memory_mib").origin == "preset"
+    assert inspector.row("cpu_family").origin == "preset"
+    assert [inspector.row(path).origin for path in ("memory_mib", "sockets")] == ["set", "set"]
     assert inspector.row("name").origin == "set"
     controller.undo()
     assert controller.project is before
@@ -52,7 +53,7 @@ def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, con
 
     node = controller.design.node("p1")
     assert (node.preset, node.sockets) == ("", 4)
-    assert inspector.row("memory_mib").origin == "entered"
+    assert inspector.row("memory_mib").origin == "set"
 
 
 def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, controller) -> None:
@@ -69,15 +70,15 @@ def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, 
 
 def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) -> None:
     _use(inspector, "4 × 8 cores, 256 GiB")
-    row = inspector.row("memory_mib")
+    row, threads = inspector.row("threads_per_core"), controller.design.node("p1").threads_per_core
     assert row.reset.isHidden()
 
-    row.committed.emit("memory_mib", 512 * 1024)
+    row.committed.emit("threads_per_core", 4)
     assert row.origin == "entered"
     assert not row.reset.isHidden()
     QTest.mouseClick(row.reset, Qt.MouseButton.LeftButton)
 
-    assert controller.design.node("p1").memory_mib == 256 * 1024
+    assert controller.design.node("p1").threads_per_core == threads
     assert row.origin == "preset"
     assert row.reset.isHidden()
 
@@ -148,15 +149,15 @@ def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, c
 def test_several_elements_go_back_to_their_preset_in_one_step(inspector, controller) -> None:
     controller.select(("p1", "p2"))
     _use(inspector, "4 × 8 cores, 256 GiB")
-    row = inspector.row("memory_mib")
-    row.committed.emit("memory_mib", 512 * 1024)
+    row, threads = inspector.row("threads_per_core"), controller.design.node("p1").threads_per_core
+    row.committed.emit("threads_per_core", 4)
     row.left.emit()
     typed = controller.project
 
     assert not row.reset.isHidden()
     QTest.mouseClick(row.reset, Qt.MouseButton.LeftButton)
 
-    assert [controller.design.node(key).memory_mib for key in ("p1", "p2")] == [256 * 1024] * 2
+    assert [controller.design.node(key).threads_per_core for key in ("p1", "p2")] == [threads] * 2
     controller.undo()
     assert controller.project is typed
 

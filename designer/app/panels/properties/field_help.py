@@ -10,6 +10,7 @@ from designer.analysis.sources import titled
 from designer.app.layouts import column, grid
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import default_at, holder_of
+from designer.app.panels.fields.value_state import FieldState
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset
@@ -56,7 +57,13 @@ def meaning_of(owner: object, path: str) -> Meaning | None:
 
 
 def help_for(
-    context: AppContext, owner: object, spec: FieldSpec, preset: Preset | None, *, origin: str
+    context: AppContext,
+    owner: object,
+    spec: FieldSpec,
+    preset: Preset | None,
+    *,
+    origin: str,
+    state: FieldState | None = None,
 ) -> FieldHelp | None:
     """Build the help for a field of an element or of the cluster settings; None if there is none."""
     meaning = None if spec.look is EditorKind.COMPUTED else meaning_of(owner, spec.path)
@@ -65,10 +72,13 @@ def help_for(
     if spec.references is not None:
         meaning = evolve(meaning, references=spec.references, standing=Standing.JUDGEMENT)
     text = context.text
+    default = _default(context, owner, spec, meaning)
+    if state is not None and meaning.standing is not Standing.PUBLISHED:  # the model's default is never used
+        default = text(msg_in("origin of a value", "automatic"))
     facts = [
         (msg("Origin"), origin),
         (msg("Valid range"), _bounds(context, owner, spec)),
-        (msg("Default"), _default(context, owner, spec, meaning)),
+        (msg("Default"), default),
     ]
     if preset is not None and preset.value(spec.path) is not ...:
         facts.append((msg("Preset"), text(preset.field_source_text(spec.path))))

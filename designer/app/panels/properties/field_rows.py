@@ -31,6 +31,7 @@ from designer.app.formatting.typed_price import is_recurring, parse_amount, year
 from designer.app.layouts import column, grows, row
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
+from designer.app.panels.fields.value_state import FieldState, ValueState
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
@@ -47,6 +48,10 @@ _HALF_WIDTH = 112
 """Pixels for a label above one of two editors that share a line, in the narrowest inspector."""
 LINE_CHARACTERS = 32
 """Where the text of a check box or button is wrapped; Qt wraps neither."""
+_STATE_WORDS: dict[ValueState | None, Message] = {
+    ValueState.AUTOMATIC: msg_in("beside a value", "auto"),
+    ValueState.OWNED: msg_in("beside a value", "owned"),
+}
 _EDGE = "\u2002"  # WORKAROUND(style sheets give a button with a menu no room at its left, PySide6 6.12)
 
 
@@ -58,7 +63,7 @@ class FieldRow(QWidget):
     withdrawn = Signal()
     """Roll back what was committed during typing."""
     reset_wanted = Signal(str)
-    """Reset the field at this path to its preset value."""
+    """Make the field at this path automatic, or else reset it to its preset value."""
     help_wanted = Signal(str)
     """Show the help for the field at this path."""
 
@@ -69,7 +74,10 @@ class FieldRow(QWidget):
         self._value: object = None
         self.origin = ""
         """Where the value comes from, such as "default" or "preset"; shown in the tooltip and the help."""
+        self.state: FieldState | None = None
+        """Whether a generated value is automatic or set; None for other fields."""
         self._meaning = ""
+        self._reset_icon = ""
         self.label = _HelpLabel(context.text(spec.short), self)
         self.label.setProperty("role", "field")
         self.label.clicked.connect(self.ask_help)
@@ -78,16 +86,17 @@ class FieldRow(QWidget):
         self.editor.setAccessibleName(context.text(spec.text))
         self.label.setBuddy(self.editor)
         self.reset = QToolButton(self)
-        self.reset.setIcon(context.icon("arrow-back-up"))
+        self.reset.setProperty("kind", "reset")
         self.reset.setIconSize(QSize(14, 14))
         self.reset.setFixedSize(20, 20)
-        self.reset.setAccessibleName(context.text(msg("Reset to preset: {field}", field=spec.text)))
         self.reset.clicked.connect(self._ask_reset)
         self.reset.hide()
         self.refusal = styled_label(role="error", wrap=True)
         self.refusal.hide()
-        line = row(grows(self.editor), self.reset)
-        self.setLayout(column(self.label, line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
+        self.state_word: QLabel | None = None
+        """Takes the place of ``reset`` beside an automatic or owned value. Most rows never need it."""
+        self._editor_line = row(grows(self.editor), self.reset)
+        self.setLayout(column(self.label, self._editor_line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
         self.label.setHidden(spec.look is EditorKind.YES_NO)
 
     @property
@@ -112,7 +121,10 @@ class FieldRow(QWidget):
         if not self.is_being_typed and not self.refusal.isHidden():
             self.refuse(None)  # the rejected text has been replaced
         mixed = msg_in("origin of a value", "mixed")
-        self.origin = self._context.text(origin if is_one and same else "" if same else mixed)
+        if self.state is not None:
+            self.origin = self._context.text(self.state.origin)
+        else:
+            self.origin = self._context.text(origin if is_one and same else "" if same else mixed)
         source = self.origin and self._context.text(msg("Origin: {origin}", origin=self.origin))
         named = self.editor if self.spec.look is EditorKind.YES_NO else self.label
         named.setToolTip(f"{self._meaning}\n{source}".strip())
@@ -131,6 +143,31 @@ class FieldRow(QWidget):
 
     def offer_reset(self, tip: str) -> None:
         """Show the reset button with the tooltip ``tip``; an empty ``tip`` hides it."""
+        self._show_reset(tip, "arrow-back-up", msg("Reset to preset: {field}", field=self.spec.text))
+
+    def show_state(self, state: FieldState | None) -> None:
+        """Show a word beside an automatic or owned value, and beside a set one the pin that makes it automatic."""
+        if state is None and self.state is None:
+            return
+        self.state = state
+        explanation = "" if state is None else self._context.text(state.explanation)
+        self.editor.setAccessibleDescription(f"{explanation} {self._meaning}".strip())
+
+        is_set = state is not None and bool(state.set_ids)
+        self._show_reset(explanation if is_set else "", "pinned", msg("Make automatic: {field}", field=self.spec.text))
+
+        if self.state_word is None:
+            self.state_word = styled_label(role="faint")
+            self._editor_line.addWidget(self.state_word)
+        word = None if state is None else _STATE_WORDS.get(state.common)
+        show_or_hide(self.state_word, self._context.text(word or ""))
+        self.state_word.setToolTip(explanation)
+
+    def _show_reset(self, tip: str, icon: str, name: Message) -> None:
+        if tip and icon != self._reset_icon:
+            self._reset_icon = icon
+            self.reset.setIcon(self._context.icon(icon))
+            self.reset.setAccessibleName(self._context.text(name))
         self.reset.setVisible(bool(tip))
         self.reset.setToolTip(tip)
 
@@ -153,6 +190,9 @@ class FieldRow(QWidget):
         self.help_wanted.emit(self.spec.path)
 
     def _ask_reset(self) -> None:
+        self.discard_input()
+        if self.reset.hasFocus():  # the button is about to hide
+            self.editor.setFocus(Qt.FocusReason.OtherFocusReason)
         self.reset_wanted.emit(self.spec.path)
 
     @abstractmethod

@@ -32,6 +32,7 @@ from designer.app.panels.fields.field_table import (
     split_usual,
     value_at,
 )
+from designer.app.panels.fields.value_state import field_state
 from designer.app.panels.properties.field_help import FieldCard, help_for, meaning_of
 from designer.app.panels.properties.field_rows import LINE_CHARACTERS, ROWS, FieldRow, add_rows
 from designer.app.panels.properties.fold import Fold
@@ -199,7 +200,7 @@ class InspectorForm(QScrollArea):
         if owner is None or row is None:
             return
         preset = None if isinstance(owner, ClusterSettings) else self._context.presets.preset_of(owner)
-        field_help = help_for(self._context, owner, row.spec, preset, origin=row.origin)
+        field_help = help_for(self._context, owner, row.spec, preset, origin=row.origin, state=row.state)
         if field_help is not None:
             FieldCard(self._context, field_help, row.editor).show_beside(row)
 
@@ -440,7 +441,9 @@ class InspectorForm(QScrollArea):
             else:
                 values = [value_at(owner, row.spec.path) for owner in owners]
                 origin = _origin(owners[0], row.spec, values[0], presets[0] if presets else None)
-            self._offer_reset(row, values, presets)
+            row.show_state(field_state(self._controller.project, design, elements, row.spec.path))
+            if row.state is None:
+                self._offer_reset(row, values, presets)
             row.show_values(design, values, elements, origin)
 
     def _offer_reset(self, row: FieldRow, values: list[object], presets: tuple[Preset | None, ...]) -> None:
@@ -462,6 +465,11 @@ class InspectorForm(QScrollArea):
     def _reset(self, path: str) -> None:
         design, row = self._controller.design, self.sender()
         if design is None or not isinstance(row, FieldRow):
+            return
+        if row.state is not None:
+            self._end_typing()
+            self._controller.run(row.state.automatic_command())
+            self._end_typing()
             return
         presets = ((element, self._context.presets.preset_of(element)) for element in selected(self._controller))
         wanted = ((element, preset.value(path)) for element, preset in presets if preset is not None)
@@ -560,7 +568,7 @@ def _has_counterpart(design: Design, site: Site) -> bool:
 
 
 def _origin(owner: object, spec: FieldSpec, value: object, preset: Preset | None) -> Message | str:
-    """Return the origin of the value: entered, set, preset, assumed, default or computed."""
+    """Derive the origin of a value that is not generated: entered, set, preset, assumed, default or computed."""
     if value is None:
         return msg_in("origin of a value", "computed") if spec.computed is not None else ""
     if spec.look is EditorKind.LONG_TEXT:

@@ -204,7 +204,8 @@ class _CellDelegate(CommittingDelegate):
         text = editor.currentText() if isinstance(editor, QComboBox) else ""
         if isinstance(editor, QLineEdit):
             text = editor.text()
-        if not model.setData(index, text):
+        is_typed = isinstance(editor, QLineEdit) and editor.isModified()
+        if not self._cells.enter(index, text, is_typed=is_typed):
             self.refuse()
 
     def take_key(self, editor: QWidget, event: QKeyEvent) -> bool:

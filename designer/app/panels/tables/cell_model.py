@@ -27,6 +27,7 @@ from designer.editing.undo.command import Command
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import PairState
 from designer.model.design import Design, Element
+from designer.model.set_values import kind_at
 
 Index = QModelIndex | QPersistentModelIndex
 _ROLE = Qt.ItemDataRole
@@ -166,11 +167,16 @@ class CellModel(QAbstractTableModel):
         return None
 
     def setData(self, index: Index, value: object, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Apply the edit; if it is rejected, show a notice and return False."""
-        if role != Qt.ItemDataRole.EditRole or self._design is None:
+        return role == Qt.ItemDataRole.EditRole and self.enter(index, str(value), is_typed=False)
+
+    def enter(self, index: Index, text: str, *, is_typed: bool) -> bool:
+        """Apply the edit; if it is rejected, show a notice and return False.
+
+        The present text changes nothing, unless it ``is_typed`` over a value that can be automatic: that sets it.
+        """
+        if self._design is None:
             return False
-        text = str(value)
-        if text == self.text_at(index.row(), index.column()):
+        if text == self.text_at(index.row(), index.column()) and not (is_typed and self._can_be_automatic(index)):
             return True
         try:
             self._controller.attempt(self._command(index.row(), index.column(), text))
@@ -190,6 +196,10 @@ class CellModel(QAbstractTableModel):
             with suppress(ValueError, DesignerError):
                 draft = self._command(index.row(), index.column(), text)
         self._controller.open_field.hold(draft)
+
+    def _can_be_automatic(self, index: Index) -> bool:
+        has_element = index.row() < len(self.elements)
+        return has_element and kind_at(self.elements[index.row()], self.columns[index.column()].path) is not None
 
     def _placeholder(self, row: int, column: int) -> str:
         """Return the faint text of an empty cell: the invitation to add a row, or the proposed value."""

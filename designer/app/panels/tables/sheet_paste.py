@@ -41,6 +41,7 @@ from designer.inventory.parsing.table import TOTAL_ROW, why_not_data
 from designer.inventory.parsing.text_lists import separator_of
 from designer.model.design import Design, Element
 from designer.model.project import Project
+from designer.model.set_values import kind_at
 from designer.model.workload import MemoryKind, VirtualMachine
 
 _MAX_ROWS = 5000
@@ -361,10 +362,20 @@ class _Paste:
                 self._errors.append(
                     _with_reason(cell, msg("an earlier row with the same name has “{text}”", text=first))
                 )
-            elif shown(self._design, present, column.spec, ENGLISH) != cell.text:
+            elif not self._is_unchanged(cell, present, column):
                 self._set_cell(cell, present, column)
                 if _sizes_both(present, column, filled):
                     self._set_cell(cell, present, replace(column, spec=spec_of(Rows.LUNS, "r2.size_gib")))
+
+    def _is_unchanged(self, cell: CellError, element: Element, column: SheetColumn) -> bool:
+        """An automatic value stays so while the sheet has its number, in any unit. A new row's values are all set."""
+        spec = column.spec
+        if kind_at(element, spec.path) is None or not cell.text:
+            return shown(self._design, element, spec, ENGLISH) == cell.text
+        if element.id not in self._existing or not self._is_valid(column, cell.text):
+            return False
+        value = parsed(self._design, spec, with_unit(cell.text, column, self._language), self._language)
+        return value == value_in(element, spec.path)
 
     def _enable_dynamic_memory(self, element_id: str, filled: _Filled) -> None:
         """Make a pasted demand or maximum take effect: static memory ignores both, and growth needs a maximum."""

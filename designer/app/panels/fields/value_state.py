@@ -1,0 +1,142 @@
+"""Whether the value in a field is automatic, set or owned, and the way back to automatic (docs/sizing.md).
+
+The answer is stored in each element, so no number is compared. A field can stand for several elements: those that are
+selected, and the routes that the diagram draws as one line with them.
+"""
+
+from collections.abc import Sequence
+from enum import Enum, auto
+from operator import is_
+
+from designer.base.memoize import memoize
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in
+from designer.editing.commands.automatic import MakeAutomatic
+from designer.editing.commands.bulk import SetProperties
+from designer.editing.commands.equal_routes import equal_routes, with_following_limits
+from designer.editing.undo.command import Command
+from designer.model.array import Array, LunPair
+from designer.model.design import Design, Element
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.project import Project
+from designer.model.set_values import SIZES, Generated, ValueKey, is_fixed, kind_at
+from designer.model.value_kind import ValueKind
+from designer.planning.generate import with_known_set_values
+from designer.planning.sizing.distance import inter_site_links
+from designer.requirements.update import with_earlier_sizing
+from designer.storage.capacity.logs import log_volumes
+
+_ARRAY_CAPACITY = "usable_gib"
+
+
+class ValueState(Enum):
+    AUTOMATIC = auto()
+    SET = auto()
+    OWNED = auto()
+
+
+_ORIGINS = {
+    ValueState.AUTOMATIC: msg_in("origin of a value", "automatic"),
+    ValueState.SET: msg_in("origin of a value", "set"),
+    ValueState.OWNED: msg_in("origin of a value", "owned by the client"),
+}
+
+
+@record
+class FieldState:
+    """The ``states`` of the field at ``path``, by the ids of the elements that it stands for."""
+
+    design: Design
+    path: str
+    states: dict[str, ValueState]
+
+    @property
+    def common(self) -> ValueState | None:
+        """None if the elements differ."""
+        distinct = set(self.states.values())
+        return distinct.pop() if len(distinct) == 1 else None
+
+    @property
+    def origin(self) -> Message:
+        return msg_in("origin of a value", "mixed") if self.common is None else _ORIGINS[self.common]
+
+    @property
+    def set_ids(self) -> tuple[str, ...]:
+        return tuple(element_id for element_id, state in self.states.items() if state is ValueState.SET)
+
+    @property
+    def explanation(self) -> Message:
+        if self.common is ValueState.SET:
+            return msg("Set: Resize keeps this value. Click to make it automatic.")
+        if self.set_ids:
+            set_count, total = len(self.set_ids), len(self.states)
+            return msg("Set for {n} of {total}. Click to make it automatic.", n=set_count, total=total)
+        if self.common is ValueState.OWNED:
+            return msg("Owned by the client: Resize keeps this value.")
+        return msg("Automatic: Resize updates this value. Type a value to set it.")
+
+    def automatic_command(self) -> Command:
+        """Return the one undo step that makes the field automatic wherever it is set."""
+        design = self.design
+        if self.path == _ARRAY_CAPACITY:
+            return SetProperties(design.id, tuple((array_id, self.path, None) for array_id in self.set_ids))
+
+        values: list[ValueKey] = []
+        for element_id in self.set_ids:
+            element = design.by_id[element_id]
+            kind = kind_at(element, self.path)
+            assert kind is not None
+            assert isinstance(element, Generated)
+            values.append((element_id, kind))
+            # An automatic latency follows its link's distance.
+            if kind is ValueKind.DISTANCE and not is_fixed(element, ValueKind.LATENCY):
+                values.append((element_id, ValueKind.LATENCY))
+        command = MakeAutomatic(design.id, tuple(values))
+        if self.path == "rate_mbit":
+            return with_following_limits(design, self.set_ids, command, msg("Use the automatic bandwidth"))
+        return command
+
+
+def field_state(project: Project, design: Design, elements: Sequence[Element], path: str) -> FieldState | None:
+    """Return None for a field whose value the program does not generate, such as a name."""
+    if not elements or not all(_is_generated(design, element, path) for element in elements):
+        return None
+    if not design.records_set_values:
+        design = _decided_design(project, design.id)
+
+    states = {}
+    for selected in elements:
+        element = design.by_id[selected.id]
+        routes = equal_routes(design, element, path) if isinstance(element, NetworkLink) else ()
+        for shown in (element, *routes):
+            states[shown.id] = _state_of(shown, path)
+    return FieldState(design, path, states)
+
+
+def _is_generated(design: Design, element: Element, path: str) -> bool:
+    if isinstance(element, Array):
+        return path == _ARRAY_CAPACITY
+    if kind_at(element, path) is None:
+        return False
+    if isinstance(element, NetworkLink | ReplicationLink):
+        return element in inter_site_links(design)
+    return not (isinstance(element, LunPair) and element.id in log_volumes(design))
+
+
+def _state_of(element: Element, path: str) -> ValueState:
+    if isinstance(element, Array):
+        if element.owned:
+            return ValueState.OWNED
+        return ValueState.AUTOMATIC if element.usable_gib is None else ValueState.SET
+
+    assert isinstance(element, Generated)
+    kind = kind_at(element, path)
+    if kind in SIZES and not isinstance(element, LunPair) and element.owned:
+        return ValueState.OWNED
+    return ValueState.SET if kind in element.set_values else ValueState.AUTOMATIC
+
+
+@memoize(same=is_)
+def _decided_design(project: Project, design_id: str) -> Design:
+    """Return a design from an earlier release with the set values that its first edit will record."""
+    return with_known_set_values(project.design(design_id), with_earlier_sizing(project).design(design_id))
