@@ -29,7 +29,7 @@ from tests.support.designs import changed
 GIB = 1024
 D = "two-plus-two"
 TODAY = "--storage", "activecluster", "--mix", "general", "--era", "2022"
-OLD_FILES = sorted((Path(__file__).parents[2] / "data").glob("**/*schema*10*.geocluster"))
+OLD_FILES = [Path(__file__).parents[2] / "golden" / "files" / f"v{schema:03d}.geocluster" for schema in range(1, 11)]
 
 
 def made(folder, *options):
