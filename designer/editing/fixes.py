@@ -123,6 +123,13 @@ def _make_storage_writable(steps: FixBuilder, subjects: tuple[str, ...]) -> Mess
     return msg("Make the storage of {what} writable at its home site", what=steps.named(subjects))
 
 
+def _use_own_volumes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    """Placing a VM on its node again gives it a volume of that node's site."""
+    for node_id, vms in group_by(subjects_of_type(steps, subjects, VirtualMachine), lambda vm: vm.node).items():
+        steps.do(MoveVms(steps.design_id, tuple(vm.id for vm in vms), node_id))
+    return msg("Put {what} on volumes of the same site", what=steps.named(subjects))
+
+
 def _peer_owners(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     design = steps.design
     for group in subjects_of_type(steps, subjects, ResourceGroup):
@@ -432,6 +439,7 @@ _FIXES: dict[str, MakeFix] = {
     "ST05": first_of(complete_storage, mirror_volumes),
     "ST35": first_of(_make_storage_writable, add_local_paths, complete_storage),
     "ST45": add_uniform_paths,
+    "ST57": _use_own_volumes,
     "SD03": equalise_nodes,
     "SD13": equalise_nodes,
     "SD08": _third_site_share,

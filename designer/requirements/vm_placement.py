@@ -1,13 +1,15 @@
-"""Put new VMs on a design's nodes and volumes, whose sizes stay as they are."""
+"""Put new VMs on a design's nodes and volumes. Sizes stay as they are, unless a site needs its first volume."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import count
 
-from designer.editing.support.auto_storage import with_wired_storage
+from designer.base.grouping import group_by
+from designer.editing.support.auto_storage import with_volumes_at_own_site, with_wired_storage
 from designer.model.array import LunPair
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.model.products import product_for
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
@@ -19,16 +21,21 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.structure.local_vms import unmarked
 from designer.planning.structure.volumes import resized
 from designer.replica.clusters import each_cluster
+from designer.storage.follow_vms import with_storage_following
 from designer.storage.lookup import kind_for, kind_of
+from designer.storage.site_affinity import csv_sites
 
 
 def with_new_vms(
     design: Design, vms: Sequence[VirtualMachine], groups: Sequence[ResourceGroup], source: Design | None
 ) -> Design:
-    """Add the VMs to the least loaded nodes of the sites that run VMs. They keep their ids where those are free."""
+    """Add the VMs to the least loaded nodes of their sites. They keep their ids where those are free.
+
+    A VM's site is the one that it has in ``source``, or else its home site. Without either, it is any that runs VMs.
+    """
     if not vms:
         return design
-    ids, hosts, networks = _Ids(design), _hosts(design, vms), {network.id for network in design.networks}
+    ids, hosts, networks = _Ids(design), _hosts(design, vms, source), {network.id for network in design.networks}
     disks, given = _Disks(design, ids, source), {group.vm: group for group in groups}
     placed = {
         vm.id: disks.give(
@@ -44,7 +51,10 @@ def with_new_vms(
     roles = () if is_host else _groups(design, [(vm, given.get(key)) for key, vm in placed.items()], ids)
     every = (*design.vms, *placed.values())
     changed = design.evolve(vms=every, groups=(*design.groups, *roles), luns=disks.luns(every))
-    return changed if changed.luns else with_wired_storage(changed, ENGLISH_NAMES)
+    if not changed.luns:
+        return with_wired_storage(changed, ENGLISH_NAMES)
+    new_ids = {vm.id for vm in placed.values()}
+    return with_volumes_at_own_site(with_storage_following(changed, new_ids), new_ids)
 
 
 class _Ids:
@@ -59,12 +69,32 @@ class _Ids:
         return wanted
 
 
-def _hosts(design: Design, vms: Sequence[VirtualMachine]) -> dict[str, str]:
+def _hosts(design: Design, vms: Sequence[VirtualMachine], source: Design | None) -> dict[str, str]:
+    """Return the node of each VM. Those with a site of their own are placed first, and the others fill up."""
     used = {node.id: sum(map(memory_need_mib, design.vms_on(node.id))) for node in design.nodes}
-    sites = {node.site for node in each_cluster(design)[0].nodes if used[node.id]}
-    sites = sites or {site.id for site in design.sites if site.role is SiteRole.PRIMARY}
-    nodes = [node for node in design.nodes if node.site in sites] or design.nodes
-    return balance({vm.id: memory_need_mib(vm) for vm in vms}, {node.id: node.available_mib for node in nodes}, used)
+    busy_sites = {node.site for node in each_cluster(design)[0].nodes if used[node.id]}
+    by_role = group_by(vms, lambda vm: _site_role(vm, source))
+
+    hosts: dict[str, str] = {}
+    for role in sorted(by_role, key=lambda role: role is None):
+        if role is None and busy_sites:
+            nodes = [node for node in design.nodes if node.site in busy_sites]
+        else:
+            nodes = _production_nodes(design, role) or _production_nodes(design, SiteRole.PRIMARY) or [*design.nodes]
+        needs = {vm.id: memory_need_mib(vm) for vm in by_role[role]}
+        hosts |= balance(needs, {node.id: node.available_mib for node in nodes}, used)
+        for vm_id, need_mib in needs.items():
+            used[hosts[vm_id]] += need_mib
+    return hosts
+
+
+def _site_role(vm: VirtualMachine, source: Design | None) -> SiteRole | None:
+    return vm.home_site if source is None else source.site(source.node(vm.node).site).role
+
+
+def _production_nodes(design: Design, role: SiteRole | None) -> list[Node]:
+    """Return the nodes of the site with this role that run VMs. Those of a standby cluster do not."""
+    return [node for node in each_cluster(design)[0].nodes if design.site(node.site).role is role]
 
 
 def _cluster_at(design: Design, site_id: str) -> Design:
@@ -129,7 +159,9 @@ class _Disks:
         design, cluster = self._design, _cluster_at(self._design, site_id)
         luns = [lun for lun in luns if lun.writable_array in cluster.by_id]
         local = {lun.id for lun in luns if design.site_of(lun.writable_array) == site_id}
-        return [lun for lun in luns if lun.id in local or not kind_of(design, lun).has_one_source] or luns
+        writable = [lun for lun in luns if lun.id in local or not kind_of(design, lun).has_one_source]
+        owners = csv_sites(design)
+        return [lun for lun in writable if owners.get(lun.id, site_id) == site_id] or luns
 
     def _own_lun(self, model: LunPair, wanted_id: str, size_gib: int) -> str:
         lun, lun_id = resized(model, size_gib), self._ids.take("lun", wanted_id)

@@ -35,7 +35,7 @@ def with_storage_following(design: Design, vm_ids: Collection[str]) -> Design:
         if lun.id not in changed and any(lun.writable_array not in arrays for arrays in hosts[lun.id]):
             together = [design.lun(lun_id) for lun_id in handled_together(design, lun.id)]
             if all(_may_follow(design, member, hosts.get(member.id, ())) for member in together):
-                changed |= {member.id: _reversed_pair(member) for member in together}
+                changed |= {member.id: reversed_pair(member) for member in together}
     return design.evolve(luns=tuple(changed.get(lun.id, lun) for lun in design.luns)) if changed else design
 
 
@@ -46,7 +46,7 @@ def _may_follow(design: Design, lun: LunPair, hosts: Iterable[frozenset[str]]) -
     return all(other in reached for reached in hosts)
 
 
-def _reversed_pair(lun: LunPair) -> LunPair:
+def reversed_pair(lun: LunPair) -> LunPair:
     """Make the passive copy R1. Sizes and devices stay with their arrays."""
     if lun.r2 is None or lun.writable_array != lun.r1.array:
         return lun.evolve(writable=None)

@@ -10,7 +10,7 @@ from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from tests.support.blueprints import built
-from tests.support.designs import changed_all, with_settings
+from tests.support.designs import changed, changed_all, with_settings
 
 
 def on(product: str, nodes: tuple[int, int] = (2, 2), witness: WitnessPlace = WitnessPlace.CLOUD, **options) -> Design:
@@ -65,6 +65,7 @@ PRODUCT_CASES: dict[str, tuple[Callable[[], Design], Callable[[], Design]]] = {
     "ST37": (_crossed, _replica),
     "ST38": (lambda: changed_all(_pure(), "arrays", family=ArrayFamily.ONTAP), _pure),
     "ST39": (lambda: preferring("site-s"), lambda: preferring("site-p")),
+    "ST57": (lambda: changed(_replica(), "vms", "vm-01", node="s1"), _replica),
     "ST40": (lambda: on("activecluster", mediator=MediatorPlace.SECONDARY), _pure),
     "ST41": (_without_paths, _pure),
     "ST42": (lambda: _distant(125_001), lambda: _distant(125_000)),

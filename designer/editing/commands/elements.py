@@ -13,7 +13,7 @@ from designer.editing.layout.shifting import pinned, with_places
 from designer.editing.layout.slots import kept_level, kept_over_gap
 from designer.editing.layout.spacing import uncovered, with_free_positions
 from designer.editing.support import allowed_connections, auto_wiring, new_elements
-from designer.editing.support.auto_storage import with_volumes_following
+from designer.editing.support.auto_storage import with_volumes_at_own_site, with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -146,10 +146,18 @@ class AddElement(BaseCommand):
                 mediator = new_elements.new_mediator(design, self._mediator_site(design), self.name)
                 return new_elements.with_mediator_paths(with_new(design, [mediator])), mediator.id
             case ElementKind.VM:
-                host = new_elements.host_node(design, self.inside)
-                return with_new(design, new_elements.new_role(design, host, self.workload_kind, self.name)), None
+                return self._with_vm(design), None
             case _:
                 return self._create_single(design)
+
+    def _with_vm(self, design: Design) -> Design:
+        """Where sizing spreads the VMs, one that is dropped at a site gets it as its home, so that it stays there."""
+        host = new_elements.host_node(design, self.inside)
+        after = with_new(design, new_elements.new_role(design, host, self.workload_kind, self.name))
+        if self.inside is None or not design.cluster.spreads_vms:
+            return after
+        vm = after.vm(_new_id(design, after, self.kind))
+        return with_element(after, vm.evolve(home_site=design.site(host.site).role))
 
     def _create_single(self, design: Design) -> tuple[Design, str | None]:
         match self.kind:
@@ -220,7 +228,8 @@ class AddVms(DesignCommand):
 
     def _edit(self, design: Design) -> Design:
         wanted = [(design.node(node_id), name) for name, node_id in self.vms]
-        return with_new(design, new_elements.new_workloads(design, wanted))
+        after = with_new(design, new_elements.new_workloads(design, wanted))
+        return with_volumes_at_own_site(after, after.by_id.keys() - design.by_id.keys())
 
 
 @record

@@ -1,6 +1,6 @@
 """Automatic storage: volumes for the VMs, then replication, host paths and mediator, or the pool."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from designer.base.ids import next_id
@@ -25,6 +25,7 @@ from designer.planning.arithmetic.packing import volume_size_gib
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
+from designer.planning.sizing.capacity import is_independent
 from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
@@ -45,8 +46,9 @@ from designer.planning.structure.storage_change import (
 from designer.planning.structure.volumes import resized
 from designer.planning.variants import with_product
 from designer.storage.capacity.usage import volume_usage
-from designer.storage.follow_vms import with_storage_following
-from designer.storage.lookup import is_replicated, kind_for
+from designer.storage.follow_vms import reversed_pair, with_storage_following
+from designer.storage.lookup import is_replicated, kind_for, kind_of
+from designer.storage.site_affinity import csv_sites, displaced_vms
 
 
 def has_storage_at_both_sites(design: Design) -> bool:
@@ -99,8 +101,47 @@ def with_volumes(design: Design) -> Design:
     """Give each VM and role without a disk a volume, if there is storage."""
     if not design.arrays and not design.pools:
         return design
+    return _with_volumes_for(design, vms_without_volume(design))
+
+
+def with_volumes_at_own_site(design: Design, vm_ids: Collection[str]) -> Design:
+    """Put these new or moved VMs on CSVs of their site, where Windows would otherwise move them to the other.
+
+    A CSV whose VMs are all at one site goes to that site. From any other, the VMs change to a CSV that their site has,
+    to an empty one, or to a new one.
+    """
+    if not displaced_vms(design):
+        return design
+    vms = [vm for vm in design.vms if vm.id in vm_ids and vm.is_vm and len(vm.luns) == 1]
+    design = _with_csvs_following(design, {vm.luns[0] for vm in vms})
+
+    # A CSV stays with the VMs that were there before, however many have come.
+    earlier = with_element(design, *(vm.evolve(luns=()) for vm in vms))
+    earlier_loads = volume_loads(earlier)
+    sites = dict(csv_sites(design))
+    sites.update((key, site) for key, site in csv_sites(earlier).items() if earlier_loads[key])
+    leaving = []
+    for vm in vms:
+        volume = design.lun(vm.luns[0])
+        if volume.r2 is not None and volume.id in sites and sites[volume.id] != design.node(vm.node).site:
+            leaving.append(vm.evolve(luns=()))
+    return _with_volumes_for(with_element(design, *leaving), leaving) if leaving else design
+
+
+def _with_csvs_following(design: Design, lun_ids: Collection[str]) -> Design:
+    """Reverse each of these CSVs whose VMs are all at the site of its replica, where that is possible."""
+    for lun_id, site_id in csv_sites(design).items():
+        volume = design.lun(lun_id)
+        vm_sites = {design.node(vm.node).site for vm in design.vms if lun_id in vm.luns}
+        has_left = lun_id in lun_ids and len(vm_sites) == 1 and site_id not in vm_sites
+        if has_left and volume.r2 is not None and is_independent(volume):
+            design = with_element(design, reversed_pair(volume))
+    return design
+
+
+def _with_volumes_for(design: Design, vms: Iterable[VirtualMachine]) -> Design:
     loads, waiting = volume_loads(design), list[VirtualMachine]()
-    for vm in vms_without_volume(design):
+    for vm in vms:
         site_id = design.node(vm.node).site
         volume = shared_volume(design, site_id, loads) if vm.is_vm else None
         if volume is None or not loads[volume.id] or _needs_another_volume(design, volume, site_id):
@@ -124,7 +165,7 @@ def vms_without_volume(design: Design) -> list[VirtualMachine]:
 def with_volumes_following(design: Design, vm_ids: Collection[str]) -> Design:
     """Let the storage of moved VMs follow. In another cluster they need a volume of its own, or a host's disks."""
     if design.replica is None:
-        return with_storage_following(design, vm_ids)
+        return with_volumes_at_own_site(with_storage_following(design, vm_ids), vm_ids)
     strays = [vm for vm in vms_without_volume(design) if vm.luns or vm.id in vm_ids]
     for vm in strays:
         design = with_volume_for(design, vm)
@@ -146,9 +187,7 @@ def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
         volume = _new_volume(design, vm, product, shared=is_sharing)
         design = with_new(design, [volume])
     elif _is_written_elsewhere(design, volume, site_id):
-        target = volume.r2 if volume.writable_array == volume.r1.array else volume.r1
-        source = volume.r1 if target is volume.r2 else volume.r2
-        design = with_element(design, volume.evolve(r1=target, r2=source, writable=None))
+        design = with_element(design, reversed_pair(volume))
     return _with_room_for(design, [vm.evolve(luns=(volume.id,))])
 
 
@@ -180,7 +219,8 @@ def _needs_another_volume(design: Design, volume: LunPair, site_id: str) -> bool
     """Without replication, no later step spreads the VMs of a drawn design over the usual number of volumes."""
     if design.platform is not None and is_unstretched(design):
         return len(design.luns_on(volume.r1.array)) < min(USUAL_VOLUMES, len(design.nodes_in(site_id)))
-    return _is_written_elsewhere(design, volume, site_id)
+    is_owned_elsewhere = volume.r2 is not None and csv_sites(design).get(volume.id, site_id) != site_id
+    return is_owned_elsewhere or _is_written_elsewhere(design, volume, site_id)
 
 
 def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:
@@ -191,7 +231,13 @@ def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
     site_id = design.node(vm.node).site
     stores: tuple[Array | StoragePool, ...] = (*stores_at(design, site_id), *design.pools, *design.arrays)
-    lun = new_lun(design, stores[0]).evolve(id=next_id("lun-", design.by_id, digits=2))
+    model = next((lun for lun in design.luns if lun.csv and lun.r2 is not None), None) if shared else None
+    # Active-active arrays must prefer the same side for all volumes (ST39).
+    keeps_side = model is not None and not kind_of(design, model).has_one_source
+    store = design.store(model.writable_array) if model is not None and keeps_side else stores[0]
+    lun = new_lun(design, store).evolve(id=next_id("lun-", design.by_id, digits=2))
+    if model is not None:
+        lun = lun.with_fields_of(model, ("mode", "no_preference"))
     name = free_name("CSV-01" if shared else "LUN-01", names_in(design))
     size_gib = volume_size_gib(vm.disk_gib or USUAL_DISK_GIB, shared=shared)
     second = lun.r2 if is_replicated(design) else None

@@ -9,8 +9,10 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.products import product_for, product_of
 from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import local_csvs
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
 from designer.storage.lookup import kind_for, pool_of, uses_arrays
+from designer.storage.site_affinity import csv_sites
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:
@@ -41,8 +43,14 @@ def volume_loads(design: Design) -> Counter[str]:
 
 def shared_volume(design: Design, site_id: str, loads: Counter[str]) -> LunPair | None:
     """Return the CSV with the fewest VMs, preferring those served from this site; None if there is none to use."""
-    shared = (lun for lun in design.luns if is_shared(design, lun) and not is_out_of_reach(design, lun, site_id))
-    return min(shared, key=lambda lun: (design.site_of(lun.writable_array) != site_id, loads[lun.id]), default=None)
+    shared = [lun for lun in design.luns if is_shared(design, lun) and not is_out_of_reach(design, lun, site_id)]
+    local, owners = local_csvs(design), csv_sites(design)
+
+    def rank(lun: LunPair) -> tuple[bool, bool, int]:
+        serving_site = owners.get(lun.id) or design.site_of(lun.writable_array)
+        return lun.id in local, serving_site != site_id, loads[lun.id]
+
+    return min(shared, key=rank, default=None)
 
 
 def fitted_lun(design: Design, lun: LunPair) -> LunPair:

@@ -9,6 +9,7 @@ from designer.base.grouping import multimap
 from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
+from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup
 from designer.model.value_kind import ValueKind
 from designer.model.workload import VOLUME_FILL_PERCENT
@@ -34,6 +35,7 @@ from designer.replica.own_disks import own_disks_gib
 from designer.storage.capacity.logs import log_volumes, logs_by_volume
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_of
+from designer.storage.site_affinity import csv_sites
 
 _MAX_GIB = 1 << 30
 
@@ -96,8 +98,10 @@ def movable_volumes(design: Design) -> frozenset[str]:
     return _and_local(design, {key for key in _own_luns(design) | packed if design.lun(key).r2})
 
 
-def writable_at_both_sites(design: Design) -> frozenset[str]:
-    kinds = ((lun.id, kind_of(design, lun)) for lun in design.luns)
+def usable_at_both_sites(design: Design) -> frozenset[str]:
+    """Return the ids of the volumes that both sites can write, and whose VMs Windows does not draw to one of them."""
+    bound = csv_sites(design)
+    kinds = ((lun.id, kind_of(design, lun)) for lun in design.luns if lun.id not in bound)
     return _and_local(design, {key for key, kind in kinds if kind.is_protected and not kind.has_one_source})
 
 
@@ -106,6 +110,11 @@ def separable_vms(design: Design) -> set[str]:
     copied = {key for vm in design.vms if not is_from_backup(design, vm) for key in vm.luns}
     copied.difference_update((lun.id for lun in _equal_csvs(design)), local_csvs(design))
     return {vm.id for vm in design.vms if copied.isdisjoint(vm.luns)}
+
+
+def is_independent(lun: LunPair) -> bool:
+    """Whether the volume can change its direction: it replicates, and belongs to no consistency group."""
+    return lun.consistency_group is None and lun.state in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
 
 
 def _and_local(design: Design, lun_ids: set[str]) -> frozenset[str]:
@@ -139,11 +148,7 @@ def _with_local_csvs(design: Design) -> Design:
 
 def _own_luns(design: Design) -> frozenset[str]:
     users = Counter(key for vm in design.vms for key in vm.luns)
-    return frozenset(lun.id for lun in design.luns if not lun.csv and users[lun.id] == 1 and _is_independent(lun))
-
-
-def _is_independent(lun: LunPair) -> bool:
-    return lun.consistency_group is None and lun.state in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
+    return frozenset(lun.id for lun in design.luns if not lun.csv and users[lun.id] == 1 and is_independent(lun))
 
 
 def _of_unknown_use(design: Design) -> set[str]:
@@ -156,14 +161,17 @@ def _equal_csvs(design: Design) -> Sequence[LunPair]:
     alike = multimap(
         ((lun.arrays, lun.technology, lun.mode, lun.domino), lun)
         for lun in design.luns
-        if lun.csv and lun.id not in unknown and re.fullmatch(r"CSV-\d+", lun.name) and _is_independent(lun)
+        if lun.csv and lun.id not in unknown and re.fullmatch(r"CSV-\d+", lun.name) and is_independent(lun)
         if lun.write_mib_s is None and lun.peak_write_mib_s is None
     )
     return next(iter(alike.values()), ())
 
 
 def _packed(design: Design) -> Design:
-    """Fill the CSVs evenly by disk size. One that only one site can write holds only VMs of that site."""
+    """Fill the CSVs evenly by disk size. One that belongs to a site holds only VMs of that site.
+
+    It does if only that site can write to it, or if Windows moves its VMs to the site that owns it.
+    """
     csvs = _equal_csvs(design)
     old = {lun.id for lun in csvs}
     vms = [vm for vm in design.vms if old.intersection(vm.luns)]
@@ -177,8 +185,9 @@ def _packed(design: Design) -> Design:
     # A CSV whose size is set is never dropped.
     least = max((place for place, lun in enumerate(csvs, 1) if is_fixed(lun, ValueKind.VOLUME_SIZE)), default=0)
     count = max(count, least)
-    homes: dict[str, dict[str, int]] = {key: {} for key in ("", *(site.id for site in design.sites))}
-    is_one_sided = kind_of(design, csvs[0]).has_one_source
+    primary_first = sorted(design.sites, key=lambda site: site.role is not SiteRole.PRIMARY)
+    homes: dict[str, dict[str, int]] = {key: {} for key in ("", *(site.id for site in primary_first))}
+    is_one_sided = kind_of(design, csvs[0]).has_one_source or csvs[0].id in csv_sites(design)
     for key, load in weights(vms, lambda vm: vm.disk_gib or 1).items():
         homes[design.node(design.vm(key).node).site if is_one_sided else ""][key] = load
     if count < sum(map(bool, homes.values())):
@@ -211,7 +220,7 @@ def _shares(csvs: Sequence[LunPair], disks_gib: float) -> dict[str, int]:
 
 
 def _csv_sites(design: Design, model: LunPair, homes: Mapping[str, Mapping[str, int]], count: int) -> tuple[str, ...]:
-    """Return the site of each CSV, given each site's VMs with their loads. A CSV that all nodes write has the site "".
+    """Return the site of each CSV, given each site's VMs with their loads. A CSV for both sites has the site "".
 
     An automatic ``count`` is adjusted: in a pool each node gets equally many CSVs, and on an array none stays empty.
     """
@@ -225,7 +234,12 @@ def _csv_sites(design: Design, model: LunPair, homes: Mapping[str, Mapping[str, 
         return (of_one_node * pool_nodes)[:count]
 
     sites = apportion(site_loads, count)
-    return tuple(site for index, site in enumerate(sites) if sites[:index].count(site) < len(homes[site]))
+    filled = [site for index, site in enumerate(sites) if sites[:index].count(site) < len(homes[site])]
+    if not kind_of(design, model).has_one_source:
+        # Such a CSV can serve either site, so one that its site cannot fill goes to the other.
+        for site, loads in homes.items():
+            filled += [site] * min(count - len(filled), len(loads) - filled.count(site))
+    return tuple(filled)
 
 
 def _counted(design: Design, csvs: Sequence[LunPair], count: int) -> list[LunPair]:

@@ -10,7 +10,7 @@ from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, ServiceRole, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
-from designer.planning.sizing.capacity import movable_volumes, writable_at_both_sites
+from designer.planning.sizing.capacity import movable_volumes, usable_at_both_sites
 from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
 from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
 from designer.replica.clusters import each_cluster
@@ -21,7 +21,7 @@ _CONTROLLER_NAME = re.compile(r"([a-z]+[-_])?(ad)?dc[-_]?\d+(\..*)?", re.IGNOREC
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
     """Give each VM, largest first, the emptiest possible owner that holds no VM of its anti-affinity classes.
 
-    A VM changes its site only if both can write to its volumes, or these are ``movable``. With ``on_equal_nodes`` the
+    A VM changes its site only if both can use its volumes, or these are ``movable``. With ``on_equal_nodes`` the
     nodes' present sizes do not count. Domain controllers are kept apart like a class without a name.
     """
     loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
@@ -89,12 +89,11 @@ def _owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
 def _sites(design: Design, movable: Collection[str]) -> dict[str, str]:
     """Return the site of each VM that has no choice."""
     sites = {vm.id: design.node(vm.node).site for vm in design.vms}
-    shared, uses_both = writable_at_both_sites(design), len(set(sites.values())) > 1
-    anywhere = shared.union(movable)
+    anywhere = usable_at_both_sites(design).union(movable)
     for vm in (vm for vm in design.vms if vm.luns and anywhere.issuperset(vm.luns)):
         if home := vm.home_site and design.site_with_role(vm.home_site):
             sites[vm.id] = home.id
-        elif design.cluster.spreads_vms or (uses_both and shared.issuperset(vm.luns)):
+        elif design.cluster.spreads_vms:
             del sites[vm.id]
     return sites
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from designer.base.record import record
 from designer.model.array import Array, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
+from designer.model.era import facts
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, products_of
 from designer.model.set_values import is_fixed
@@ -18,6 +19,7 @@ from designer.planning.storage_plans import free_ids, plan_for
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.kind import StorageKind
 from designer.storage.lookup import kind_for, kind_of
+from designer.storage.site_affinity import csv_sites
 
 
 @record
@@ -202,6 +204,8 @@ class _Packer:
         self._design, self._stores, self._replaced = design, stores, replaced
         self._users = Counter(lun_id for vm in design.vms for lun_id in vm.luns)
         self._ids = free_ids("lun-", taken)
+        # Windows moves a VM to the site that owns its CSV, although active-active arrays can write at both.
+        self._keeps_sites_apart = stores.kind.has_mediator and all(facts(era).preferred_site for era in design.eras)
 
     def own_luns(self, vms: Sequence[VirtualMachine]) -> _Packed:
         luns = [self._volume([vm], self._home(vm)) for vm in vms]
@@ -220,7 +224,11 @@ class _Packer:
     def onto(self, csvs: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> _Packed:
         """Add the VMs to existing CSVs, which grow by their size."""
         site_of = {store: site for site, store in self._stores.by_site.items()}
-        members = self._members(vms, [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs])
+        sites = [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs]
+        if self._keeps_sites_apart:
+            owners = csv_sites(self._design)
+            sites = [owners.get(lun.id, site) for lun, site in zip(csvs, sites, strict=True)]
+        members = self._members(vms, sites)
         filled = [(lun, group) for lun, group in zip(csvs, members, strict=True) if group]
         luns = [enlarged(lun, volume_size_gib(self._used_gib(group), shared=True)) for lun, group in filled]
         return luns, {vm.id: lun.id for lun, group in filled for vm in group}
@@ -242,7 +250,8 @@ class _Packer:
         return self._stores.volume(next(self._ids), site_id, size_gib, mode=mode)
 
     def _home(self, vm: VirtualMachine) -> str:
-        return self._stores.home(self._design.node(vm.node).site)
+        site_id = self._design.node(vm.node).site
+        return site_id if self._keeps_sites_apart and site_id in self._stores.by_site else self._stores.home(site_id)
 
     def _left_by(self, vm: VirtualMachine) -> list[LunPair]:
         return [self._design.lun(lun_id) for lun_id in vm.luns if lun_id in self._replaced]

@@ -1,6 +1,6 @@
 """Steps that keep each active-active CSV at the site of its VMs.
 
-In a site-aware cluster, Windows migrates a VM to the site that owns its CSV, whatever the preferred site (S46, S140).
+In a site-aware cluster, Windows migrates a VM to the site that owns its CSV: see :mod:`designer.storage.site_affinity`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,9 +15,8 @@ from designer.runbook.steps import RunbookStep
 from designer.runbook.timing.rehearsal import RehearsedMove
 from designer.storage.lookup import kind_of
 from designer.storage.selection import mirrored_volumes
+from designer.storage.site_affinity import SOURCES, displaced_vms
 from designer.storage.volumes import spread_owners
-
-_SOURCES = ("S46", "S140")
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
@@ -30,7 +29,7 @@ def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Run
     """Yield the step that moves the CSVs that belong at the site there."""
     volumes = [lun for lun in _volumes(design) if kind_of(design, lun).owner_site(design, lun) == site.id]
     used = {lun.id for lun in volumes}
-    away = tuple(vm.name for vm in design.vms if used.intersection(vm.luns) and design.node(vm.node).site != site.id)
+    away = tuple(vm.name for vm in displaced_vms(design).get(site.id, ()) if used.intersection(vm.luns))
     yield from _step(design, dialect, volumes, site, away=away)
 
 
@@ -59,7 +58,7 @@ def _step(
         (cmdlets.show_shared_volumes(),),
         msg("Nodes at {site} own these volumes.", site=site.name),
         notes=tuple(_affinity_notes(site, away)) if is_followed else (),
-        references=_SOURCES if is_followed else (),
+        references=SOURCES if is_followed else (),
         is_condition=is_followed,
     )
 

@@ -146,8 +146,8 @@ def test_the_card_offers_to_drop_copies_and_to_bring_them_back(product):
 
 
 def test_the_card_names_the_tier_that_loses_data():
-    # 300 s × (1 + 358 ÷ 800 Mbit/s) = 435 s.
-    assert card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))[1].startswith("Large enough, but ERP would lose 7.")
+    # 300 s × (1 + 358 ÷ 400 Mbit/s) = 569 s.
+    assert card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))[1].startswith("Large enough, but ERP would lose 9.")
 
 
 def sizes(design):
