@@ -8,6 +8,7 @@ from hypothesis.strategies import SearchStrategy
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.editing.commands.authoring import ArrangeChapters, ExplainRecommendation, SetChapterText
+from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.comparison import (
     AcceptReason,
@@ -17,6 +18,7 @@ from designer.editing.commands.comparison import (
 )
 from designer.editing.commands.connections import AddArrow, Connect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
+from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
@@ -124,6 +126,7 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout
+from designer.model.value_kind import ValueKind
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -412,6 +415,8 @@ PROJECT_COMMANDS = (
 DESIGN_COMMANDS = (
     "AddElement",
     "AddVms",
+    "MakeAutomatic",
+    "SetDistance",
     "RemoveElements",
     "RenameElement",
     "ClusterVm",
@@ -652,6 +657,10 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetProperty": _settable(design),
         "SetProperties": st.builds(SetProperties, this, st.lists(_plain_changes(design), max_size=3).map(tuple)),
         "SetClusterSetting": _settings.map(lambda pair: SetClusterSetting(design.id, *pair)),
+        "MakeAutomatic": st.builds(
+            MakeAutomatic, this, st.lists(st.tuples(known, st.sampled_from(ValueKind)), max_size=3).map(tuple)
+        ),
+        "SetDistance": st.builds(SetDistance, this, st.integers(-1, 500)),
         "SetVote": st.builds(SetVote, this, nodes, st.integers(0, 2)),
         "SetMemory": st.builds(SetMemory, this, known, st.integers(0, 1 << 20)),
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
