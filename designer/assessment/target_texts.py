@@ -32,6 +32,7 @@ _NAMES = {
     "availability": msg_in("target for", "availability"),
     "write-latency": msg_in("target for", "write latency"),
     "latency-limit": msg_in("target for", "link latency"),
+    "windows-version": msg_in("target for", "the Windows version"),
     "bandwidth": msg_in("target for", "link bandwidth"),
     "spare-bandwidth": msg_in("target for", "link bandwidth after a path failure"),
     "links-size": msg_in("target for", "link bandwidth"),

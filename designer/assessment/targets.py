@@ -20,11 +20,14 @@ from designer.base.units import duration_text, exact_duration_text, microseconds
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
+from designer.model.era import facts
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
 from designer.model.tiers import tier_groups, tier_targets
+from designer.planning.extent import oldest_era
+from designer.planning.storage_choice import runs_on, storage_choice_of
 from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, worded_for
 from designer.storage.selection import protected_volumes
@@ -76,6 +79,7 @@ def check_targets(
         *(() if skips_downtime else _availability(design, annual_minutes(design, reliability))),
         *_write_latency(design),
         *_latency_limits(design),
+        *_windows_version(design),
     )
 
 
@@ -337,6 +341,22 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
                 None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
                 link_text(name),
             )
+
+
+def _windows_version(design: Design) -> Iterator[TargetCheck]:
+    """A variant keeps its product when the client asks for a version that lacks it. It then cannot be built."""
+    choice, era = storage_choice_of(design), oldest_era(design)
+    if choice is not None and not runs_on(choice.product, era):
+        first, product = facts(choice.product.first_era).label, choice.product.title
+        yield TargetCheck(
+            "windows-version",
+            msg("Windows version"),
+            msg("{name}", name=facts(era).label),
+            msg("{product} (needs {first} or later)", product=product, first=first),
+            is_met=False,
+            covers=msg("{name}", name=product),
+            gap=msg("{product} needs {first} or later", product=product, first=first),
+        )
 
 
 def _time_text(time_s: float) -> Message:

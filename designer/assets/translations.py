@@ -4,6 +4,7 @@ from functools import cache
 
 from designer.assets.loader import resource_bytes
 from designer.base.texts import ENGLISH, LANGUAGES, Language, Translator
+from designer.model.defaults.names import DefaultNames, default_names_in
 
 
 @cache
@@ -17,3 +18,9 @@ def translator(language: Language) -> Translator:
 def others_than(language: Language) -> tuple[Translator, ...]:
     """The translators of all languages that the program speaks besides this one."""
     return tuple(translator(other) for other in LANGUAGES if other != language)
+
+
+@cache
+def all_default_names() -> tuple[DefaultNames, ...]:
+    """The default names of each language, since a project may have been made in any."""
+    return tuple(default_names_in(translator(language)) for language in LANGUAGES)

@@ -8,6 +8,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, DomainText, addresses_in
+from designer.model.equipment import Equipment, PlannedEquipment
 
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
 MOST_GROWTH_PERCENT = 1000
@@ -61,6 +62,9 @@ class Requirements(Frozen):
     may carry after growth and the worst failure. ``distance_km`` is that between the two sites, 0 if it is not stated,
     and ``max_link_mbit`` the most bandwidth that can be had between them. ``confirmed`` holds the ids of the facts that
     were stated with a value that is also the default.
+
+    ``unused_equipment`` is what the client owns but no element of this variant is. ``planned_equipment`` is what owned
+    elements would otherwise be; see :mod:`designer.planning.owned_equipment`.
     """
 
     workload_growth_percent: int | None = Field(default=None, ge=0, le=MOST_GROWTH_PERCENT)
@@ -72,6 +76,8 @@ class Requirements(Frozen):
     networks: tuple[StatedNetwork, ...] = Field(default=(), max_length=100)
     confirmed: tuple[str, ...] = Field(default=(), max_length=100)
     tiers: tuple[Tier, ...] = Field(default=(), max_length=MOST_TIERS)
+    unused_equipment: tuple[Equipment, ...] = Field(default=(), max_length=1000)
+    planned_equipment: tuple[PlannedEquipment, ...] = Field(default=(), max_length=1000)
 
     @cached_property
     def tier_by_name(self) -> dict[str, Tier]:

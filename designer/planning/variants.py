@@ -12,6 +12,7 @@ from designer.planning.blueprint import with_advised_settings
 from designer.planning.extent import node_counts
 from designer.planning.generate import generate, with_known_set_values
 from designer.planning.layout_update import updated_layout
+from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape, shape_of, with_witness_at, witness_after
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.structure.storage_change import with_storage
@@ -19,7 +20,8 @@ from designer.planning.structure.storage_change import with_storage
 
 def variant_of(design: Design, shape: Shape, *, words: DefaultNames = ENGLISH_NAMES) -> Design:
     """Return the design in another shape, generated for it."""
-    variant = reshape(with_known_set_values(design), shape, words).evolve(description="")
+    variant = keeping_owned(with_known_set_values(design), lambda planned: reshape(planned, shape, words))
+    variant = variant.evolve(description="")
     if shape.storage:
         variant = _with_defaults_of(design, variant, product_named(shape.storage))
     variant = generate(variant)
@@ -32,7 +34,7 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
     if choice == old or not all(node_counts(design)):
         return with_storage(design, choice, words)
 
-    changed = with_storage(with_known_set_values(design), choice, words)
+    changed = keeping_owned(with_known_set_values(design), lambda planned: with_storage(planned, choice, words))
     if old and choice.product.uses_csv and choice.volumes != old.volumes:
         changed = changed.evolve(cluster=changed.cluster.evolve(automatic_csvs=False))
     has_new_architecture = changed.is_stretched != design.is_stretched

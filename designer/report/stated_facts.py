@@ -13,6 +13,7 @@ from designer.model.project_data.register import RegisterEntry
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteOrigin, throughput_text, write_load
 from designer.report.content import Text
+from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.stored_texts import (
     doubts,
     is_source,
@@ -21,7 +22,7 @@ from designer.requirements.stored_texts import (
     removals,
     sizing_entries,
 )
-from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, MAX_LINK, OWNED, VCPU_RATIO
 from designer.requirements.update import earlier_sizing
 
 _ORIGINS = {
@@ -42,9 +43,11 @@ def stated_facts(project: Project, design: Design) -> Iterator[tuple[Message, Te
     # An older import states its growth in a sentence, which is printed instead.
     if GROWTH.read(design)[""] is None and GROWTH.id not in earlier_sizing(project):
         yield GROWTH.title, msg_in("growth", "none planned"), _ORIGINS[FactOrigin.DEFAULT]
-    for fact in (GROWTH, VCPU_RATIO, HEADROOM, DISTANCE):
+    for fact in (GROWTH, VCPU_RATIO, HEADROOM, DISTANCE, MAX_LINK):
         if (value := fact.read(design).get("")) is not None:
             yield fact.title, fact.text(value), _ORIGINS[fact.origin(design)]
+    if items := owned_items(design):
+        yield OWNED.title, equipment_text(items, (design,)), _ORIGINS[FactOrigin.STATED]
     if not design.is_single_site:
         writes = write_load(design).whole
         first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, FactOrigin.STATED)] for origin in writes.origins)

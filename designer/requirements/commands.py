@@ -1,21 +1,31 @@
 """Commands that state a fact. ``revise`` takes it on to the other variants."""
 
 import re
+from collections.abc import Sequence
+from functools import partial
 from math import fsum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.lookups import in_design
+from designer.editing.support.lookups import design_for_label, in_design, shortened
 from designer.editing.support.naming import free_computer_name
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand, refusal
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.equipment import Equipment
+from designer.model.era import Era
 from designer.model.policy import allows_manual_recovery
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.write_load import throughput_text, write_load
+from designer.planning.owned_equipment import LOT_KEYS, lot_of
+from designer.planning.structure.era_change import in_era
 from designer.requirements.differences import VMS
+from designer.requirements.primary_site import PRIMARY_SITE, both_sites, building_name, reversed_designs
+from designer.requirements.site_swap import aligned_with, with_swapped_sites
 from designer.requirements.table import (
     AUTOMATIC_RECOVERY,
     AUTOMATIC_SITE_RECOVERY,
@@ -23,9 +33,11 @@ from designer.requirements.table import (
     CONFIRMED,
     FACT_BY_ID,
     HOST_NAME,
+    OWNED,
     RTO,
     SITE_RTO,
     VLAN,
+    lot_id,
 )
 from designer.requirements.vms import can_hold_vms, with_workload_of
 
@@ -123,19 +135,92 @@ class SetWrites(DesignCommand):
 
 
 @record
+class SetOwnedEquipment(DesignCommand):
+    """State all that the client owns. The variant uses what it has a place for."""
+
+    items: tuple[Equipment, ...]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Change {what}", what=OWNED.title)
+
+    def _edit(self, design: Design) -> Design:
+        """Refuse a link that is at a site, and anything else that is at neither of the two."""
+        if any((item.kind, item.site) not in LOT_KEYS for item in self.items):
+            raise refusal(
+                "value-refused", msg("Owned equipment stands at the primary or secondary site, or links them.")
+            )
+        lots = {lot_id(key): lot_of([item for item in self.items if (item.kind, item.site) == key]) for key in LOT_KEYS}
+        return OWNED.write(design, lots)
+
+
+@record
+class SwapSites(BaseCommand):
+    """Make the other building the primary site, in every variant that has the same primary site as this one.
+
+    Names that ``wordings`` give, such as "Primary site", follow the role.
+    """
+
+    design_id: str
+    wordings: tuple[DefaultNames, ...] = (ENGLISH_NAMES,)
+
+    def label(self, project: Project) -> Message:
+        design = design_for_label(project, self.design_id)
+        sites = both_sites(design, project.designs) if design else None
+        if sites and (name := building_name(sites[1])):
+            return msg("Make {site} the primary site", site=name)
+        return msg("Swap primary and secondary site")
+
+    def apply(self, project: Project) -> Project:
+        """Refuse if no variant has a second site."""
+        design = project.design(self.design_id)
+        if both_sites(design, project.designs) is None:
+            raise refusal("sites-missing", msg("The variant needs a primary and a secondary site."))
+        differing = reversed_designs(design, project.designs)
+        return _with_swapped(project, [other for other in project.designs if other not in differing], self.wordings)
+
+
+def _with_swapped(project: Project, designs: Sequence[Design], wordings: Sequence[DefaultNames]) -> Project:
+    """Swap the sites of these variants, which agree on the primary site."""
+    known = [*designs, *aligned_with(designs[0], project.designs, wordings)]
+    for design in designs:
+        project = in_design(project, design.id, partial(with_swapped_sites, others=known, wordings=wordings))
+    return project
+
+
+@record
+class AddOnOtherVersion(BaseCommand):
+    """Append a copy of the variant on another Windows version. The difference is asked for, and so it stays."""
+
+    design_id: str
+    era: Era
+    label_text: str
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Add design {label}", label=shortened(self.label_text))
+
+    def apply(self, project: Project) -> Project:
+        return AddDerivedDesign(in_era(project.design(self.design_id), self.era)[0], self.label_text).apply(project)
+
+
+@record
 class UseEverywhere(BaseCommand):
     """End a difference: give all variants this design's value. VMs and their writes go together, as do host names."""
 
     design_id: str
     fact_id: str = VMS
     key: str = ""
+    wordings: tuple[DefaultNames, ...] = (ENGLISH_NAMES,)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         fact = FACT_BY_ID.get(self.fact_id)
-        return msg("Use in all variants: {what}", what=fact.title if fact else msg("Workload"))
+        other_title = msg("Primary site") if self.fact_id == PRIMARY_SITE else msg("Workload")
+        return msg("Use in all variants: {what}", what=fact.title if fact else other_title)
 
     def apply(self, project: Project) -> Project:
         source, changed = project.design(self.design_id), project
+        if self.fact_id == PRIMARY_SITE:
+            differing = reversed_designs(source, project.designs)
+            return _with_swapped(project, differing, self.wordings) if differing else project
         for design in project.designs:
             changed = in_design(changed, design.id, lambda other: self._agreeing(other, source))
         return without_stale_scenarios(project, changed)

@@ -15,7 +15,10 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import throughput_text, write_load
+from designer.planning.extent import main_sites
 from designer.requirements.fact import ClientFact
+from designer.requirements.primary_site import PRIMARY_SITE, building_name, reversed_designs
+from designer.requirements.site_swap import aligned_with
 from designer.requirements.table import FACTS, HOST_NAME
 from designer.requirements.vms import VM_FACTS, by_name, can_hold_vms, differs, memory_size_mib
 
@@ -51,10 +54,17 @@ class FactDifference:
 
 
 def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:
-    """Return the workload's differences, then the others in the order of the table."""
+    """Return the workload's differences, then the others in the order of the table.
+
+    Another primary site is one difference, and not one for every name that goes with the building.
+    """
     loaded = [design for design in designs if can_hold_vms(design)]
     of_vms = (tuple(_of_vms(loaded)) or tuple(_of_writes(loaded))) if len(loaded) > 1 else ()
-    return (*of_vms, *(each for fact in FACTS if fact.is_listed for each in _of_fact(fact, designs)))
+    of_primary: tuple[FactDifference, ...] = ()
+    if disputed := next((design for design in designs if reversed_designs(design, designs)), None):
+        of_primary = (_of_primary_site(designs),)
+        designs = aligned_with(disputed, designs)
+    return (*of_vms, *of_primary, *(each for fact in FACTS if fact.is_listed for each in _of_fact(fact, designs)))
 
 
 def has_same_vms(design: Design, other: Design) -> bool:
@@ -78,6 +88,12 @@ def _of_fact(fact: ClientFact, designs: Sequence[Design]) -> Iterator[FactDiffer
         if len(set(own)) > 1 and subject not in told:
             told.add(subject)
             yield _difference(fact.id, fact.title_of(having[0], key), having, [*map(fact.text, own)], key=key)
+
+
+def _of_primary_site(designs: Sequence[Design]) -> FactDifference:
+    having = [design for design in designs if main_sites(design)]
+    names = [building_name(main_sites(design)[0]) or msg("not set") for design in having]
+    return _difference(PRIMARY_SITE, msg("Primary site"), having, names)
 
 
 def _of_vms(designs: Sequence[Design]) -> Iterator[FactDifference]:

@@ -19,6 +19,7 @@ from designer.model.tiers import is_from_backup
 from designer.planning.generate import generate, with_known_set_values
 from designer.planning.sizing.primary_room import primary_outlasts_components
 from designer.requirements.changes import moves, size_changes
+from designer.requirements.equipment_texts import unused_equipment_text
 from designer.requirements.fixed_sizes import fixed_shortages, is_better
 from designer.requirements.resize import unused_nodes_text
 from designer.requirements.update import with_earlier_sizing
@@ -79,7 +80,7 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
             lines += [msg("Its automatic sizes are out of date:"), *new_sizes]
 
     unused_nodes = unused_nodes_text(design)
-    lines += filter(None, (_unconfined_text(resized), unused_nodes))
+    lines += filter(None, (_unconfined_text(resized), unused_nodes, unused_equipment_text(design)))
     return VariantFit(
         state,
         tuple(lines),

@@ -6,20 +6,33 @@ from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import next_node_name
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
+from designer.model.value_kind import ValueKind
 from designer.model.write_load import WriteLoad
 from designer.planning.generate import generate
 from designer.planning.network.vm_networks import with_vlans_avoiding
+from designer.planning.owned_equipment import owned_equipment, with_edited_equipment, with_owned_equipment
 from designer.planning.platforms import platform_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.surroundings import with_inherited_surroundings
-from designer.requirements.table import FACTS, HOST_NAME, HOST_PEAK, SIZING, TARGETS, TIER_TARGETS
+from designer.requirements.table import (
+    DISTANCE,
+    ERA,
+    FACTS,
+    HOST_NAME,
+    HOST_PEAK,
+    MAX_LINK,
+    OWNED,
+    SIZING,
+    TARGETS,
+    TIER_TARGETS,
+)
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
 
 def is_rebuilt(before: Design, after: Design) -> bool:
-    """Whether an edit changed the product, version or cabling. What that does to a fact was not asked for."""
-    old, new = ((platform_of(design), design.network_layout, design.san) for design in (before, after))
+    """Whether an edit changed the product or the cabling. What that does to a fact was not asked for."""
+    old, new = ((platform_of(design).storage, design.network_layout, design.san) for design in (before, after))
     return old != new
 
 
@@ -35,7 +48,9 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
     for fact in FACTS:
         own = fact.settled(design)
         kept = set(_stated(fact, design) if keeps_stated else ())
-        if fact not in {*SIZING, HOST_PEAK, HOST_NAME}:
+        if fact is OWNED and keeps_stated and _has_given_hosts(design):
+            continue
+        if fact not in {*SIZING, HOST_PEAK, HOST_NAME, ERA, OWNED}:
             kept.difference_update(*(_stated(fact, other) for other in others))
         theirs = [fact.settled(other) if other.nodes else _stated(fact, other) for other in others]
         design = _inherited(fact, design, {key: own[key] for key in own if key not in kept}, theirs)
@@ -50,9 +65,11 @@ def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bo
 def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:
     """Give an edited design's new sites, links, networks and nodes the facts of the variants that it agrees with."""
     was_rebuilt = is_rebuilt(before, design)
-    for fact in FACTS:
+    for fact in (fact for fact in FACTS if fact is not OWNED):
         old, own = fact.settled(before) if was_rebuilt else fact.read(before), fact.settled(design)
-        if was_rebuilt and (touched := {key: old[key] for key in own if old.get(key, own[key]) != own[key]}):
+        # A new platform can bring another version, which was asked for. Deleting the last node was no such request.
+        is_side_effect = bool(before.nodes) and not design.nodes if fact is ERA else was_rebuilt
+        if is_side_effect and (touched := {key: old[key] for key in own if old.get(key, own[key]) != own[key]}):
             design = fact.write(design, touched)
         if fact not in TIER_TARGETS and (new := {key: own[key] for key in own if key not in old}):
             theirs = [fact.settled(other) for other in others]
@@ -65,6 +82,23 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
     return _with_known_disks(before, design, others)
 
 
+def with_kept_equipment(before: Design, design: Design) -> Design:
+    """Adding, deleting or replacing elements does not change what the client owns. Only an edit of an element does."""
+    owned = owned_equipment(before)
+    has_other_places = any(owned.values()) and (is_rebuilt(before, design) or _places(before) != _places(design))
+    return with_owned_equipment(design, owned) if has_other_places else with_edited_equipment(before, design)
+
+
+def _places(design: Design) -> set[str]:
+    links = (*design.network_links, *design.replication_links)
+    return {element.id for element in (*design.sites, *design.nodes, *design.arrays, *design.switches, *links)}
+
+
+def _has_given_hosts(design: Design) -> bool:
+    """Whether the design's servers were stated rather than sized, as are hosts that are imported as they are."""
+    return any(ValueKind.MEMORY in node.set_values for node in design.nodes)
+
+
 def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) -> Design:
     """A new VM without a disk size would take its share of a CSV, which is another in each variant."""
     vms = [vm for vm in design.vms if vm.disk_gib is None and vm.id not in before.by_id]
@@ -75,7 +109,7 @@ def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) 
 
 
 def _sizing_facts(design: Design) -> list[Values]:
-    return [fact.read(design) for fact in (*SIZING, *TARGETS, *TIER_TARGETS)]
+    return [fact.read(design) for fact in (*SIZING, *TARGETS, *TIER_TARGETS, DISTANCE, MAX_LINK, ERA, OWNED)]
 
 
 def _stated(fact: ClientFact, design: Design) -> Values:

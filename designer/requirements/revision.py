@@ -10,12 +10,13 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.sizing.distance import site_distance_km, with_link_distances
+from designer.requirements.commands import AddOnOtherVersion, SwapSites
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
-from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts
+from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts, with_kept_equipment
 from designer.requirements.prices import with_kept_prices
 from designer.requirements.surroundings import with_edited_surroundings, without_unseen_surroundings
-from designer.requirements.table import CONFIRMED, FACT_BY_ID, FACTS
+from designer.requirements.table import CONFIRMED, ERA, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.update import with_earlier_sizing, with_recorded_set_values, without_deleted_ids
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
@@ -52,6 +53,8 @@ def revise(
     alone = command.apply(start)
     if alone is recorded:
         return RevisedProject(project, project, project)
+    if isinstance(command, SwapSites):
+        return _swapped(before, alone, command.design_id)
     if len(alone.designs) > len(start.designs) and (stated := with_earlier_sizing(start)) is not start:
         start, alone = stated, command.apply(stated)
     alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
@@ -62,10 +65,19 @@ def revise(
     return RevisedProject(before, alone, with_kept_prices(before, shared), reached, tuple(sharing.titles.values()))
 
 
+def _swapped(before: Project, after: Project, design_id: str) -> RevisedProject:
+    """A swap reaches the other variants itself, since each has its own names and addresses to exchange."""
+    reached = tuple(design.id for design in after.designs if design.id != design_id and design not in before.designs)
+    alone = before.with_design(after.design(design_id))
+    # The choice to keep it to one variant needs a variant in which something changed.
+    facts = (msg("Primary site"),) if reached and alone != before else ()
+    return RevisedProject(before, alone, with_kept_prices(before, after), reached, facts)
+
+
 def _brings_facts(command: Command) -> bool:
     if isinstance(command, MacroCommand):
         return any(map(_brings_facts, command.commands))
-    return isinstance(command, ImportDesign)
+    return isinstance(command, ImportDesign | AddOnOtherVersion)
 
 
 def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bool) -> Project:
@@ -76,12 +88,11 @@ def _inheriting(before: Project, after: Project, shown: str, *, keeps_stated: bo
         others = [other for other in known if other.id != design.id]
         if design is old.get(design.id):
             continue
-        if not others:
-            changed = design
-        elif design.id in old:
-            changed = with_inherited_facts(old[design.id], design, others)
+        if design.id in old:
+            changed = with_inherited_facts(old[design.id], design, others) if others else design
+            changed = with_kept_equipment(old[design.id], changed)
         else:
-            changed = as_new_variant(design, others, keeps_stated=keeps_stated)
+            changed = as_new_variant(design, others, keeps_stated=keeps_stated) if others else design
         changed = with_settled_tiers(old.get(design.id), changed, others)
         if design.id in old and site_distance_km(old[design.id]) != site_distance_km(changed):
             changed = with_link_distances(changed)
@@ -106,6 +117,8 @@ class _Sharing:
     def _share(self, before: Design, after: Design, design_ids: list[str]) -> None:
         changes = [(fact, old, new) for fact in FACTS if (old := fact.read(before)) != (new := fact.read(after))]
         was_rebuilt, has_vms = is_rebuilt(before, after), can_hold_vms(before) and can_hold_vms(after)
+        if was_rebuilt:
+            changes = [change for change in changes if change[0] is ERA]
         vms = VmEdit(before, after if has_vms else before, () if was_rebuilt else VM_FACTS)
         for other in (self.project.design(key) for key in design_ids if key != after.id):
             design = other if self._is_from_inventory else vms.applied_to(other)
@@ -113,7 +126,7 @@ class _Sharing:
                 self.titles[VMS] = msg("Workload")
             if (surrounded := with_edited_surroundings(design, before, after)) is not design:
                 design, self.titles["surroundings"] = surrounded, msg("Boxes and arrows")
-            for fact, old, new in () if was_rebuilt else changes:
+            for fact, old, new in changes:
                 own = fact.read(other)
                 agreed = {
                     key: new[key] for key in new if key in old and key in own and own[key] == old[key] != new[key]
@@ -132,6 +145,6 @@ def _agree(fact: ClientFact, design: Design, other: Design) -> bool:
 
 
 def _swaps_sites(before: Design, after: Design) -> bool:
-    """Which site is the primary is a variant's choice, and renames no other variant's sites."""
+    """Giving a site another role, as scripts can, renames no other variant's sites."""
     roles = {site.id: site.role for site in before.sites}
     return any(roles.get(site.id, site.role) is not site.role for site in after.sites)

@@ -1,4 +1,7 @@
-"""The table of the client's facts, from which sharing, the differences and the page all come. VMs are in ``vms``."""
+"""The table of the client's facts, from which sharing, the differences and the page all come.
+
+VMs are in ``vms``, and which site is the primary is in ``primary_site``.
+"""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -7,24 +10,39 @@ from typing import Any
 
 from designer.assessment.recovery_texts import limits_text
 from designer.base.texts import Decimal, Message, msg
-from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text
+from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text, rate_text
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.properties import replaced, with_setting
 from designer.editing.support.lookups import with_element
+from designer.editing.support.platform_change import with_era
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
+from designer.model.design_platform import Platform
+from designer.model.equipment import EquipmentKind
+from designer.model.era import Era, facts
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, StatedNetwork
 from designer.model.site import Site
 from designer.model.tiers import tier_title
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
+from designer.planning.extent import oldest_era
 from designer.planning.generate import with_known_set_values
 from designer.planning.network.routing import planned_network, planned_networks
+from designer.planning.owned_equipment import LOT_KEYS, LotKey, owned_equipment, with_owned_equipment
 from designer.planning.sizing.distance import inter_site_links, site_distance_km, with_site_distance
+from designer.requirements.equipment_texts import equipment_text
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.tiers import with_tier, with_tier_order
+
+
+def lot_id(key: LotKey) -> str:
+    """Return a lot's key in the fact ``OWNED``, such as ``server:primary``."""
+    return f"{key.kind}:{key.site}" if key.site else key.kind.value
+
+
+_LOT_BY_ID = {lot_id(key): key for key in LOT_KEYS}
 
 
 def site_key(design: Design, site: Site) -> str:
@@ -163,6 +181,28 @@ def _with_distance(design: Design, values: Values) -> Design:
     return with_site_distance(with_known_set_values(design), values[""])
 
 
+def _era(design: Design) -> Values:
+    if design.nodes:
+        return {"": oldest_era(design)}
+    return {"": design.platform.era} if design.platform else {}
+
+
+def _owned(design: Design) -> Values:
+    return {lot_id(key): lot for key, lot in owned_equipment(design).items()}
+
+
+def _with_owned(design: Design, values: Values) -> Design:
+    lots = {_LOT_BY_ID[key]: lot for key, lot in values.items()}
+    return with_owned_equipment(with_known_set_values(design), lots)
+
+
+def _lot_subject(_design: Design, key: str) -> Message | str:
+    kind, role = _LOT_BY_ID[key]
+    if role is not None:
+        return name_of_choice(role)
+    return msg("Links between the sites") if kind is EquipmentKind.LINK else msg("Replication link")
+
+
 def _with_host_names(design: Design, names: Values) -> Design:
     """Leave out a name that another node has."""
     taken = {node.name.casefold() for node in design.nodes if node.id not in names}
@@ -236,6 +276,24 @@ DISTANCE = ClientFact(
     _with_distance,
     lambda km: msg("{value}\u00a0km", value=km) if km else msg("not set"),
 )
+MAX_LINK = _setting("max-link", "requirements.max_link_mbit", rate_text)
+
+ERA = ClientFact(
+    "era",
+    msg("Windows version"),
+    _era,
+    lambda design, values: with_era(with_known_set_values(design), Era(values[""])),
+    lambda era: facts(Era(era)).label,
+    lambda design, _key, era: not design.nodes and era is Platform().era,
+)
+OWNED = ClientFact(
+    "owned",
+    msg("Owned equipment"),
+    _owned,
+    _with_owned,
+    lambda lot: equipment_text(lot.items),
+    subject=_lot_subject,
+)
 
 DOMAIN = _setting("domain", "requirements.domain")
 DNS = _setting("dns-servers", "requirements.dns_servers")
@@ -268,7 +326,7 @@ CONFIRMED = ClientFact(
 )
 
 FACTS = (
-    *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, TIERS, *TIER_TARGETS, DISTANCE, SITE_NAME, SITE_PLACE,
-    DOMAIN, DNS, NAME_SERVICES, CLUSTER_NAME, HOST_NAME, VLAN, SUBNET, SECONDARY_SUBNET, GATEWAY, CONFIRMED,
+    *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, TIERS, *TIER_TARGETS, DISTANCE, MAX_LINK, SITE_NAME, SITE_PLACE,
+    ERA, OWNED, DOMAIN, DNS, NAME_SERVICES, CLUSTER_NAME, HOST_NAME, VLAN, SUBNET, SECONDARY_SUBNET, GATEWAY, CONFIRMED,
 )  # fmt: skip
 FACT_BY_ID = {fact.id: fact for fact in FACTS}

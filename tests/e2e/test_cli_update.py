@@ -17,6 +17,7 @@ from designer.requirements.differences import differences
 from designer.requirements.table import GROWTH
 from designer.requirements.update import source_text, without_deleted_ids
 from designer.requirements.vm_placement import with_new_vms
+from tests.support.client_facts import in_brno
 from tests.support.commands import in_process
 from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.workbooks import workbook
@@ -232,3 +233,25 @@ def test_a_wrong_tier_is_refused(words):
     done = in_process("update", FILE, "-o", FILE, *words.split())
     assert (done.returncode, load(FILE)) == (2, before)
     assert b"-tier" in done.stderr
+
+
+def test_version_swap_and_bandwidth_reach_every_variant():
+    save(in_brno(), FILE)
+
+    done = in_process(
+        "update", FILE, "-o", FILE, "--era", "2022", "--swap-sites", "--max-link-mbit", "1000", "--resize"
+    )
+
+    assert done.returncode == 0, done.stderr
+    assert b"Windows version: Windows Server 2022" in done.stdout
+    for design in load(FILE).designs:
+        assert (design.eras, design.name_of("site-p"), design.name_of("p1")) == ({"2022"}, "Vyskov", "VYS-HV01")
+        assert all(link.rate_mbit <= 1000 for link in design.network_links)
+
+
+def test_single_site_cannot_be_swapped():
+    save(Project(designs=(in_brno().design("single"),)), FILE)
+
+    done = in_process("update", FILE, "-o", FILE, "--swap-sites")
+
+    assert (done.returncode, b"secondary site" in done.stderr) == (2, True)

@@ -7,11 +7,11 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.fixes import fix_for
 from designer.editing.support.new_elements import ElementKind

@@ -8,8 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.importing import ImportDesign
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.undo.macro import MacroCommand
 from designer.requirements.differences import differences
 from designer.requirements.revision import revise
@@ -20,7 +20,7 @@ start = cache(three_architectures)
 
 
 def asks_for_a_difference(command):
-    """An imported design brings its own VMs, and which site is the primary is each variant's choice."""
+    """An imported design brings its own VMs, and a script can change the roles of one variant's sites."""
     if isinstance(command, MacroCommand):
         return any(map(asks_for_a_difference, command.commands))
     return isinstance(command, ImportDesign | SwapSiteRoles) or getattr(command, "path", "") == "role"

@@ -7,6 +7,7 @@ from hypothesis.strategies import SearchStrategy
 
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.authoring import ArrangeChapters, ExplainRecommendation, SetChapterText
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
@@ -60,7 +61,6 @@ from designer.editing.commands.reliability import ResetAssumption, ResetPartFigu
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVariant
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
 from designer.editing.commands.server_model import ServerScope, UseServerModel
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.surroundings import MoveOutOfSite, SetBoxIcon
 from designer.editing.commands.switches import RemovePort, SetPeer

@@ -15,6 +15,7 @@ from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.model.workload import VirtualMachine
+from designer.requirements.primary_site import both_sites
 
 _Refusals = Iterator[tuple[str, Message]]
 """Action ids, separated by spaces, with their reason."""
@@ -22,7 +23,13 @@ _Refusals = Iterator[tuple[str, Message]]
 
 def refusals(project: Project, design: Design, chosen: Sequence[Element]) -> tuple[tuple[str, Message], ...]:
     """Return the id of each action that could only refuse, with its reason."""
-    found = (*_of_project(project), *_of_design(design), *_of_insertions(design), *_of_selection(design, chosen))
+    found = (
+        *_of_project(project),
+        *_of_sites(project, design),
+        *_of_design(design),
+        *_of_insertions(design),
+        *_of_selection(design, chosen),
+    )
     return tuple((action_id, reason) for action_ids, reason in found for action_id in action_ids.split())
 
 
@@ -33,6 +40,11 @@ def _of_project(project: Project) -> _Refusals:
         yield "file.runbook file.update", msg("Add a node first.")
 
 
+def _of_sites(project: Project, design: Design) -> _Refusals:
+    if both_sites(design, project.designs) is None:
+        yield "variant.swap_sites", msg("The variant needs a primary and a secondary site.")
+
+
 def _of_design(design: Design) -> _Refusals:
     if not design.shown_boxes and not any(map(bounds.has_place, design.elements())):
         drawn = "file.export_picture edit.copy_picture edit.select_all arrange.auto arrange.lock_all"
@@ -40,8 +52,6 @@ def _of_design(design: Design) -> _Refusals:
     if not design.nodes:
         yield "variant.era", msg("Add a node first.")
     primary, secondary = map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    if primary is None or secondary is None:
-        yield "variant.swap_sites", msg("The variant needs a primary and a secondary site.")
     if primary is None and secondary is None:
         hosted = "insert.vm insert.file_server insert.sql_server insert.generic_service insert.lun"
         yield f"variant.storage {hosted}", msg("Add a node first.")

@@ -10,11 +10,11 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
+from designer.assets.translations import all_default_names
 from designer.base.errors import DesignerError
-from designer.base.texts import msg, msg_n, sentences
-from designer.editing.commands.site_roles import SwapSiteRoles
+from designer.base.texts import msg, sentences
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -24,7 +24,6 @@ from designer.editing.commands.variants import (
     RenameDesign,
 )
 from designer.model.design_platform import Platform
-from designer.model.site import SiteRole
 
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog
@@ -170,20 +169,10 @@ class VariantHandlers(WindowPart):
             VersionChangeDialog(self._controller, self._context, design, self._window).open_once()
 
     def swap_sites(self) -> None:
-        """Swap the primary and secondary site, and report how many VMs moved."""
-        before = self._controller.design
-        if before is None or not self._controller.run(SwapSiteRoles(before.id, self._context.wording)):
-            return
-        after = self._controller.project.design(before.id)
-        primary = next(site for site in after.sites if site.role is SiteRole.PRIMARY)
-        count = sum(vm.node != before.vm(vm.id).node for vm in after.vms)
-        text = msg("{site} is now the primary site.", site=primary.place or primary.name)
-        hint = msg_n(
-            "{n} VM moved to the other site with its storage.",
-            "{n} VMs moved to the other site with their storage.",
-            count,
-        )
-        self._controller.notify(Notice(text, NoticeSeverity.DONE, hint if count else msg("No VMs were moved.")))
+        """Make the other building the primary site, in all variants."""
+        from designer.requirements.commands import SwapSites  # noqa: PLC0415 - loads the analysis
+
+        self._controller.run(SwapSites(self._controller.design_id, all_default_names()))
 
     def add_empty(self) -> None:
         """Add a variant with nothing in it and show it."""

@@ -26,6 +26,7 @@ from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
+from designer.model.requirements import FactOrigin
 from designer.planning.advice import advised, check_fit, todays_blueprint, witnesses_for
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import VM_MIXES
@@ -35,7 +36,7 @@ from designer.planning.labels import distinguished, joined_labels
 from designer.planning.network.layouts import layout_for
 from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
-from designer.requirements.table import DISTANCE
+from designer.requirements.table import DISTANCE, ERA
 from designer.storage.lookup import kind_for
 from designer.topology.carriers import is_on_routes
 
@@ -61,6 +62,7 @@ class NewClusterDialog(PreviewDialog):
         designs = (controller.design, *controller.project.designs) if controller and controller.design else ()
         self._known_vms = next((len(design.vms) for design in designs if design.vms), 0)
         self._known_km = next((km for design in designs for km in DISTANCE.read(design).values()), None)
+        self._known_era = next((era for design in designs if (era := _stated_era(design))), None)
         self._build_form()
         self.names = NameFields(context)
         self.names.changed.connect(self._update)
@@ -133,6 +135,7 @@ class NewClusterDialog(PreviewDialog):
         self.vm_memory = form.decimal(msg("Memory per VM"), 0.5, _MAX_GIB, "GiB")
         form.offer(form.note(msg("The VMs are those of the project."), is_wide=True), applies=bool(self._known_vms))
         form.offer(self.distance, applies=self._known_km is None)
+        form.offer(self.era, applies=self._known_era is None)
         for field in (self.vms, self.mix):
             form.offer(field, applies=not self._known_vms)
         self.spread = form.flag(msg("Run VMs at both sites"))
@@ -156,8 +159,9 @@ class NewClusterDialog(PreviewDialog):
 
     def _show_blueprint(self, blueprint: Blueprint) -> None:
         self._is_filling = True
-        choose(self.era, blueprint.era.value)
-        self.storage.show_choice(blueprint.era, blueprint.storage, blueprint.san)
+        era = self._known_era or blueprint.era
+        choose(self.era, era.value)
+        self.storage.show_choice(era, blueprint.storage, blueprint.san)
         self._offer_what_applies()
         self.counts.setText(blueprint.label)
         self.network.show_layout(blueprint.network)
@@ -269,6 +273,10 @@ class NewClusterDialog(PreviewDialog):
             if not field.value() and text != field.specialValueText():  # setting it rewrites what is being typed
                 field.setSpecialValueText(text)
         self.show_result(self.names.applied_to(designs[0]), map(variant_facts, designs))
+
+
+def _stated_era(design: Design) -> Era | None:
+    return ERA.read(design).get("") if ERA.origin(design) is FactOrigin.STATED else None
 
 
 def _added(before: Project, after: Project) -> tuple[Design, ...]:

@@ -18,10 +18,9 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import EmptyState, plain_label, secondary_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.planning.structure.era_change import in_era
+from designer.requirements.commands import AddOnOtherVersion
 
 CHANNEL = "another era"
 _WIDTHS = (92, 72, 0)
@@ -66,8 +65,7 @@ class VersionChangeDialog(Dialog):
         """Add the changed design as a new variant, in one undo step."""
         era = self._era
         label = msg("{label} on {os}", label=self._design.label, os=facts(era).label)
-        made, _ = in_era(self._design, era)
-        if self._controller.run(AddDerivedDesign(made, self._context.text(label))):
+        if self._controller.run(AddOnOtherVersion(self._design.id, era, self._context.text(label))):
             added = self._controller.project.designs[-1]
             self._controller.show_design(added.id)
             self._controller.notify(

@@ -5,6 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.undo.command import Command
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
@@ -17,7 +18,7 @@ from designer.requirements.fact import ClientFact, Values
 
 @record
 class PageField:
-    """``meaning`` is the key of its help. Without a ``quantity`` it takes text."""
+    """``meaning`` is the key of its help. It takes a ``quantity``, one of the ``choices``, or else text."""
 
     fact: ClientFact
     meaning: str = ""
@@ -25,6 +26,7 @@ class PageField:
     label: Message | None = None
     key: str = ""
     is_flag: bool = False
+    choices: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:
@@ -136,9 +138,14 @@ IN_TIER_TABLE = {it.name: 2 + at for fields in TARGETS for at, it in enumerate(f
 """The fields that the table of tiers replaces, each with its column there."""
 SITES: Section = (
     (_site("primary"), _site("secondary"), PageField(table.DISTANCE, quantity=q.DISTANCE)),
-    (PageField(table.SITE_PLACE, key="primary"), PageField(table.SITE_PLACE, key="secondary"), _site("third")),
-    (_site("primary-rack"), _site("secondary-rack")),
+    (
+        PageField(table.SITE_PLACE, key="primary"),
+        PageField(table.SITE_PLACE, key="secondary"),
+        PageField(table.MAX_LINK, "Requirements.max_link_mbit", q.RATE),
+    ),
+    (_site("primary-rack"), _site("secondary-rack"), _site("third")),
 )
+VERSION = PageField(table.ERA, choices=tuple(era.value for era in reversed(Era)))
 NAMES: Section = (
     (
         _FirstHost(table.HOST_NAME, label=msg("First host, primary"), key="primary"),
@@ -162,5 +169,5 @@ RARE: Section = (
         _flag(table.NAME_SERVICES, "ClusterSettings.name_services_outside"),
     ),
 )
-FIELDS = tuple(field for fields in (*WORKLOAD, *TARGETS, *SITES, *NAMES, *RARE) for field in fields)
+FIELDS = tuple(field for fields in (*WORKLOAD, *TARGETS, *SITES, (VERSION,), *NAMES, *RARE) for field in fields)
 NETWORKS_TITLE = msg("VLANs, subnets and gateways")

@@ -2,11 +2,11 @@
 
 import re
 from argparse import Namespace
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from designer.assessment.target_texts import required_text
-from designer.assets.translations import others_than
+from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.commands.import_columns import add_column_options, column_choices, print_tier_order, print_warnings
@@ -22,6 +22,7 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.remembered import recalled
 from designer.inventory.target_options import MOST_HEADROOM_PERCENT
+from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.requirements import (
@@ -32,10 +33,12 @@ from designer.model.requirements import (
     Tier,
     TierTargets,
 )
+from designer.model.site import SiteRole
 from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
 from designer.requirements.changes import hardware_changes
-from designer.requirements.commands import SetFact
+from designer.requirements.commands import SetFact, SwapSites
+from designer.requirements.equipment_texts import site_name
 from designer.requirements.fit import FitState, fit_of
 from designer.requirements.inventory_update.plan import (
     InventoryUpdate,
@@ -44,15 +47,23 @@ from designer.requirements.inventory_update.plan import (
     remembered_tiers,
 )
 from designer.requirements.inventory_update.vm_update import HEADINGS
+from designer.requirements.primary_site import both_sites
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
-from designer.requirements.table import DISTANCE, GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.table import DISTANCE, ERA, GROWTH, HEADROOM, MAX_LINK, VCPU_RATIO
 from designer.requirements.tier_commands import AssignTier, SetTier
 from designer.requirements.tiers import matching_vms
 from designer.requirements.update import last_import_of
 
 FORMAT = "geocluster/update/1"
-_FACTS = {"growth": GROWTH, "vcpu_ratio": VCPU_RATIO, "headroom": HEADROOM, "distance_km": DISTANCE}
+_FACTS = {
+    "growth": GROWTH,
+    "vcpu_ratio": VCPU_RATIO,
+    "headroom": HEADROOM,
+    "distance_km": DISTANCE,
+    "max_link_mbit": MAX_LINK,
+    "era": ERA,
+}
 
 
 def add_options(options: Options) -> None:
@@ -67,6 +78,11 @@ def add_options(options: Options) -> None:
         "--headroom", 0, MOST_HEADROOM_PERCENT, metavar="PERCENT", about=msg("memory that stays free after a failure")
     )
     options.whole("--distance-km", 0, 40_000, metavar="KM", about=msg("distance between the sites"))
+    options.whole(
+        "--max-link-mbit", 1, 10_000_000, metavar="RATE", about=msg("most bandwidth that can be had between the sites")
+    )
+    options.choice("--era", Era, about=msg("Windows Server version"))
+    options.flag("--swap-sites", about=msg("make the secondary site the primary"))
     options.repeatable(
         "--tier", metavar="NAME=RTO_S,RPO_S|backup", read=_tier, about=msg("a tier and its targets for a lost site")
     )
@@ -89,6 +105,7 @@ def run(arguments: Namespace, console: Console) -> int:
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project
     updated = revise(updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers"))).project
+    updated = _with_swapped_sites(updated) if arguments.swap_sites else updated
     unmatched = [
         msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
         for pattern, _ in arguments.in_tier
@@ -117,9 +134,8 @@ def run(arguments: Namespace, console: Console) -> int:
         return 0
     if update is not None:
         _print_update(update, console)
-    for fact in (fact for fact in _FACTS.values() if fact.id in stated):
-        shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
-        console.say(msg("{field}: {reason}", field=fact.title, reason=shown))
+    for line in _fact_lines(project, stated, is_swapped=arguments.swap_sites):
+        console.say(line)
     for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
         console.say(line)
     for design, lines, fit in variants:
@@ -131,6 +147,21 @@ def run(arguments: Namespace, console: Console) -> int:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+def _fact_lines(project: Project, stated: Mapping[str, object], *, is_swapped: bool) -> Iterator[Message]:
+    for fact in (fact for fact in _FACTS.values() if fact.id in stated):
+        shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
+        yield msg("{field}: {reason}", field=fact.title, reason=shown)
+    if is_swapped:
+        primary = site_name(SiteRole.PRIMARY, project.designs)
+        yield msg("The sites were swapped. The primary site is called “{name}”.", name=primary)
+
+
+def _with_swapped_sites(project: Project) -> Project:
+    """Follow the first variant that knows both sites. If there is none, the command refuses."""
+    knowing = (design for design in project.designs if both_sites(design, project.designs))
+    return revise(project, SwapSites(next(knowing, project.designs[0]).id, all_default_names())).project
 
 
 def _tier(text: str) -> Tier:

@@ -11,8 +11,13 @@ from designer.topology.carriers import as_carried
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""
-_NOT_SHOWN = {("set_values",), ("requirements", "distance_km")}
-"""Who set a value changes nothing that is built, and the links tell of the sites' distance."""
+_NOT_SHOWN = {
+    ("set_values",),
+    ("requirements", "distance_km"),
+    ("requirements", "unused_equipment"),
+    ("requirements", "planned_equipment"),
+}
+"""These change nothing that is built, and the links tell of the sites' distance."""
 
 
 @record

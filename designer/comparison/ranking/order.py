@@ -47,7 +47,7 @@ def can_be_ranked(variant: Assessment) -> bool:
 
 def standing(variant: Assessment) -> tuple[int, ...]:
     """Sort key for the first step of the rule. A variant with VMs that cannot run comes last, since nothing fails."""
-    unusable = not variant.design.vms, variant.idle_count, is_too_far(variant)
+    unusable = not variant.design.vms, _misses(variant, "windows-version"), variant.idle_count, is_too_far(variant)
     return *unusable, *missed_counts(variant), lacks_local_node(variant), len(variant.errors)
 
 

@@ -1,6 +1,6 @@
 """The rows of the overview. They show the figures that rank the variants, and where their architectures differ."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from math import inf
@@ -22,6 +22,7 @@ from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.requirements.differences import differences
+from designer.requirements.equipment_texts import uncounted_cost_text, unused_equipment_text
 from designer.requirements.table import FACT_BY_ID
 from designer.storage.racks import SiteText, worded_for
 
@@ -88,8 +89,15 @@ def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
     """Return those of :func:`key_caveats` that are known before anything is evaluated."""
     unequal = msg("The table checks each variant's own targets; the ranking uses the strictest.")
     targets = unequal if have_different_targets(designs) else None
-    notes = (differences_note(designs), targets, *map(figures_note, designs))
+    notes = (differences_note(designs), targets, *map(figures_note, designs), *_ownership_notes(designs))
     return tuple(dict.fromkeys(note for note in notes if note is not None))
+
+
+def _ownership_notes(designs: Sequence[Design]) -> Iterator[Message | None]:
+    yield uncounted_cost_text(designs)
+    for design in designs:
+        if unused := unused_equipment_text(design, designs):
+            yield msg("{field}: {reason}", field=design.label, reason=unused)
 
 
 def differences_note(designs: Sequence[Design], *, with_values: int = 3) -> Message | None:

@@ -8,17 +8,16 @@ from designer.editing.support.removal import without
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
-from designer.model.node import Node
+from designer.model.era import Era
 from designer.model.policy import ClusterSettings
 from designer.model.replica import ReplicaSettings
 from designer.model.set_values import values_of
 from designer.model.site import SiteRole
 from designer.planning.generate import generate_values
-from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_choice import StorageChoice, is_unstretched, mediator_places
 from designer.planning.structure import unstretched
-from designer.planning.structure.era_change import in_era
+from designer.planning.structure.era_change import built_on
 
 _HARDWARE = ("hbas", "drives", "drive_gib", "pool_reserve_mib")
 _Value = TypeVar("_Value", bound=Frozen)
@@ -33,7 +32,7 @@ def started_on(design: Design, platform: Platform) -> Design:
 
 
 def with_platform(design: Design, platform: Platform, words: DefaultNames) -> Design:
-    """Return the design on the platform. Values at the old platform's default take the new default."""
+    """Return the design on the platform. Settings at the old platform's default take the new default."""
     old = platform_of(design)
     if old.storage != platform.storage:
         design = _with_product(design, old, old.evolve(storage=platform.storage), words)
@@ -41,9 +40,13 @@ def with_platform(design: Design, platform: Platform, words: DefaultNames) -> De
     if not design.nodes:
         return started_on(design, platform)
     if old.era is not platform.era:
-        design = in_era(design, platform.era)[0]
-        design = design if design.platform is None else _with_defaults(design, old, platform)
+        design = built_on(design, platform.era)
     return design.evolve(platform=platform)
+
+
+def with_era(design: Design, era: Era) -> Design:
+    """Return the design on this Windows version with its present product, whether or not that runs on it."""
+    return built_on(design, era) if design.nodes else started_on(design, platform_of(design).evolve(era=era))
 
 
 def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNames) -> Design:
@@ -97,14 +100,9 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
     # The new template may name nodes and networks that the design lacks.
     usual_group = after.groups[0].with_fields_of(before.groups[0], ("preferred_owners", "possible_owners"))
     usual_link = after.network_links[0].evolve(networks=before.network_links[0].networks)
-
-    def refitted(node: Node) -> Node:
-        node = _rebased(node, before.nodes[0], after.nodes[0])
-        return with_rate(node, port_rate_mbit(before.nodes[0]), port_rate_mbit(after.nodes[0])) if node.ports else node
-
     return design.evolve(
         cluster=_rebased(design.cluster, _settings(old), _settings(new)),
-        nodes=tuple(map(refitted, design.nodes)),
+        nodes=tuple(_rebased(node, before.nodes[0], after.nodes[0]) for node in design.nodes),
         vms=tuple(_rebased(vm, before.vms[0], after.vms[0].evolve(luns=before.vms[0].luns)) for vm in design.vms),
         groups=tuple(_rebased(group, before.groups[0], usual_group) for group in design.groups),
         networks=after.networks if design.networks == before.networks else design.networks,

@@ -5,7 +5,7 @@ from itertools import count
 
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.link import NetworkRole
+from designer.model.link import NetworkRole, SanLink
 from designer.model.node import Nic, Node
 from designer.model.switch import Port, Switch, Teaming
 from designer.planning.arithmetic.hardware import hardware_of
@@ -36,6 +36,17 @@ def with_rate(node: Node, old_mbit: int, new_mbit: int) -> Node:
         ports=tuple(port.evolve(rate_mbit=new_mbit) if port.rate_mbit == old_mbit else port for port in node.ports),
         nics=tuple(nic.evolve(rate_mbit=new_mbit) if nic.rate_mbit == old_mbit else nic for nic in node.nics),
     )
+
+
+def with_following_paths(before: Design, design: Design) -> Design:
+    """Let the SAN paths that ran at the speed of their node's HBAs take the new one. The nodes are the same."""
+
+    def following(path: SanLink) -> SanLink:
+        old_mbit, new_mbit = before.node(path.node).hba_rate_mbit, design.node(path.node).hba_rate_mbit
+        return path.evolve(rate_mbit=new_mbit) if path.rate_mbit == old_mbit != new_mbit else path
+
+    paths = tuple(map(following, design.san_links))
+    return design if paths == design.san_links else design.evolve(san_links=paths)
 
 
 def uncabled(node: Node) -> Node:

@@ -5,14 +5,36 @@ from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Edition, Node, default_edition, edition_in
-from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings
-from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
+from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings, ResiliencySettings
+from designer.model.reference.limits import ENABLER_RELEASES, STRETCHED_PERIOD_S, enabler_release
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct
 from designer.model.site import SiteRole
+from designer.planning.arithmetic.hardware import cpu_families, hardware_of
 from designer.planning.extent import oldest_era
+from designer.planning.network.host_ports import with_following_paths, with_rate
 from designer.planning.network.layouts import with_following_network
+from designer.planning.owned_equipment import keeping_owned
 from designer.planning.storage_choice import is_unstretched
 from designer.storage.racks import site_fault_domains
+
+
+def built_on(design: Design, era: Era) -> Design:
+    """Return a design with nodes as it would have been made for this version. Sizes stay until it is generated again.
+
+    Beyond :func:`in_era`, the servers that are bought become those of the version's generation. The product, the
+    witness and the replication intervals stay even where the version lacks them: the rules say so, and the way back
+    loses nothing.
+    """
+
+    def changed(planned: Design) -> Design:
+        moved = in_era(planned, era)[0]
+        nodes = (_of_generation(new, old.os) for old, new in zip(planned.nodes, moved.nodes, strict=True))
+        cluster = moved.cluster.evolve(replica=planned.replica, resiliency=_resiliency_in(planned, era))
+        platform = planned.platform and planned.platform.evolve(era=era)
+        moved = moved.evolve(nodes=tuple(nodes), vms=planned.vms, cluster=cluster, platform=platform)
+        return with_following_paths(planned, moved)
+
+    return keeping_owned(design, changed)
 
 
 def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
@@ -70,6 +92,30 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         cluster=settings.evolve(quorum=quorum, heartbeat=heartbeat, enabler=enabler),
     )
     return with_following_network(design, moved), tuple(notes)
+
+
+def _of_generation(node: Node, old: Era) -> Node:
+    """Replace the CPU family and the speeds that were usual for the ``old`` version. A preset is a certain server."""
+    if node.preset:
+        return node
+    before, after = hardware_of(old), hardware_of(node.os)
+    families = dict(zip(cpu_families(old), cpu_families(node.os), strict=True))
+    hba_mbit = after.hba_mbit if node.hba_rate_mbit == before.hba_mbit else node.hba_rate_mbit
+    node = node.evolve(cpu_family=families.get(node.cpu_family, node.cpu_family), hba_rate_mbit=hba_mbit)
+    return with_rate(node, before.nic_mbit, after.nic_mbit)
+
+
+def _resiliency_in(design: Design, era: Era) -> ResiliencySettings:
+    """The wizard shortens the wait for a silent node wherever Windows has one, except in the classic cluster."""
+
+    def usual_s(version: Era) -> int:
+        return STRETCHED_PERIOD_S.value if facts(version).vm_resiliency else ResiliencySettings().period_s
+
+    resiliency = design.cluster.resiliency
+    is_classic = design.platform is None and design.cluster.enabler.product is not EnablerProduct.NONE
+    if is_classic or resiliency.period_s != usual_s(oldest_era(design)):
+        return resiliency
+    return resiliency.evolve(period_s=usual_s(era))
 
 
 def _edition_in(node: Node, era: Era) -> Edition:

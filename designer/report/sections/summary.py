@@ -46,6 +46,7 @@ from designer.report.languages import cut_alike, document_translators
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.tier_texts import backup_text, tiered_need
+from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
@@ -216,6 +217,7 @@ def _variants(evidence: Evidence, *, names_errors: bool) -> Iterator[Block]:
     note = sentences(
         writer_of(chosen.design).phrases(chosen.design).times_note,
         msg("{title}.", title=msg("Example prices")) if cost is not None and cost.is_example else None,
+        None if cost is None else uncounted_cost_text([variant.design for variant in variants]),
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
         *_ranking_caveats(evidence),
         open_errors_text(variants) if names_errors else None,

@@ -4,13 +4,18 @@ from collections.abc import Iterator, Sequence
 
 from designer.analysis.bom.costs import money_text
 from designer.assessment.assess import Assessment
+from designer.assets.translations import all_default_names
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
+from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
+from designer.model.site import Site
 from designer.report.subject import DocumentSubject
 from designer.report.versions.changed_design import design_topics, minor_changes
 from designer.report.versions.changed_requirements import Topic, requirement_topics
 from designer.report.versions.history import current_version, history, printed_cost, printed_results
+from designer.requirements.primary_site import are_reversed, both_sites, building_name
+from designer.requirements.site_swap import with_swapped_sites
 
 MOST_LINES = 12
 
@@ -21,7 +26,13 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
         return ()
     after, issued = subject.design, earlier[-1].issued
     before = earlier_design(earlier[-1], after)
-    topics = (*requirement_topics(before, after), (_variant(subject, before, issued),), *design_topics(before, after))
+    stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
+    topics = (
+        (primary_site,),
+        *requirement_topics(stated, after, subject.project.designs),
+        (_variant(subject, before, issued), _withdrawn(earlier[-1], subject.project)),
+        *design_topics(before, after, stated),
+    )
     lines = _joined(topics, MOST_LINES - 2) or [*minor_changes(before, after)]
     if issued is None:
         return tuple(lines)
@@ -45,6 +56,30 @@ def _joined(topics: Sequence[Topic], most: int) -> list[Message]:
         if sum(map(len, told)) > most:
             lines[:] = [sentences(*lines)]
     return [line for lines in told for line in lines]
+
+
+def _with_present_primary_site(
+    before: Design, baseline: Baseline, subject: DocumentSubject
+) -> tuple[Design, tuple[Message, ...]]:
+    """Tell of a swap, and repeat it in the earlier design, so that the names are no further change."""
+    old, new = both_sites(before, baseline.designs), both_sites(subject.design, subject.project.designs)
+    if old is None or new is None or not are_reversed(old, new):
+        return before, ()
+    line = msg("The primary site is now {new} instead of {old}.", old=_building(old[0]), new=_building(new[0]))
+    return with_swapped_sites(before, baseline.designs, all_default_names()), (line,)
+
+
+def _building(site: Site) -> Message | str:
+    return building_name(site) or msg("the other site")
+
+
+def _withdrawn(baseline: Baseline, project: Project) -> Iterator[Message]:
+    kept = {design.id for design in project.designs if baseline.holds_earlier(design)}
+    labels = tuple(msg("“{title}”", title=design.label) for design in baseline.designs if design.id not in kept)
+    if labels:
+        yield msg_n(
+            "The variant {labels} was withdrawn.", "The variants {labels} were withdrawn.", len(labels), labels=labels
+        )
 
 
 def _variant(subject: DocumentSubject, before: Design, issued: IssuedDocument | None) -> Iterator[Message]:

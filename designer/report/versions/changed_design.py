@@ -1,7 +1,7 @@
 """What the architect decided differently than in an earlier version, without what follows from it."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text, rate_text
@@ -11,7 +11,10 @@ from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
+from designer.planning.extent import oldest_era
+from designer.planning.owned_equipment import owned_equipment, with_owned_equipment
 from designer.planning.sizing.distance import inter_site_links
+from designer.planning.structure.era_change import built_on
 from designer.report.versions.changed_requirements import Topic, instead
 from designer.requirements.changes import equipment_of
 from designer.requirements.vms import VM_FACTS
@@ -28,12 +31,13 @@ _TOLD_OR_FOLLOWING = {
     "sockets", "cores_per_socket", "memory_mib", "preset", "votes", "rate_mbit", "size_gib", "usable_gib", "drives",
     "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
     "preferred_owners", "possible_owners", "kept_local", "replicated", "cost", "cost_per_year", "costs", "price",
-    "cpu_family", "cpu_vendor",
+    "cpu_family", "cpu_vendor", "owned", "fabrics_owned",
 }  # fmt: skip
 """Fields that another line tells, or that the program adjusts after a decision."""
 
 
-def design_topics(before: Design, after: Design) -> tuple[Topic, ...]:
+def design_topics(before: Design, after: Design, swapped: Design | None = None) -> tuple[Topic, ...]:
+    """``swapped`` is the earlier design with the present primary site, if that has changed."""
     old, new = _choices(before), _choices(after)
 
     def told(*titles: Message | str) -> list[Message]:
@@ -41,13 +45,22 @@ def design_topics(before: Design, after: Design) -> tuple[Topic, ...]:
 
     product = told(_PRODUCT)
     storage = (product or told(*_OPTIONS)) + (told(field_label("san")) if old[_ARRAYS] and new[_ARRAYS] else [])
-    others = _other_settings(before, after, has_new_storage=bool(product)) if before.id == after.id else ()
+    others: Iterable[Message] = ()
+    if before.id == after.id:
+        others = _other_settings(_with_facts_of(after, swapped or before), after, has_new_storage=bool(product))
     return (
         (_node_count(before, after), (*_server(before, after), *told(_CPUS))),
         (storage + told(_CAPACITY, _DRIVES), told(_UNCOPIED)),
         (told(_LINKS),),
         (told(msg("Witness"), msg("Nodes without a vote")), others),
     )
+
+
+def _with_facts_of(after: Design, before: Design) -> Design:
+    """Give the earlier design the present version and owned equipment, so that what follows from them is no detail."""
+    if before.nodes and after.nodes and oldest_era(before) is not oldest_era(after):
+        before = built_on(before, oldest_era(after))
+    return with_owned_equipment(before, owned_equipment(after))
 
 
 def minor_changes(before: Design, after: Design) -> Iterator[Message]:

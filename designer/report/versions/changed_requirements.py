@@ -1,12 +1,13 @@
 """What the client asks for differently than in an earlier version, as sentences."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.texts import Message, Param, capitalised, msg, msg_n
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.write_load import throughput_text, write_load
 from designer.requirements import table
+from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.fact import ClientFact
 from designer.requirements.update import counts_text
 from designer.requirements.vms import by_name, differs
@@ -18,20 +19,26 @@ Topic = tuple[Decision, ...]
 
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
-_TOLD = (*_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.CONFIRMED)
+_TOLD = (
+    *_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.MAX_LINK, table.ERA,
+    table.OWNED, table.CONFIRMED,
+)  # fmt: skip
 _WRITES = {"write_mib_s": msg("Average writes"), "peak_write_mib_s": msg("Peak writes")}
 _SENTENCES = {
     table.GROWTH.id: msg("Growth is now {new} instead of {old}."),
     table.SITE_NAME.id: msg("{old} is now called {new}."),
     table.DISTANCE.id: msg("The sites are {new} apart instead of {old}."),
+    table.ERA.id: msg("The Windows version is now {new} instead of {old}."),
 }
 
 
-def requirement_topics(before: Design, after: Design) -> tuple[Topic, ...]:
+def requirement_topics(before: Design, after: Design, others: Sequence[Design] = ()) -> tuple[Topic, ...]:
+    """The two designs must have the same primary site. ``others`` name the site that they lack."""
     return (
         (_workload(before, after), (*_facts(_SIZING, before, after), *_writes(before, after))),
         (_facts(table.TARGETS, before, after), _tiers(before, after)),
         (_facts(_SITES, before, after), _facts((table.DISTANCE,), before, after), _names(before, after)),
+        (_facts((table.ERA,), before, after), _max_link(before, after), _owned(before, after, others)),
     )
 
 
@@ -60,6 +67,22 @@ def _facts(facts: Iterable[ClientFact], before: Design, after: Design) -> Iterat
                 yield msg("The sites are {new} apart.", new=new)
             else:
                 yield instead(title, "" if old == unset else old, new)
+
+
+def _max_link(before: Design, after: Design) -> Iterator[Message]:
+    old, new = (design.cluster.requirements.max_link_mbit for design in (before, after))
+    if old != new:
+        was, now = (msg("no limit") if rate is None else table.MAX_LINK.text(rate) for rate in (old, new))
+        yield instead(table.MAX_LINK.title, was, now)
+
+
+def _owned(before: Design, after: Design, others: Sequence[Design]) -> Iterator[Message]:
+    if owned_items(before) != owned_items(after):
+        old, new = (equipment_text(owned_items(design), (after, *others)) for design in (before, after))
+        if old != new:
+            yield msg("Owned equipment: now {new}. Before: {old}.", old=old, new=new)
+        else:
+            yield msg("Details of the owned equipment changed.")
 
 
 def _workload(before: Design, after: Design) -> Iterator[Message]:

@@ -9,17 +9,22 @@ from PySide6.QtWidgets import QApplication, QMenu
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
 from designer.app.modes.requirements.fit_cards import FitCards
+from designer.app.modes.requirements.owned_dialog import OwnedDialog
 from designer.app.modes.requirements.requirements_page import RequirementsPage
 from designer.app.panels.properties.inspector_form import sections_for
 from designer.app.panels.tables.cell_grid import CellGrid
 from designer.app.panels.tables.cell_model import CellModel
 from designer.app.panels.tables.table_cells import Rows
+from designer.model.equipment import EquipmentKind
+from designer.model.era import Era
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
+from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.owned_equipment import LotKey
 from designer.requirements.differences import differences
 
 
@@ -297,3 +302,30 @@ def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, contro
     assert not dialog.site.follows.isChecked()
     dialog.buttons.main.click()
     assert controller.design.cluster.requirements.tiers == (Tier(name="Test", from_backup=True, after_others=True),)
+
+
+def test_version_and_swap_reach_every_variant(page, controller):
+    enter(page, "site-name:primary", "Brno")
+    enter(page, "site-name:secondary", "Vyskov")
+    version = page.editors["era"].input
+
+    version.setCurrentIndex(version.findData("2012r2"))
+    version.activated.emit(version.currentIndex())
+    page.swap.click()
+
+    for design in controller.project.designs:
+        assert (design.eras, design.name_of("site-p")) == ({Era.W2012R2}, "Vyskov")
+
+
+def test_owned_equipment_is_stated_in_one_dialog_and_listed(page, controller, qtbot):
+    page.owned.button.click()
+    dialog = page.findChild(OwnedDialog)
+    servers, link = dialog.lots[LotKey(EquipmentKind.SERVER, SiteRole.PRIMARY)], dialog.lots[LotKey(EquipmentKind.LINK)]
+
+    for field, value in ((servers.count, 2), (servers.cores, 16), (servers.memory, 512), (link.count, 1)):
+        field.setValue(value)
+    dialog.buttons.main.click()
+
+    assert [[node.id for node in it.nodes if node.owned] for it in controller.project.designs] == [["p1"], ["p1", "p2"]]
+    listed = "2 servers at the primary site (2 × 16 cores, 512\u00a0GiB); 1 inter-site link (1\u00a0Gbit/s)"
+    qtbot.waitUntil(lambda: page.owned.text.text() == listed)

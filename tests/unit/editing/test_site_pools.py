@@ -6,10 +6,10 @@ from itertools import permutations
 import pytest
 
 from designer.base.errors import EditRefused
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetProperty
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.copying.duplicate import CopyBeside
 from designer.editing.support.new_elements import ElementKind

@@ -7,17 +7,16 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetSan
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetMemory, SetProperty, SetVote
 from designer.editing.commands.reshape import AddVariant
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.variants import AddDesign, AddEmptyDesign, DuplicateDesign
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design_platform import Platform
-from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
@@ -117,7 +116,6 @@ def test_fact_reaches_the_others_by_any_command_and_changes_no_hardware(command)
         SetPlatform("stretched", Platform(storage="s2d-campus")),
         SetPlatform("replica", Platform(storage="none")),
         SetPlatform("single", Platform(storage="storage-replica")),
-        SetPlatform("single", Platform(era=Era.W2019, storage="none")),
         AddVariant("single", 3, 3, storage="hyper-v-replica"),
         AddDesign(replace(todays_blueprint(), primary=4)),
     ],

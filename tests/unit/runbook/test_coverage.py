@@ -253,7 +253,7 @@ NO_SETTING: dict[str, str] = {
     "Requirements.confirmed ReplicaSettings.product_name",
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
-    "says what is ordered": "*.owned Site.fabrics_owned",
+    "says what is ordered": "*.owned Site.fabrics_owned Requirements.unused_equipment Requirements.planned_equipment",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
     "VirtualMachine.kept_local *.set_values Design.records_set_values",

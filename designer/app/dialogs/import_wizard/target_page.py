@@ -46,7 +46,7 @@ from designer.planning.labels import label_of
 from designer.planning.network.layouts import layout_for
 from designer.planning.storage_choice import Variant, runs_on
 from designer.report.terms import WITNESS_PLACE
-from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
+from designer.requirements.table import ERA, GROWTH, HEADROOM, VCPU_RATIO
 
 _COLUMNS = (
     (msg("Variant"), 150),
@@ -128,6 +128,8 @@ class TargetPage(QWidget):
         for field, fact in ((self.growth, GROWTH), (self.ratio, VCPU_RATIO), (self.headroom, HEADROOM)):
             if (value := earlier.get(fact.id, fact.read(design)[""])) is not None:
                 field.setValue(value)
+        for era in ERA.read(design).values():
+            choose(self.era, era.value)
 
     def propose(self, estate: Inventory, options: ImportOptions) -> Target:
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QLabel
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import show_or_hide
+from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
@@ -51,7 +52,7 @@ class DifferenceNote(QLabel):
         )
         titled = msg("{title} differs in {variants}", title=difference.title, variants=others)
         yield from map(self._html, (titled,) if self._is_titled else others)
-        yield self._link(offer, UseEverywhere(source, difference.fact, difference.key))
+        yield self._link(offer, UseEverywhere(source, difference.fact, difference.key, all_default_names()))
 
     def _workload_offers(self, designs: Sequence[Design]) -> Iterator[str]:
         names = [set(by_name(design.vms)) for design in designs]

@@ -13,6 +13,7 @@ from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.panels.fields.commit_fields import CommitLine
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import ChoiceBox, choose, set_choices
 from designer.app.widgets.parts import UNIT, named, restyle, show_or_hide, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
@@ -25,7 +26,7 @@ from designer.model.design_platform import Platform
 
 FIRST_VARIANT = AddEmptyDesign(platform=Platform())
 """Holds the facts of a project that has no variant yet."""
-_LABEL_WIDTH, _LEAST_WIDTH = 128, 275
+LABEL_WIDTH, _LEAST_WIDTH = 128, 275
 
 
 class FactEditor(QWidget):
@@ -38,7 +39,7 @@ class FactEditor(QWidget):
         self._value: object = None
         self._is_assumed = False
         label = context.text(field.label or field.fact.title)
-        self.input = QCheckBox(label) if field.is_flag else CommitLine()
+        self.input = _input_for(field, label)
         named(self.input, f"fact:{field.name}", context.text(field.title))
         self.mark, self.error = styled_label(role="faint"), styled_label(role="error", wrap=True)
         self.note = DifferenceNote(controller, context, is_titled=False)
@@ -47,9 +48,13 @@ class FactEditor(QWidget):
             self.input.clicked.connect(self._commit)
         else:
             name = styled_label(label, role="dim", wrap=True)
-            name.setFixedWidth(_LABEL_WIDTH)
+            name.setFixedWidth(LABEL_WIDTH)
             line = row(name, grows(self.input))
-            self._set_up_line(self.input)
+            if isinstance(self.input, ChoiceBox):
+                set_choices(self.input, context, {choice: field.fact.text(choice) for choice in field.choices})
+                self.input.activated.connect(self._commit)
+            else:
+                self._set_up_line(self.input)
         self.setLayout(column(line, self.error, self.note, STRETCH, spacing=2))
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.setMinimumWidth(_LEAST_WIDTH)
@@ -82,6 +87,8 @@ class FactEditor(QWidget):
         self._set_mark(is_assumed=self._is_assumed and not self.field.key)
         if isinstance(self.input, QCheckBox):
             self.input.setChecked(bool(self._value))
+        elif isinstance(self.input, ChoiceBox):
+            choose(self.input, str(self._value))
         else:
             self.input.show_text(self.field.text(self._value, self._context.translator), dim=self._is_assumed)
 
@@ -94,7 +101,8 @@ class FactEditor(QWidget):
     def _command(self) -> Command:
         """Raises ``EditRefused`` for text that is no quantity."""
         assert self.source is not None
-        text, project = self.input.text().strip(), self._controller.project
+        project = self._controller.project
+        text = self.input.currentData() if isinstance(self.input, ChoiceBox) else self.input.text().strip()
         value: object = self.input.isChecked() if isinstance(self.input, QCheckBox) else text
         if quantity := self.field.quantity:
             try:
@@ -133,6 +141,12 @@ class FactEditor(QWidget):
         if reason or self.error.text():
             show_or_hide(self.error, self._context.text(reason))
             restyle(self.input, "refused", bool(reason))
+
+
+def _input_for(field: PageField, label: str) -> QCheckBox | ChoiceBox | CommitLine:
+    if field.is_flag:
+        return QCheckBox(label)
+    return ChoiceBox() if field.choices else CommitLine()
 
 
 class FirstClickSelects(QObject):

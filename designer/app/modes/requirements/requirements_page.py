@@ -8,11 +8,12 @@ from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.quantities import MEMORY, SPACE
-from designer.app.layouts import LEFT, STRETCH, Part, column, container, gap, grid, grows, row, scroll_area
+from designer.app.layouts import LEFT, STRETCH, TOP, Part, column, container, gap, grid, grows, row, scroll_area
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
 from designer.app.modes.requirements.fit_cards import FitCards
 from designer.app.modes.requirements.network_table import NetworkTable
+from designer.app.modes.requirements.owned_summary import OwnedSummary
 from designer.app.modes.requirements.tier_table import TierTable
 from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
@@ -22,20 +23,26 @@ from designer.app.widgets.parts import (
     PADDING,
     UNIT,
     Scrolled,
+    icon_button,
     plain_label,
     push_button,
     section_head,
     separator,
     styled_label,
 )
+from designer.assets.translations import all_default_names
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.write_load import write_load
+from designer.requirements.commands import SwapSites
 from designer.requirements.differences import VMS, differences
+from designer.requirements.primary_site import PRIMARY_SITE, both_sites
 from designer.requirements.table import (
     AUTOMATIC_SITE_RECOVERY,
     COVERS_SITE_LOSS,
+    ERA,
+    OWNED,
     RESTART_ON_SITE,
     SITE_RPO,
     SITE_RTO,
@@ -47,6 +54,7 @@ from designer.requirements.update import source_text
 from designer.requirements.vms import memory_size_mib
 
 _CARDS_WIDTH = 320
+_COLUMN_GAP = 2 * PADDING
 
 
 class RequirementsPage(QWidget):
@@ -67,6 +75,11 @@ class RequirementsPage(QWidget):
         self._targets = self._grid(requirement_fields.TARGETS, self._heads)
         self._targets.addWidget(self.tiers.add)
         self._no_sites = styled_label(context.text(msg("Add the sites in Design, then name them here.")), role="dim")
+        swap_tip = msg("Swap primary and secondary site")
+        self.swap = icon_button(context, "switch-horizontal", swap_tip, self._swap_sites)
+        self.swap.setFixedWidth(_COLUMN_GAP)
+        self.swap.setStyleSheet("QToolButton { padding-left: 0; padding-right: 0; }")
+        self.primary_note, self.owned = DifferenceNote(controller, context), OwnedSummary(controller, context)
         self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, column(self.networks))
         self._rare_fold = self._fold(msg("More requirements"), self._grid(requirement_fields.RARE))
         self._area = scroll_area(Scrolled(self._form()), sideways=True, framed=False)
@@ -95,7 +108,8 @@ class RequirementsPage(QWidget):
         if name == TIERS.id:
             self.tiers.edit(None)
             return
-        widget = self.editors[name].input if name in self.editors else self.networks
+        others: dict[str, QWidget] = {PRIMARY_SITE: self.swap, OWNED.id: self.owned.button}
+        widget = self.editors[name].input if name in self.editors else others.get(name, self.networks)
         for fold in (self._network_fold, self._rare_fold):
             fold.open_around(widget)
         widget.setFocus(Qt.FocusReason.ShortcutFocusReason)
@@ -112,7 +126,8 @@ class RequirementsPage(QWidget):
             self.vm_note,
             self._grid(requirement_fields.WORKLOAD),
             *self._section(msg("Targets"), self.tiers, self.tier_note, self._targets),
-            *self._section(msg("Sites"), self._no_sites, self._grid(requirement_fields.SITES)),
+            *self._section(msg("Sites"), self._no_sites, self._sites(), self.primary_note),
+            *self._section(msg("Windows and equipment"), self._platform()),
             *self._section(msg("Network and names"), self._grid(requirement_fields.NAMES)),
             column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
             STRETCH,
@@ -125,7 +140,29 @@ class RequirementsPage(QWidget):
 
     def _grid(self, section: requirement_fields.Section, heads: Sequence[QWidget] = ()) -> QGridLayout:
         rows = ([self.editors[field.name] for field in fields] for fields in section)
-        return grid(heads, *rows, spacing=(2 * PADDING, 2 * UNIT), shares=(1, 1, 1))
+        return grid(heads, *rows, spacing=(_COLUMN_GAP, 2 * UNIT), shares=(1, 1, 1))
+
+    def _sites(self) -> QGridLayout:
+        """The gaps are columns here, so that the swap button can stand in one and the fields stay in line."""
+        layout = grid(spacing=(0, 2 * UNIT), shares=(1, 0, 1, 0, 1))
+        for line, fields in enumerate(requirement_fields.SITES):
+            for place, field in enumerate(fields):
+                layout.addWidget(self.editors[field.name], line, 2 * place)
+                if (line, place) == (0, 0):
+                    layout.addWidget(self.swap, 0, 1, TOP)
+        for place in (1, 3):
+            layout.setColumnMinimumWidth(place, _COLUMN_GAP)
+        return layout
+
+    def _platform(self) -> QGridLayout:
+        layout = grid((self.editors[ERA.id],), spacing=(_COLUMN_GAP, 0), shares=(1, 1, 1))
+        layout.addWidget(self.owned, 0, 1, 1, 2)
+        return layout
+
+    def _swap_sites(self) -> None:
+        """Swap the sites that the fields show."""
+        if source := self.editors[requirement_fields.SITES[0][0].name].source:
+            self._controller.run(SwapSites(source.id, all_default_names()))
 
     def _fold(self, title: Message, content: QLayout) -> Fold:
         fold = Fold(self._context, title, {}, lambda body: body.addLayout(content), parent=None)
@@ -147,6 +184,9 @@ class RequirementsPage(QWidget):
         for button in (self.edit_vms, self.update_vms):
             button.setVisible(has_nodes)
         self._no_sites.setHidden(any(design.sites for design in designs))
+        primary = self.editors[requirement_fields.SITES[0][0].name].source
+        self.swap.setVisible(primary is not None and both_sites(primary, designs) is not None)
+        self.owned.show_designs(designs)
         self.networks.show_designs(designs)
         self._network_fold.setVisible(any(design.networks for design in designs))
         self._show_differences(designs)
@@ -176,6 +216,9 @@ class RequirementsPage(QWidget):
             editor.note.show_differences(own, designs)
             if own:
                 self._rare_fold.open_around(editor)
+        for note, fact_id in ((self.primary_note, PRIMARY_SITE), (self.owned.note, OWNED.id)):
+            note.show_differences([difference for difference in rest if difference.fact == fact_id], designs)
+            rest = [difference for difference in rest if difference.fact != fact_id]
         of_tiers = [it for it in rest if it.fact in {fact.id for fact in (*TARGETS, TIERS, *TIER_TARGETS)}]
         rest = [difference for difference in rest if difference not in of_tiers]
         self.tier_note.show_differences(of_tiers, designs)

@@ -4,9 +4,9 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
+from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
-from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.model.site import SiteRole
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of

@@ -13,7 +13,7 @@ from designer.editing.commands.network import SetNetworkLayout, SetSan
 from designer.editing.commands.prices import SetCostPeriod, SetCurrency
 from designer.editing.commands.properties import SetDocumentDetail, SetProperty, SetVote
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.commands.variants import DuplicateDesign, RecommendDesign
+from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RemoveDesign
 from designer.editing.support.new_elements import ElementKind
 from designer.model.era import Era
 from designer.model.link import SanProtocol
@@ -29,9 +29,10 @@ from designer.report.sections.changes import changes_section
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
-from designer.requirements.commands import SetFact, SetWrites
+from designer.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
 from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
+from tests.support.client_facts import LINE, in_brno
 
 ID = "one-plus-one"
 DECISIONS = {
@@ -114,6 +115,43 @@ def test_all_decisions_fit_a_dozen_lines_and_none_is_dropped():
     assert len(found) <= 12
     assert [line for line in DECISIONS if line not in " ".join(found)] == []
     assert found[-1] == "The cost over 5 years rose from 20,000 to 40,000 EUR."
+
+
+FACTS = {
+    "The Windows version is now Windows Server 2022 instead of Windows Server 2025.": SetFact("single", "era", "2022"),
+    "The primary site is now Vyskov instead of Brno.": SwapSites("single"),
+    "Brno is now called Olomouc.": SetFact("single", "site-name", "Olomouc", "primary"),
+    "Available bandwidth: 1 Gbit/s instead of no limit.": SetFact("single", "max-link", 1000),
+    "Owned equipment: now 1 inter-site link (1 Gbit/s). Before: none.": SetOwnedEquipment("single", (LINE,)),
+    "The variant “replica” was withdrawn.": RemoveDesign("replica"),
+}
+
+
+@pytest.mark.parametrize("line", FACTS)
+@pytest.mark.parametrize("documented", ["single", "stretched"])
+def test_a_fact_is_one_line_with_both_values(line, documented):
+    project = edited(in_brno(), RecommendDesign(documented), KeepBaseline("Offer"), FACTS[line])
+
+    hardware = ("CPUs: ", "Links between the sites: ")
+    assert [found for found in lines(project) if not found.startswith(hardware)] == [line]
+
+
+def test_facts_are_told_although_another_variant_is_recommended():
+    first = edited(in_brno(), RecommendDesign("replica"))
+    project = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
+    decisions = {line: edit for line, edit in FACTS.items() if "Olomouc" not in line}
+
+    found = " ".join(lines(edited(project, RecommendDesign("single"), *decisions.values())))
+
+    assert [line for line in decisions if line not in found] == []
+    assert "called" not in found
+
+
+def test_setting_a_value_that_stays_the_same_is_no_change():
+    memory_mib = in_brno().design("single").node("p1").memory_mib
+    typed = SetProperty("single", "p1", "memory_mib", memory_mib)
+
+    assert lines(edited(in_brno(), RecommendDesign("single"), KeepBaseline("Offer"), typed)) == []
 
 
 def test_a_price_alone_is_a_change():

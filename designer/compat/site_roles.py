@@ -1,4 +1,4 @@
-"""Swap the primary and secondary sites, together with their VMs and R1/R2 roles."""
+"""The released command that swaps the roles of one variant's sites. The program uses ``SwapSites``."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -1,0 +1,195 @@
+"""The dialog in which the architect states what the client owns, for all variants at once."""
+
+from collections.abc import Iterator, Sequence
+
+from PySide6.QtWidgets import QWidget
+
+from designer.app.dialogs.variants.form import Form
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, extend, row
+from designer.app.modes.requirements.fact_editor import FIRST_VARIANT
+from designer.app.services.announcements import announce
+from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import choose
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.parts import PADDING, hint_label, styled_label
+from designer.base.errors import DesignerError
+from designer.base.texts import msg
+from designer.base.units import MIB_PER_GIB
+from designer.editing.undo.macro import MacroCommand
+from designer.help.choice_labels import name_of_choice
+from designer.model.array import ArrayFamily
+from designer.model.design import Design
+from designer.model.equipment import Equipment, EquipmentKind
+from designer.model.site import SiteRole
+from designer.planning.owned_equipment import LotKey, owned_equipment, places_for, specification_of
+from designer.requirements.commands import SetOwnedEquipment
+from designer.requirements.equipment_texts import site_name
+from designer.requirements.table import OWNED
+
+_MOST_COUNT, _MOST_GIB, _MOST_MBIT = 64, 1 << 30, 10_000_000
+_LABEL_WIDTH, _FIELD_WIDTH = 150, 150
+
+
+class OwnedDialog(Dialog):
+    """Shows the equipment of the first design. What the dialog has no field for stays as it is."""
+
+    def __init__(
+        self, controller: DocumentController, context: AppContext, designs: Sequence[Design], parent: QWidget
+    ) -> None:
+        super().__init__(parent, "ownedDialog", context.text(OWNED.title))
+        self._controller, self._context, self._design = controller, context, designs[0]
+        self.lots: dict[LotKey, _LotFields] = {}
+        owned = owned_equipment(self._design)
+        has_second_site = any(not design.is_single_site for design in designs) or not self._design.nodes
+        has_second_site |= any(lot for key, lot in owned.items() if key.site is not SiteRole.PRIMARY)
+
+        forms = row(spacing=3 * PADDING)
+        for role in (SiteRole.PRIMARY, SiteRole.SECONDARY, None) if has_second_site else (SiteRole.PRIMARY,):
+            form = Form(context, label_width=_LABEL_WIDTH, field_width=_FIELD_WIDTH)
+            form.heading(msg("{name}", name=site_name(role, designs)) if role else msg("Links between the sites"))
+            for key in (key for key in owned if key.site is role):
+                self.lots[key] = _FIELDS[key.kind](form, key, designs)
+            extend(forms, column(form, STRETCH))
+
+        hint = hint_label(
+            context, msg("Every variant uses this equipment where it can. It is neither sized nor priced.")
+        )
+        self.error = styled_label(role="error", wrap=True)
+        self.error.hide()
+        self.buttons = ButtonBox(self, context, msg("OK"), self._submit)
+        self.setLayout(column(forms, STRETCH, hint, self.error, self.buttons, margins=16, spacing=10))
+
+    def _submit(self) -> None:
+        project = self._controller.project
+        items = tuple(item for fields in self.lots.values() for item in fields.items())
+        command = SetOwnedEquipment(self._design.id, items)
+        steps = (command,) if project.designs else (FIRST_VARIANT, command)
+        try:
+            self._controller.attempt(MacroCommand(steps, command.label(project)))
+        except DesignerError as error:
+            self.error.setText(self._context.text(error.message))
+            self.error.show()
+            announce(self, self.error.text())
+        else:
+            self.accept()
+
+
+class _LotFields:
+    """The number of things of one kind at one site, and the fields that they have in common.
+
+    The fields show the first thing, or else what a variant would buy. Only a field that is changed is applied to all,
+    so servers that differ stay different.
+    """
+
+    def __init__(self, form: Form, key: LotKey, designs: Sequence[Design]) -> None:
+        self._form, self._designs = form, designs
+        self._owned = owned_equipment(designs[0])[key].items
+        planned = (specification_of(element, key) for design in designs for element in places_for(design, key))
+        self._first = self._owned[0] if self._owned else next(planned, Equipment(kind=key.kind, site=key.site))
+        self.count = form.number(_TITLES[key.kind], 0, max(_MOST_COUNT, len(self._owned)))
+        self.count.setValue(len(self._owned))
+        details = self._add_details()
+        self._shown = self._values()
+        for field in details:
+            field.setEnabled(bool(self._owned))
+            self.count.valueChanged.connect(lambda count, field=field: field.setEnabled(count > 0))
+
+    def items(self) -> Iterator[Equipment]:
+        changes = {name: value for name, value in self._values().items() if value != self._shown[name]}
+        for position in range(self.count.value()):
+            item = self._owned[position] if position < len(self._owned) else self._first
+            # A preset names a certain product, which this no longer is.
+            yield item.evolve(**changes, preset="") if changes else item
+
+    def _add_details(self) -> list[QWidget]:
+        return []
+
+    def _values(self) -> dict[str, object]:
+        return {}
+
+
+class _ServerFields(_LotFields):
+    def _add_details(self) -> list[QWidget]:
+        form, server = self._form, self._first
+        self.sockets = form.number(msg("Sockets"), 1, 64)
+        self.cores = form.number(msg("Cores per socket"), 1, 256)
+        self.memory = form.number(msg("Memory"), 1, _MOST_GIB, "GiB")
+        self.drives = form.number(msg("Drives"), 0, 256)
+        self.drive_size = form.number(msg("Drive size"), 1, 1 << 20, "GiB")
+        self.sockets.setValue(server.sockets)
+        self.cores.setValue(server.cores_per_socket)
+        self.memory.setValue(server.memory_mib // MIB_PER_GIB)
+        self.drives.setValue(server.drives)
+        self.drive_size.setValue(server.drive_gib)
+        has_pools = any(design.pools for design in self._designs)
+        for field in (self.drives, self.drive_size):
+            form.offer(field, applies=has_pools or server.drives > 0)
+        return [self.sockets, self.cores, self.memory, self.drives, self.drive_size]
+
+    def _values(self) -> dict[str, object]:
+        return {
+            "sockets": self.sockets.value(),
+            "cores_per_socket": self.cores.value(),
+            "memory_mib": self.memory.value() * MIB_PER_GIB,
+            "drives": self.drives.value(),
+            "drive_gib": self.drive_size.value(),
+        }
+
+
+class _ArrayFields(_LotFields):
+    def _add_details(self) -> list[QWidget]:
+        form, array = self._form, self._first
+        self.family = form.choice(msg("Family"), ((family.value, name_of_choice(family)) for family in ArrayFamily))
+        self.model = form.line(msg("Model"))
+        self.capacity = form.number(msg("Array capacity"), 0, _MOST_GIB, "GiB")
+        choose(self.family, array.family.value)
+        self.model.setMaxLength(80)
+        self.model.setText(array.model)
+        self.capacity.setSpecialValueText("–")
+        self.capacity.setValue(min(array.usable_gib or 0, _MOST_GIB))
+        self.family.activated.connect(self.model.clear)
+        return [self.family, self.model, self.capacity]
+
+    def _values(self) -> dict[str, object]:
+        family, model = ArrayFamily(self.family.currentData()), self.model.text().strip()
+        return {"family": family, "model": model, "usable_gib": self.capacity.value() or None}
+
+
+class _LinkFields(_LotFields):
+    def _add_details(self) -> list[QWidget]:
+        self.rate = self._form.number(msg("Bandwidth"), 1, _MOST_MBIT, "Mbit/s")
+        self.rate.setValue(self._first.rate_mbit)
+        return [self.rate]
+
+    def _values(self) -> dict[str, object]:
+        return {"rate_mbit": self.rate.value()}
+
+
+class _FabricFields(_LotFields):
+    """The fabrics of a site are owned together or not at all, so a tick stands for their number."""
+
+    def _add_details(self) -> list[QWidget]:
+        self._form.offer(self.count, applies=False)
+        self.tick = self._form.flag(msg("FC switches"))
+        self.tick.setChecked(bool(self._owned))
+        self.tick.toggled.connect(lambda is_ticked: self.count.setValue(int(is_ticked)))
+        return []
+
+
+_TITLES = {
+    EquipmentKind.SERVER: msg("Servers"),
+    EquipmentKind.ARRAY: msg("Arrays"),
+    EquipmentKind.SWITCH: msg("Switches"),
+    EquipmentKind.FABRICS: msg("FC switches"),
+    EquipmentKind.LINK: msg("LAN or WAN links"),
+    EquipmentKind.REPLICATION_LINK: msg("Replication links"),
+}
+_FIELDS: dict[EquipmentKind, type[_LotFields]] = {
+    EquipmentKind.SERVER: _ServerFields,
+    EquipmentKind.ARRAY: _ArrayFields,
+    EquipmentKind.SWITCH: _LotFields,
+    EquipmentKind.FABRICS: _FabricFields,
+    EquipmentKind.LINK: _LinkFields,
+    EquipmentKind.REPLICATION_LINK: _LinkFields,
+}

@@ -1,0 +1,92 @@
+"""The Windows version is stated once, and a product that lacks it says so."""
+
+import pytest
+
+from designer.assessment.assess import assess
+from designer.comparison.ranking.order import ranked
+from designer.editing.commands.drawing import SetPlatform
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
+from designer.editing.commands.variants import AddDesign, AddEmptyDesign
+from designer.model.design_platform import Platform
+from designer.model.era import Era
+from designer.model.project import Project
+from designer.planning.advice import todays_blueprint
+from designer.planning.blueprint import WitnessPlace
+from designer.requirements.commands import AddOnOtherVersion, SetFact, SetOwnedEquipment
+from designer.requirements.fit import FitState, fit_of
+from designer.requirements.revision import revise
+from designer.requirements.table import ERA
+from tests.support.client_facts import RESIZE, edited, plain, server, told, unnamed
+from tests.support.estates import estate
+
+
+def on(era):
+    return SetFact("stretched", "era", era)
+
+
+@pytest.mark.parametrize("era", [Era.W2022, Era.W2016, Era.W2012R2])
+def test_after_resize_the_equipment_is_that_of_a_project_made_on_the_version(era):
+    changed = edited(unnamed(), on(era), RESIZE)
+
+    for design, fresh in zip(changed.designs, unnamed(era=era).designs, strict=True):
+        assert (design.nodes, design.links(), design.switches) == (fresh.nodes, fresh.links(), fresh.switches)
+        assert (design.cluster.heartbeat, design.cluster.resiliency) == (
+            fresh.cluster.heartbeat,
+            fresh.cluster.resiliency,
+        )
+
+
+@pytest.mark.parametrize("product", ["none", "storage-replica"])
+def test_platform_of_one_variant_gives_its_version_to_all_but_not_its_product(product):
+    revision = revise(unnamed(), SetPlatform("single", Platform(era=Era.W2019, storage=product)))
+
+    assert (revision.reached, told(revision.project)) == (("stretched", "replica"), [])
+    assert revision.project.design("replica").replica is not None
+    assert told(revision.unshared()) == [
+        "Windows version: Windows Server 2025 in “stretched” and “replica”; Windows Server 2019 in “single”."
+    ]
+
+
+def test_owned_servers_and_presets_keep_their_hardware():
+    project = edited(unnamed(), SetOwnedEquipment("single", (server(),)), SetProperty("single", "p2", "preset", "r760"))
+
+    nodes = edited(project, on(Era.W2016)).design("single").nodes
+
+    assert [(node.os, node.cpu_family, node.hba_rate_mbit, node.ports[0].rate_mbit) for node in nodes] == [
+        (Era.W2016, "Xeon Gold 6226", 32_000, 25_000),
+        (Era.W2016, "Xeon Gold 6500", 32_000, 25_000),
+        (Era.W2016, "Xeon E5-2600 v4", 16_000, 10_000),
+    ]
+
+
+@pytest.mark.parametrize("era", [Era.W2012, Era.W2008R2, Era.W2022])
+def test_there_and_back_keeps_product_witness_and_interval(era):
+    project = edited(unnamed(witness=WitnessPlace.CLOUD), SetClusterSetting("replica", "replica.interval_s", 30))
+
+    assert edited(project, on(era), on(Era.W2025)) == project
+
+
+@pytest.mark.parametrize("product", ["s2d-campus", "s2d-stretch"])
+def test_product_that_lacks_the_version_says_so_and_comes_last(product):
+    pooled = estate(product, (2, 2), 6).evolve(id="pooled")
+    project = edited(Project(designs=(pooled, unnamed().design("single"))), SetFact("single", "era", Era.W2022))
+
+    fit = fit_of(project.design("pooled"), project.reliability)
+    order = ranked([assess(design, project) for design in project.designs])
+
+    assert (fit.state, fit.meets_targets) == (FitState.MISSES, False)
+    assert "needs Windows Server 2025 or later" in plain(fit.lines[0]) + plain(fit.lines[1])
+    assert order[-1].design.id == "pooled"
+
+
+@pytest.mark.parametrize("command", [AddDesign(todays_blueprint()), AddEmptyDesign(platform=Platform())], ids=type)
+def test_new_variant_gets_the_version(command):
+    project = edited(unnamed(), on(Era.W2019), command)
+
+    assert ERA.read(project.designs[-1]) == {"": Era.W2019}
+
+
+def test_variant_that_is_added_for_another_version_keeps_it():
+    project = edited(unnamed(), AddOnOtherVersion("single", Era.W2019, "older"))
+
+    assert [design.nodes[0].os for design in project.designs] == [Era.W2025] * 3 + [Era.W2019]
