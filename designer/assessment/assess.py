@@ -14,6 +14,7 @@ from designer.analysis.headroom import Headroom, worst_headroom
 from designer.analysis.renaming import new_names, with_names
 from designer.analysis.run import RULES, analyse
 from designer.analysis.single_verdicts import shared_matrix
+from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror
 from designer.assessment.blackout import Blackout
 from designer.assessment.demand import Demand, demand_of
 from designer.assessment.downtime import SHIPPED, annual_minutes, downtime_of
@@ -26,7 +27,7 @@ from designer.assessment.purchase import Purchase, purchase_of
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.sequences import site_then_node
 from designer.assessment.settings import ChangedSetting, changed_settings
-from designer.assessment.shortages import PART_BY_TARGET, link_shortage, shortage_checks
+from designer.assessment.shortages import PART_BY_TARGET, link_risk, shortage_checks
 from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
@@ -128,8 +129,8 @@ class Assessment:
         study = downtime_of(self.design, self.reliability).study
         likelihood = Likelihood(study.wiring, cable_routes(self.design))
         risks = remaining_risks(self.design, self.failure_classes, likelihood, study.assumptions.coverage)
-        shortage = link_shortage(self.design, self.demand)
-        return risks if shortage is None else (shortage.risk, *risks)
+        of_link = link_risk(self.design, self.demand)
+        return risks if of_link is None else (of_link, *risks)
 
     # Targets and findings
 
@@ -147,6 +148,8 @@ class Assessment:
         return tuple(check for check in checks if check.is_met is not None)
 
     def _with_shortages(self, checks: tuple[TargetCheck, ...]) -> tuple[TargetCheck, ...]:
+        if limit := bandwidth_limit(self.design, self.demand):
+            checks = *checks, limit.check
         return *checks, *shortage_checks(self.design, self.demand, self._open_findings, checks)
 
     @property
@@ -168,6 +171,11 @@ class Assessment:
     def target(self, target_id: str, case: FailureCase | None = None) -> TargetCheck | None:
         """Return the check with this id, of this case if it has one; None if it does not apply to the design."""
         return next((check for check in self.targets if (check.id, check.case) == (target_id, case)), None)
+
+    @cached_property
+    def cannot_mirror(self) -> bool:
+        """Whether the available bandwidth is too low for the mirror, on which the recovery from a lost site rests."""
+        return cannot_mirror(self.design, self.demand)
 
     @cached_property
     def idle_count(self) -> int:

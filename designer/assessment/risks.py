@@ -19,6 +19,8 @@ from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import failing, parse_target
 from designer.storage.racks import spans_racks
 
+HIGHEST_DATA_RANK = 5
+"""The ``data_rank`` of a risk that needs no failure."""
 _REPAIR_S = 8 * 3600
 """The outage that orders a risk whose VMs wait for a repair. It is an assumption, and is never shown."""
 

@@ -8,11 +8,13 @@ variant that Requirements calls too small can never meet every target.
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.figures.replication_link import LinkLoad, estimated_rate_text
 from designer.analysis.finding import Finding
 from designer.analysis.run import RULES
+from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.assessment.demand import Demand
-from designer.assessment.risks import Risk
+from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -47,7 +49,6 @@ _SIZE_TITLES = {
 }
 _RULE_TITLES = {rule.id: rule.title for rule in RULES}
 _PATH_LOSS_RULE = "ST18"
-_HIGHEST_DATA_RANK = 5
 
 
 @record
@@ -58,6 +59,7 @@ class LinkShortage:
     available_mbit: int
     is_assumed: bool
     consequence: Message
+    remedy: Message
 
     @property
     def needed_text(self) -> Message:
@@ -74,10 +76,16 @@ class LinkShortage:
         cause = msg("the link is too slow for the writes")
         available = rate_text(self.available_mbit)
         figures = msg("It has {available} and needs {needed}.", available=available, needed=self.needed_text)
-        remedy = msg("Add bandwidth, or replicate fewer VMs.")
-        if self.is_assumed:
-            remedy = msg("Measure the writes, or add bandwidth.")
-        return Risk(cause, cause, sentences(figures, self.consequence), remedy, None, inf, _HIGHEST_DATA_RANK)
+        return Risk(cause, cause, sentences(figures, self.consequence), self.remedy, None, inf, HIGHEST_DATA_RANK)
+
+
+def link_risk(design: Design, demand: Demand) -> Risk | None:
+    """Return the risk of too little bandwidth, whether the available bandwidth or a link is to blame."""
+    limit = bandwidth_limit(design, demand)
+    if limit is not None and limit.is_exceeded:
+        return limit.risk
+    shortage = link_shortage(design, demand)
+    return None if shortage is None else shortage.risk
 
 
 def link_shortage(design: Design, demand: Demand) -> LinkShortage | None:
@@ -85,13 +93,14 @@ def link_shortage(design: Design, demand: Demand) -> LinkShortage | None:
     wan = replica_load(design)
     if wan.is_short:
         is_assumed = replica_writes(design).is_assumed
-        return LinkShortage(wan.needed_mbit, int(wan.link_mbit), is_assumed, msg("The replicas fall behind."))
+        remedy = _usual_remedy(is_assumed=is_assumed)
+        return LinkShortage(wan.needed_mbit, int(wan.link_mbit), is_assumed, msg("The replicas fall behind."), remedy)
     shortages = []
     for load in demand.links:
         if load.is_short:
-            shortages.append(_of_mirror(load, load.required_mbit, load.capacity_mbit))
+            shortages.append(_of_mirror(design, load, load.required_mbit, load.capacity_mbit))
         elif load.far is not None and load.far.is_short:
-            shortages.append(_of_mirror(load, load.far.required_mbit, load.far.capacity_mbit))
+            shortages.append(_of_mirror(design, load, load.far.required_mbit, load.far.capacity_mbit))
     return max(shortages, key=lambda shortage: shortage.needed_mbit - shortage.available_mbit, default=None)
 
 
@@ -107,7 +116,11 @@ def shortage_checks(
     if any(check.effect is not None and check.effect.not_started for check in missed):
         told.add(SizedPart.MEMORY)
 
-    if link := _link_check(design, demand, findings):
+    # Where more is needed than can be had, the links are bound to be too slow, and that is not told again.
+    limit = bandwidth_limit(design, demand)
+    if limit is not None and limit.is_exceeded:
+        told.add(SizedPart.LINKS)
+    elif link := _link_check(design, demand, findings):
         told.add(SizedPart.LINKS)
         yield link
 
@@ -127,9 +140,16 @@ def vms_without_copy(design: Design) -> list[VirtualMachine]:
     return [vm for vm in structure_of(design).left_out_vms(design) if not is_from_backup(design, vm)]
 
 
-def _of_mirror(load: LinkLoad, needed_mbit: float, available_mbit: float) -> LinkShortage:
+def _usual_remedy(*, is_assumed: bool) -> Message:
+    return msg("Measure the writes, or add bandwidth.") if is_assumed else msg("Add bandwidth, or replicate fewer VMs.")
+
+
+def _of_mirror(design: Design, load: LinkLoad, needed_mbit: float, available_mbit: float) -> LinkShortage:
     consequence = msg("Host I/O is delayed, or replication is suspended.")
-    return LinkShortage(needed_mbit, int(available_mbit), bool(load.assumed_mbit), consequence)
+    is_assumed = bool(load.assumed_mbit)
+    usual = _usual_remedy(is_assumed=is_assumed)
+    remedy = bandwidth_remedy(design, load.links, usual, msg("Replicate fewer VMs."))
+    return LinkShortage(needed_mbit, int(available_mbit), is_assumed, consequence, remedy)
 
 
 def _link_check(design: Design, demand: Demand, findings: Sequence[Finding]) -> TargetCheck | None:
@@ -139,7 +159,7 @@ def _link_check(design: Design, demand: Demand, findings: Sequence[Finding]) -> 
     found_links = [finding.subjects for finding in findings if finding.rule == _PATH_LOSS_RULE]
     for load in demand.links:
         if load.links in found_links:
-            shortage = _of_mirror(load, load.normal_required_mbit, load.surviving_mbit)
+            shortage = _of_mirror(design, load, load.normal_required_mbit, load.surviving_mbit)
             return _bandwidth_check("spare-bandwidth", msg("Link bandwidth after a path failure"), shortage)
     return None
 

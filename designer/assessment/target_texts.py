@@ -8,7 +8,7 @@ from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
 from designer.base.texts import Decimal, Message, msg, msg_in
-from designer.base.units import US_PER_MS, exact_duration_text, percent_text
+from designer.base.units import US_PER_MS, exact_duration_text, percent_text, rate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.requirements import Tier
@@ -33,6 +33,7 @@ _NAMES = {
     "write-latency": msg_in("target for", "write latency"),
     "latency-limit": msg_in("target for", "link latency"),
     "windows-version": msg_in("target for", "the Windows version"),
+    "available-bandwidth": msg_in("target for", "available bandwidth"),
     "bandwidth": msg_in("target for", "link bandwidth"),
     "spare-bandwidth": msg_in("target for", "link bandwidth after a path failure"),
     "links-size": msg_in("target for", "link bandwidth"),
@@ -47,6 +48,7 @@ _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
         msg("recovers all VMs from a lost site without an administrator"),
         msg("recovers all VMs from a lost rack without an administrator"),
     ),
+    ("available-bandwidth", None): msg("stays within the available bandwidth"),
     ("headroom", None): msg("keeps the required memory headroom"),
     ("vcpu-ratio", None): msg("has enough cores for the VMs"),
     ("disk-space", None): msg("has enough disk space for the VMs"),
@@ -61,7 +63,12 @@ def targets_text(design: Design) -> Message:
     by_tier = tuple(_tier_parts(design))
     line = joined(*(by_tier or _recovery_parts(design)), *_other_parts(design))
     assert line is not None
-    return msg("{targets} (defaults)", targets=line) if design.cluster.has_default_targets and not by_tier else line
+    if design.cluster.has_default_targets and not by_tier:
+        line = msg("{targets} (defaults)", targets=line)
+    most_mbit = design.cluster.requirements.max_link_mbit
+    if most_mbit is None or design.is_single_site:
+        return line
+    return joined(line, msg("at most {rate} between the sites", rate=rate_text(most_mbit))) or line
 
 
 def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Message:

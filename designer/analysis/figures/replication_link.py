@@ -18,7 +18,7 @@ from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteRate, change_text, write_load
 from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
-from designer.planning.sizing.link_need import bandwidth_need, megabits
+from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
 from designer.storage.racks import copies_across_racks, rack_links, spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
 
@@ -128,6 +128,8 @@ class FarLoad:
     required_mbit: float
     capacity_mbit: int
     is_shared: bool
+    normal_required_mbit: float = 0.0
+    """What they need in normal operation."""
 
     @property
     def is_short(self) -> bool:
@@ -179,6 +181,20 @@ class LinkLoad:
     def is_between_racks(self) -> bool:
         """Whether this is the load between the racks of a pool, whose id is then both of ``arrays``."""
         return self.arrays[0] == self.arrays[1]
+
+    @property
+    def normal_total_mbit(self) -> float:
+        """What replication and host I/O need between the sites in normal operation, over whichever circuits."""
+        if self.far is None:
+            return self.replication_required_mbit
+        if self.far.is_shared:
+            return self.far.normal_required_mbit
+        return self.replication_required_mbit + self.far.normal_required_mbit
+
+    @property
+    def total_mbit(self) -> float:
+        """The same, or the host I/O after an array failure if that is more."""
+        return max(self.normal_total_mbit, self.far.required_mbit if self.far else 0)
 
     @property
     def load_percent(self) -> float:
@@ -266,7 +282,7 @@ def _load(
     def copy_s(gigabytes: float, writes_mbit: float) -> float | None:
         return resync_s(gigabytes / compression, rate_mbit=capacity, live_mbit=writes_mbit / compression)
 
-    far = _far_load(design, links, luns, need.far_worst)
+    far = _far_load(design, links, luns, need)
     shared = far if far and far.is_shared and far.capacity_mbit <= capacity else None
     return LinkLoad(
         arrays=arrays,
@@ -288,11 +304,13 @@ def _load(
     )
 
 
-def _far_load(design: Design, links: Sequence[ReplicationLink], luns: Sequence[LunPair], mbit: float) -> FarLoad | None:
+def _far_load(
+    design: Design, links: Sequence[ReplicationLink], luns: Sequence[LunPair], need: BandwidthNeed
+) -> FarLoad | None:
     if not design.switches or (rates := far_io_mib_s(design, luns)) is None:
         return None
     (capacity, is_shared), (normal, lost) = far_bandwidth(design, links), map(megabits, rates)
-    return FarLoad(normal, lost, mbit, capacity, is_shared) if capacity else None
+    return FarLoad(normal, lost, need.far_worst, capacity, is_shared, need.far_normal) if capacity else None
 
 
 def full_copy_text(design: Design, load: LinkLoad) -> Message:

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
@@ -233,7 +234,12 @@ def oversubscribed_racks(design: Design) -> Iterator[Observation]:
                 capacity=rate_text(capacity),
                 needed=rate_text(needed),
             ),
-            msg("Add bandwidth between the racks, or accept slower storage repairs."),
+            bandwidth_remedy(
+                design,
+                ids(links),
+                msg("Add bandwidth between the racks, or accept slower storage repairs."),
+                msg("Accept slower storage repairs."),
+            ),
         )
 
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import wraps
 from math import ceil
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.bom.licences import RIGHTS_CONDITION
 from designer.analysis.bom.materials import needed_gib
 from designer.analysis.by_architecture import replication_analysis_of
@@ -87,7 +88,7 @@ def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation
                 mean=rate_text(ceil(load.mean_mbit)),
                 link=rate_text(int(load.link_mbit)),
             ),
-            _more_bandwidth(load.needed_mbit),
+            _more_bandwidth(design, load.needed_mbit),
         )
 
 
@@ -104,12 +105,15 @@ def link_below_need(design: Design, _clusters: Clusters) -> Iterator[Observation
                 needed=rate_text(load.needed_mbit),
                 copy=duration_text(microseconds(load.first_copy_s)),
             ),
-            _more_bandwidth(load.needed_mbit),
+            _more_bandwidth(design, load.needed_mbit),
         )
 
 
-def _more_bandwidth(needed_mbit: int) -> Message:
-    return msg("Provide {needed}, replicate fewer VMs, or enter a measured change rate.", needed=rate_text(needed_mbit))
+def _more_bandwidth(design: Design, needed_mbit: int) -> Message:
+    needed = rate_text(needed_mbit)
+    usual = msg("Provide {needed}, replicate fewer VMs, or enter a measured change rate.", needed=needed)
+    otherwise = msg("Replicate fewer VMs, or enter a measured change rate.")
+    return bandwidth_remedy(design, ids(replica_links(design)), usual, otherwise, needed_mbit=needed_mbit)
 
 
 @_with_clusters
@@ -328,7 +332,10 @@ def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
                 rpo=exact_duration_text(microseconds(rpo_s)),
             )
             subjects = *ids(replica_links(design)), *(own if tier_groups(design) else ())
-            yield Observation(subjects, of_group(design, group, text), replication_analysis_of(design).rpo_remedy)
+            usual = replication_analysis_of(design).rpo_remedy
+            otherwise = msg("Shorten the interval, or change the target.")
+            remedy = bandwidth_remedy(design, ids(replica_links(design)), usual, otherwise)
+            yield Observation(subjects, of_group(design, group, text), remedy)
 
 
 @_with_clusters

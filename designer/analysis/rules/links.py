@@ -5,6 +5,7 @@ The calculations are in :mod:`designer.analysis.figures.replication_link`.
 
 from collections.abc import Iterator
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.bom.licences import replication_label
 from designer.analysis.figures.replication_link import (
     LinkLoad,
@@ -183,9 +184,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
                     warning=Decimal(warning, 0),
                     error=Decimal(error, 0),
                 ),
-                msg("Reduce the link latency, add bandwidth, or replicate asynchronously.")
-                if can_lag
-                else msg("Reduce the link latency, or add bandwidth."),
+                _slow_writes_remedy(design, link, can_lag=can_lag),
                 severity=Severity.ERROR if target is not None or time_ms > error else None,
             )
 
@@ -198,7 +197,9 @@ def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
     for load in (*link_loads(design), *rack_loads(design)):
         if not load.is_short:
             if load.far and load.far.is_short:
-                remedy = msg("Add bandwidth between the sites, or let each node use only the array at its site.")
+                usual = msg("Add bandwidth between the sites, or let each node use only the array at its site.")
+                otherwise = msg("Let each node use only the array at its site.")
+                remedy = bandwidth_remedy(design, load.links, usual, otherwise, needed_mbit=load.far.required_mbit)
                 yield Observation(load.links, sentences(load.far.reason, load.assumption), remedy)
             continue
         saturated = load.average_mbit - load.assumed_mbit > load.capacity_mbit
@@ -219,7 +220,7 @@ def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
                 required=needed_rate_text(load.required_mbit),
             )
         )
-        yield _about_load(load, shortfall, Severity.ERROR if saturated else None)
+        yield _about_load(design, load, shortfall, Severity.ERROR if saturated else None)
 
 
 def single_replication_path(design: Design) -> Iterator[Observation]:
@@ -260,6 +261,7 @@ def insufficient_bandwidth_after_path_loss(design: Design) -> Iterator[Observati
         if not (0 < load.surviving_mbit < needed and load.required_mbit <= load.capacity_mbit):
             continue
         yield _about_load(
+            design,
             load,
             msg(
                 "If a path of {links} fails, {surviving} of {capacity} remains; peak writes with growth and safety "
@@ -336,6 +338,7 @@ def slow_resync(design: Design) -> Iterator[Observation]:
         if load.resync_s is None or load.resync_s <= bound:
             continue
         yield _about_load(
+            design,
             load,
             msg(
                 "An outage of {outage}\u00a0h leaves {changed}\u00a0GB to resync over {links}, which takes "
@@ -377,11 +380,23 @@ def _strictest_rtt_limit(
     return min(known, key=lambda entry: entry[2].value, default=None)
 
 
-def _about_load(load: LinkLoad, text: Message, severity: Severity | None = None) -> Observation:
-    return Observation(load.links, sentences(text, load.assumption), _bandwidth_remedy(load), severity=severity)
+def _slow_writes_remedy(design: Design, link: ReplicationLink, *, can_lag: bool) -> Message:
+    if can_lag:
+        usual = msg("Reduce the link latency, add bandwidth, or replicate asynchronously.")
+        otherwise = msg("Reduce the link latency, or replicate asynchronously.")
+    else:
+        usual = msg("Reduce the link latency, or add bandwidth.")
+        otherwise = msg("Reduce the link latency.")
+    return bandwidth_remedy(design, (link.id,), usual, otherwise)
 
 
-def _bandwidth_remedy(load: LinkLoad) -> Message:
+def _about_load(design: Design, load: LinkLoad, text: Message, severity: Severity | None = None) -> Observation:
+    otherwise = msg("Measure the writes, or replicate fewer VMs.") if load.assumed_mbit else msg("Replicate fewer VMs.")
+    remedy = bandwidth_remedy(design, load.links, _usual_remedy(load), otherwise, needed_mbit=load.total_mbit)
+    return Observation(load.links, sentences(text, load.assumption), remedy, severity=severity)
+
+
+def _usual_remedy(load: LinkLoad) -> Message:
     if load.assumed_mbit:
         return msg("Measure the write rate of each LUN and enter it. If it is this high, add replication bandwidth.")
     if load.is_between_racks:

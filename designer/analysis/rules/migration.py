@@ -6,13 +6,14 @@ The network and DNS rules of this family (MG04, MG07 to MG09) are in :mod:`desig
 from collections.abc import Iterator
 from itertools import combinations, combinations_with_replacement
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.figures.migration_estimate import migration_mbit, moves_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, swaps_roles
 from designer.analysis.rule import CAPACITY, WRITES, Observation, Rule, eras_before
 from designer.base.grouping import group_by
-from designer.base.texts import Decimal, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
     US_PER_MS,
     duration_text,
@@ -97,6 +98,14 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
     for sites, (mbit, ends) in worst.items():
         concerned = [node.id for node in design.nodes if node.id in ends]
         links = ip_between(design, *sites) if sites[0] != sites[1] else ()
+        slow_link_ids = [link.id for link in links if link.rate_mbit < limits.MIGRATION_MBIT.value]
+        remedy = bandwidth_remedy(
+            design,
+            slow_link_ids,
+            analysis_of(design).migration_remedy(needed),
+            msg("Use two clusters with replication instead of a stretched one."),
+            needed_mbit=limits.MIGRATION_MBIT.value,
+        )
         yield Observation(
             (*concerned, *(link.id for link in links)),
             msg(
@@ -110,7 +119,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
                 "There is no common live migration network between {nodes}. Running VMs cannot be migrated.",
                 nodes=named(design, concerned),
             ),
-            analysis_of(design).migration_remedy(needed),
+            remedy,
         )
 
 
@@ -147,12 +156,23 @@ def long_blackout(design: Design) -> Iterator[Observation]:
                 promised=exact_duration_text(microseconds(bound_s)),
                 vms=vms,
             ),
-            msg(
-                "Add bandwidth, migrate these VMs when they are idle, or measure the R1/R2 swap and enter its duration."
-            )
-            if swaps_roles(design)
-            else msg("Add bandwidth, or migrate these VMs when they are idle."),
+            _blackout_remedy(design),
         )
+
+
+def _blackout_remedy(design: Design) -> Message:
+    usual = msg("Add bandwidth, or migrate these VMs when they are idle.")
+    if swaps_roles(design):
+        usual = msg(
+            "Add bandwidth, migrate these VMs when they are idle, or measure the R1/R2 swap and enter its duration."
+        )
+    return _migration_remedy(design, usual, msg("Migrate these VMs when they are idle."))
+
+
+def _migration_remedy(design: Design, usual: Message, otherwise: Message) -> Message:
+    """The routes between the sites limit a live migration only in a stretched cluster."""
+    route_ids = [route.id for route in design.network_links] if design.is_stretched else []
+    return bandwidth_remedy(design, route_ids, usual, otherwise)
 
 
 def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
@@ -211,7 +231,11 @@ def never_converges(design: Design) -> Iterator[Observation]:
                 rounds=len(worst.copied.rounds),
                 rest=Decimal(worst.copied.rest_mib, 0),
             ),
-            msg("Add live migration bandwidth, or migrate the VM when it is less busy."),
+            _migration_remedy(
+                design,
+                msg("Add live migration bandwidth, or migrate the VM when it is less busy."),
+                msg("Migrate these VMs when they are idle."),
+            ),
         )
 
 
@@ -226,6 +250,9 @@ def slow_drain(design: Design) -> Iterator[Observation]:
         ]
         total_s = sum(move.total_s for move in moves)
         if total_s > limits.MAINTENANCE_WINDOW_S.value:
+            remedy = msg("Plan a longer maintenance window, or add live migration bandwidth.")
+            if len(design.nodes_in(node.site)) == 1:  # its VMs go to the other site
+                remedy = _migration_remedy(design, remedy, msg("Plan a longer maintenance window."))
             yield Observation(
                 (node.id,),
                 sentences(
@@ -239,7 +266,7 @@ def slow_drain(design: Design) -> Iterator[Observation]:
                     ),
                     saving_note(design),
                 ),
-                msg("Plan a longer maintenance window, or add live migration bandwidth."),
+                remedy,
             )
 
 

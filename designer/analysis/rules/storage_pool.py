@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import wraps
 from math import ceil
 
+from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, oldest_era
@@ -249,7 +250,12 @@ def low_bandwidth(design: Design, pool: StoragePool) -> Iterator[Observation]:
                 rate=rate_text(rate),
                 needed=rate_text(needed),
             ),
-            msg("Increase the bandwidth between the racks: it carries every write and every repair."),
+            bandwidth_remedy(
+                design,
+                ids(links),
+                msg("Increase the bandwidth between the racks: it carries every write and every repair."),
+                msg("Choose another storage product."),
+            ),
         )
 
 

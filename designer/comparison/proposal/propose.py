@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count
 
 from designer.assessment.assess import Assessment, assess
+from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
 from designer.assessment.drawbacks import drawbacks, tier_miss
 from designer.assessment.effects import FailureKind, SingleEffects, evaluated
 from designer.assessment.remedies import with_outside_mediator
@@ -177,6 +178,10 @@ def _shortfall(variant: Assessment, label: str) -> Message | None:
 
 
 def _missed_target(variant: Assessment, label: str) -> Message | None:
+    # Too little bandwidth rules out the architecture, and can be the cause of a tier's miss.
+    for check in variant.missed_targets:
+        if check.id == AVAILABLE_BANDWIDTH:
+            return msg("{label} misses a target: {reason}", label=label, reason=result_sentence(check))
     if miss := tier_miss(variant):
         return msg("{label} misses a target: {reason}", label=label, reason=msg("{title}.", title=miss))
     if not variant.meets_targets:

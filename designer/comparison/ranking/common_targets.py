@@ -27,7 +27,9 @@ _demands = attrgetter(
 
 def have_different_targets(designs: Iterable[Design]) -> bool:
     designs = [design for design in designs if design.vms]
-    return len({_demands(design.cluster) for design in designs}) > 1 or _have_different_tiers(designs)
+    demands = {_demands(design.cluster) for design in designs}
+    limits = {design.cluster.requirements.max_link_mbit for design in designs if not design.is_single_site}
+    return len(demands) > 1 or len(limits) > 1 or _have_different_tiers(designs)
 
 
 def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
@@ -43,18 +45,19 @@ def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
             strictest = strictest.evolve(requirements=strictest.requirements.evolve(tiers=tiers))
         if members or strictest != variant.design.cluster:
             strictest = strictest.evolve(costs=Costs())  # so that the answer outlasts a new price
-            variant.stated_targets, variant.errors = variant.derived(_with_cluster, strictest, members)
+            results = variant.derived(_with_cluster, strictest, members)
+            variant.stated_targets, variant.errors, variant.cannot_mirror = results
     return held
 
 
 def _with_cluster(
     variant: Assessment, cluster: ClusterSettings, members: _Members
-) -> tuple[tuple[TargetCheck, ...], tuple[Message, ...]]:
+) -> tuple[tuple[TargetCheck, ...], tuple[Message, ...], bool]:
     design, tiers = variant.design.evolve(cluster=cluster), dict(members)
     if tiers:
         design = design.evolve(vms=tuple(vm.evolve(tier=tiers[key]) for key, vm in by_name(design.vms).items()))
     judged = Assessment(design, variant.reliability)
-    return judged.stated_targets, judged.errors
+    return judged.stated_targets, judged.errors, judged.cannot_mirror
 
 
 def _have_different_tiers(designs: Sequence[Design]) -> bool:
@@ -101,6 +104,7 @@ def _with_strictest(own: ClusterSettings, clusters: Sequence[ClusterSettings]) -
     requirements = own.requirements.evolve(
         workload_growth_percent=_pick(max, (cluster.requirements.workload_growth_percent for cluster in clusters)),
         vcpus_per_core=_pick(min, (cluster.requirements.vcpus_per_core for cluster in clusters)),
+        max_link_mbit=_pick(min, (cluster.requirements.max_link_mbit for cluster in clusters)),
     )
     return own.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
 

@@ -7,6 +7,7 @@ from functools import cmp_to_key, partial
 from designer.analysis.bom.parts import OWN_DISKS, PartGroup
 from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
+from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
 from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
 from designer.comparison.ranking.common_targets import on_common_targets
@@ -47,8 +48,13 @@ def can_be_ranked(variant: Assessment) -> bool:
 
 def standing(variant: Assessment) -> tuple[int, ...]:
     """Sort key for the first step of the rule. A variant with VMs that cannot run comes last, since nothing fails."""
-    unusable = not variant.design.vms, _misses(variant, "windows-version"), variant.idle_count, is_too_far(variant)
+    unusable = not variant.design.vms, _misses(variant, "windows-version"), variant.idle_count, is_ruled_out(variant)
     return *unusable, *missed_counts(variant), lacks_local_node(variant), len(variant.errors)
+
+
+def is_ruled_out(variant: Assessment) -> bool:
+    """Whether the variant's replication cannot work between these sites, which makes its results worthless."""
+    return is_too_far(variant) or variant.cannot_mirror
 
 
 def is_too_far(variant: Assessment) -> bool:
@@ -130,7 +136,7 @@ def _misses(variant: Assessment, target_id: str) -> bool:
 
 
 def _gravity(check: TargetCheck) -> int:
-    if check.id == "bandwidth":  # the recovery from a lost site rests on the link
+    if check.id in {"bandwidth", AVAILABLE_BANDWIDTH}:  # the recovery from a lost site rests on the link
         return _GRAVEST_FIRST.index(FailureCase.SITE)
     return _GRAVEST_FIRST.index(check.id if check.id in _GRAVEST_FIRST else check.case)
 

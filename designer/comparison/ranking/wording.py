@@ -28,6 +28,7 @@ from designer.comparison.ranking.order import (
     better_outcomes,
     deciding_measure,
     deciding_unchecked,
+    is_ruled_out,
     is_too_far,
     lacks_local_node,
     missed_counts,
@@ -58,12 +59,17 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
 
     The caller adds the open errors.
     """
-    far = tuple(variant.design.label for variant in order if is_too_far(variant))
-    if not far or is_too_far(order[0]):
+    ruled_out = [variant for variant in order if is_ruled_out(variant)]
+    if not ruled_out or is_ruled_out(order[0]):
         return _deciding(order)
-    topic, reason = _deciding([variant for variant in order if not is_too_far(variant)])
-    excluded = msg("The distance or latency between the sites rules out {labels}.", labels=far)
-    return topic, sentences(excluded, reason)
+    topic, reason = _deciding([variant for variant in order if not is_ruled_out(variant)])
+    far = tuple(variant.design.label for variant in ruled_out if is_too_far(variant))
+    narrow = tuple(variant.design.label for variant in ruled_out if not is_too_far(variant))
+    if narrow:
+        reason = sentences(msg("The available bandwidth rules out {labels}.", labels=narrow), reason)
+    if far:
+        reason = sentences(msg("The distance or latency between the sites rules out {labels}.", labels=far), reason)
+    return topic, reason
 
 
 def _deciding(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
@@ -119,7 +125,7 @@ def trade_offs(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Messa
     if not variant.design.vms:
         return ()
     own = drawbacks(variant)
-    rivals = [rival for rival in rivals if is_too_far(rival) <= is_too_far(variant)]
+    rivals = [rival for rival in rivals if is_ruled_out(rival) <= is_ruled_out(variant)]
     clauses = list(_losses(variant, [rival for rival in rivals if rival.idle_count <= variant.idle_count]))
     groups = [clauses[:1]] if own else [clauses[:1], clauses[1:3]]
     relative = (msg("{title}.", title=capitalised(text)) for group in groups if (text := joined(*group)))

@@ -12,6 +12,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.node import Node
+from designer.planning.network.circuit_speeds import available_fibre_channel_mbit
 from designer.planning.network.names import site_letter
 from designer.topology.carriers import is_between_fabrics, sites_of
 
@@ -126,7 +127,8 @@ def inter_switch_links(design: Design) -> tuple[InterSwitchLink, ...]:
         if replicates:
             fabrics, rate = _path_fabrics(design, link), link.rate_mbit // link.paths or 1
         else:
-            fabrics, rate = _shared_fabrics(design, link) if link.id in far else (), _port_mbit(design, sites[0])
+            fabrics = _shared_fabrics(design, link) if link.id in far else ()
+            rate = available_fibre_channel_mbit(design, _port_mbit(design, sites[0]))
         for fabric in fabrics:
             used.update((site, fabric) for site in sites)
             ports = used[sites[0], fabric], used[sites[1], fabric]

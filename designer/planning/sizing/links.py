@@ -13,6 +13,7 @@ from designer.model.tiers import tier_groups, tier_targets
 from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.extent import node_counts
+from designer.planning.network.circuit_speeds import available_fibre_channel_mbit, available_mbit, fibre_channel_speeds
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import bandwidth_need
@@ -23,17 +24,14 @@ from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carriers_of, is_on_routes
 
 _ETHERNET_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 40_000, 100_000)
-_FIBRE_CHANNEL_MBIT = (1000, 2000, 4000, 8000, 16_000, 32_000, 64_000)
 _GIGABIT, _LEAST_MIRROR_MBIT, _MOST_MBIT = 1000, 1000, 10_000_000
-_FIBRE_CHANNEL_SPAN = 8
-"""A Fibre Channel switch runs down to an eighth of its speed."""
 
 
 def with_sized_links(design: Design) -> Design:
     """Give each automatic link between the sites its bandwidth. No circuit is larger than the most that can be had."""
     rates = {route.id: _route_mbit(design, route, 0) for route in site_links(design)}
     if design.replica is not None:
-        wan_mbit = _available(design, _wan_mbit(design))
+        wan_mbit = available_mbit(design, _wan_mbit(design))
         rates |= {link.id: wan_mbit for link in replica_links(design)}
     needs = list(_rack_rates(design))
     for links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).values():
@@ -98,16 +96,15 @@ def _mirror_rates(design: Design, links: Sequence[ReplicationLink]) -> Iterator[
             total = sum(_route_mbit(design, line, each) for line in routes)
         else:
             path_mbit = share(sum(other.paths for other in links), has_host_io=is_shared)
-            each = total = link.paths * _available(design, usual_mbit(path_mbit, _path_sizes(design, link)))
+            each = total = link.paths * _path_mbit(design, link, path_mbit)
         yield link.id, total
         yield from ((line.id, _route_mbit(design, line, each)) for line in routes)
 
 
-def _path_sizes(design: Design, link: ReplicationLink) -> Sequence[int]:
+def _path_mbit(design: Design, link: ReplicationLink, needed_mbit: float) -> int:
     if link.protocol is not LinkProtocol.FC:
-        return _ETHERNET_MBIT
-    port = max((node.hba_rate_mbit for node in design.nodes), default=0)
-    return [size for size in _FIBRE_CHANNEL_MBIT if port / _FIBRE_CHANNEL_SPAN <= size <= port] or _FIBRE_CHANNEL_MBIT
+        return available_mbit(design, usual_mbit(needed_mbit))
+    return available_fibre_channel_mbit(design, usual_mbit(needed_mbit, fibre_channel_speeds(design)), needed_mbit)
 
 
 def _route_mbit(design: Design, route: NetworkLink, needed_mbit: float) -> int:
@@ -116,7 +113,7 @@ def _route_mbit(design: Design, route: NetworkLink, needed_mbit: float) -> int:
         return route.rate_mbit
     site_nodes = max(node_counts(design), default=0)
     least_mbit = plan_of(design).lan_mbit(max(site_nodes, 1), _port_mbit(design))
-    return _available(design, least_mbit if needed_mbit <= least_mbit else usual_mbit(needed_mbit))
+    return available_mbit(design, least_mbit if needed_mbit <= least_mbit else usual_mbit(needed_mbit))
 
 
 def _rack_rates(design: Design) -> Iterator[tuple[str, int]]:
@@ -133,7 +130,3 @@ def _port_mbit(design: Design) -> int:
     if design.nodes:
         return max(map(port_rate_mbit, design.nodes))
     return hardware_of(design.platform.era).nic_mbit if design.platform else _GIGABIT
-
-
-def _available(design: Design, circuit_mbit: int) -> int:
-    return min(circuit_mbit, design.cluster.requirements.max_link_mbit or circuit_mbit)

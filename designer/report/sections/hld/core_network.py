@@ -18,6 +18,7 @@ from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
+from designer.planning.network.circuit_speeds import needs_fcip
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of, used_witness_paths
@@ -26,6 +27,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import medium_text
 from designer.storage.racks import SiteText
 
+_FCIP = msg("The switches do not have this speed, so each circuit needs FCIP gateways, which are not in the bill.")
 _Row = tuple[Text, Message]
 
 
@@ -199,6 +201,7 @@ def _circuits(design: Design) -> Iterator[_Row]:
                         medium=medium_text(own[0].rate_mbit, is_fibre_channel=is_fibre_channel),
                         rtt=milliseconds_text(link.rtt_us),
                     ),
+                    _FCIP if is_fibre_channel and needs_fcip(design, own[0].rate_mbit) else None,
                     msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
                     msg("Transparent to LACP and spanning tree.") if mtus else None,
                     msg("Cable route: {route}.", route=link.route) if link.route else None,

@@ -1,0 +1,109 @@
+"""The target that the available bandwidth sets (docs/model/assessment.md).
+
+The client states the most bandwidth that can be had between the sites, say 1 Gbit/s. A variant whose replication needs
+1.6 misses the target, however many circuits it has. So does one with a circuit that is set to 10 Gbit/s, since that
+cannot be ordered. An automatic circuit is never to blame: Resize brings it within the limit.
+"""
+
+from math import inf
+
+from designer.analysis.figures.replication_link import estimated_rate_text
+from designer.assessment.demand import Demand
+from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
+from designer.assessment.targets import TargetCheck
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import rate_text
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.value_kind import ValueKind
+from designer.planning.network.circuit_speeds import circuit_mbit
+from designer.planning.sizing.distance import inter_site_links
+from designer.replica.sizing import replica_load, replica_writes
+from designer.topology.carriers import carriers_of
+
+AVAILABLE_BANDWIDTH = "available-bandwidth"
+"""The id of the target."""
+
+
+@record
+class BandwidthLimit:
+    """What a design needs between the sites, also after an array failure, beside the most that can be had.
+
+    ``is_assumed`` if the need rests on assumed writes. ``oversized`` are the links to be ordered whose circuits are set
+    to more than can be had.
+    """
+
+    needed_mbit: float
+    most_mbit: int
+    is_assumed: bool
+    oversized: tuple[NetworkLink | ReplicationLink, ...]
+
+    @property
+    def is_exceeded(self) -> bool:
+        return self.needed_mbit > self.most_mbit
+
+    @property
+    def check(self) -> TargetCheck:
+        is_met = not (self.is_exceeded or self.oversized)
+        return TargetCheck(
+            AVAILABLE_BANDWIDTH,
+            msg("Available bandwidth"),
+            msg("at most {limit}", limit=rate_text(self.most_mbit)),
+            self._result,
+            is_met,
+            msg("the workload"),
+            gap=None if is_met else self._gap,
+        )
+
+    @property
+    def risk(self) -> Risk:
+        """The risk of a design that needs more. It is no matter of chance, so it ranks above every failure."""
+        cause = msg("the available bandwidth is too low")
+        effect = msg("At peak times, host I/O is delayed or the copies fall behind.")
+        consequence = sentences(msg("The design {gap}.", gap=self._gap), effect)
+        remedy = msg("Measure the writes, or replicate fewer VMs.") if self.is_assumed else msg("Replicate fewer VMs.")
+        return Risk(cause, cause, consequence, remedy, None, inf, HIGHEST_DATA_RANK)
+
+    @property
+    def _result(self) -> Message:
+        if self.oversized and not self.is_exceeded:
+            fastest_mbit = max(map(circuit_mbit, self.oversized))
+            names = tuple(link.name for link in self.oversized if circuit_mbit(link) == fastest_mbit)
+            return msg("{links} set to {rate}", links=names, rate=rate_text(fastest_mbit))
+        if not self.needed_mbit:
+            return msg("nothing is replicated")
+        rate = estimated_rate_text(self.needed_mbit)
+        return msg("needs {rate}", rate=msg("about {rate}", rate=rate) if self.is_assumed else rate)
+
+    @property
+    def _gap(self) -> Message:
+        return msg("{result}; {rate} can be had", result=self._result, rate=rate_text(self.most_mbit))
+
+
+def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
+    """Return None if no limit is stated, and for a single site."""
+    most_mbit = design.cluster.requirements.max_link_mbit
+    if most_mbit is None or design.is_single_site:
+        return None
+    oversized = tuple(link for link in _set_circuits(design) if circuit_mbit(link) > most_mbit)
+    if design.replica is not None:
+        return BandwidthLimit(replica_load(design).needed_mbit, most_mbit, replica_writes(design).is_assumed, oversized)
+    needed_mbit = sum(load.total_mbit for load in demand.links)
+    return BandwidthLimit(needed_mbit, most_mbit, demand.writes.is_assumed, oversized)
+
+
+def cannot_mirror(design: Design, demand: Demand) -> bool:
+    """Whether mirrored volumes need more than can be had even while nothing has failed."""
+    most_mbit = design.cluster.requirements.max_link_mbit
+    return most_mbit is not None and sum(load.normal_total_mbit for load in demand.links) > most_mbit
+
+
+def _set_circuits(design: Design) -> list[NetworkLink | ReplicationLink]:
+    """Return the links to be ordered whose bandwidth is set. Replication over other links is no circuit."""
+    circuits: list[NetworkLink | ReplicationLink] = []
+    for link in inter_site_links(design):
+        is_carried = isinstance(link, ReplicationLink) and bool(carriers_of(design, link))
+        if ValueKind.BANDWIDTH in link.set_values and not link.owned and not is_carried:
+            circuits.append(link)
+    return circuits

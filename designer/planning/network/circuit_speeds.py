@@ -1,0 +1,41 @@
+"""The speeds that a circuit between the sites can have, within the available bandwidth (docs/model/links.md)."""
+
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
+
+_FIBRE_CHANNEL_MBIT = (1000, 2000, 4000, 8000, 16_000, 32_000, 64_000)
+_FIBRE_CHANNEL_SPAN = 8
+"""A Fibre Channel switch runs down to an eighth of its speed."""
+
+
+def circuit_mbit(link: NetworkLink | ReplicationLink) -> int:
+    """Return the speed of one of the link's circuits. A replication link has one for each path."""
+    return link.rate_mbit // link.paths if isinstance(link, ReplicationLink) else link.rate_mbit
+
+
+def available_mbit(design: Design, wanted_mbit: int) -> int:
+    """Return the wanted speed, or the most that can be had if that is less."""
+    return min(wanted_mbit, design.cluster.requirements.max_link_mbit or wanted_mbit)
+
+
+def fibre_channel_speeds(design: Design) -> tuple[int, ...]:
+    """Return the speeds at which the design's Fibre Channel switches can be joined, the lowest first."""
+    port_mbit = max((node.hba_rate_mbit for node in design.nodes), default=0)
+    speeds = tuple(mbit for mbit in _FIBRE_CHANNEL_MBIT if port_mbit / _FIBRE_CHANNEL_SPAN <= mbit <= port_mbit)
+    return speeds or _FIBRE_CHANNEL_MBIT
+
+
+def available_fibre_channel_mbit(design: Design, wanted_mbit: int, needed_mbit: float = 0) -> int:
+    """Return the wanted speed if it can be had, or else the switches' fastest that can be had and is enough.
+
+    With 10 Gbit/s available, that is 8. Where the switches have no such speed, the circuit has all that is available.
+    """
+    most_mbit = available_mbit(design, wanted_mbit)
+    if most_mbit == wanted_mbit:
+        return wanted_mbit
+    return max((mbit for mbit in fibre_channel_speeds(design) if needed_mbit <= mbit <= most_mbit), default=most_mbit)
+
+
+def needs_fcip(design: Design, isl_mbit: int) -> bool:
+    """Whether the available bandwidth holds an inter-switch link to a speed that the switches do not have."""
+    return isl_mbit == design.cluster.requirements.max_link_mbit and isl_mbit not in fibre_channel_speeds(design)

@@ -1,0 +1,178 @@
+"""The most bandwidth that can be had is a target, and nothing orders or advises a larger circuit."""
+
+from dataclasses import replace
+
+import pytest
+
+from designer.analysis.run import analyse
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import shortage_sentences
+from designer.base.texts import ENGLISH
+from designer.comparison.proposal.propose import propose
+from designer.comparison.ranking.common_targets import on_common_targets
+from designer.comparison.recommend import recommendation_of
+from designer.comparison.summary import answers
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.fixes import fix_for
+from designer.model.policy import FailureCase
+from designer.model.project import Project
+from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, STORAGE_REPLICA
+from designer.model.switch import NetworkLayout
+from designer.planning.generate import generate
+from designer.planning.network.cables import BETWEEN_SITES, CableUse, cables_of
+from designer.planning.network.circuit_speeds import needs_fcip
+from designer.planning.structure.by_architecture import structure_of
+from designer.report.content import texts_in
+from designer.report.evidence import gather
+from designer.report.sections.requirements import requirements_table
+from designer.report.sections.summary import summary_section
+from designer.requirements.fit import fits_of
+from tests.support.designs import changed_all
+from tests.support.networked import Form, fresh
+from tests.support.set_values import with_link_rate
+from tests.support.write_loads import writing
+
+REPLICA, MIRRORED = Form(HYPER_V_REPLICA.id, 2, 1), Form(ACTIVECLUSTER.id, 2, 2)
+FORMS = (REPLICA, MIRRORED, Form(STORAGE_REPLICA.id, 2, 2))
+TARGET = "available-bandwidth"
+
+
+def plain(text):
+    return ENGLISH.render(text).replace("\u00a0", " ")
+
+
+def limited(form, most_mbit, writes_mib_s=10):
+    """Return the generated design, with switches and without growth, whose VMs write this much in all."""
+    design = fresh(form, NetworkLayout.CONVERGED)
+    cluster = structure_of(design).with_usual_targets(design.cluster)
+    requirements = cluster.requirements.evolve(max_link_mbit=most_mbit, workload_growth_percent=0)
+    design = design.evolve(cluster=cluster.evolve(requirements=requirements))
+    return generate(writing(design, writes_mib_s / len(design.vms)))
+
+
+def missed(design):
+    return [check.id for check in Assessment(design).missed_targets]
+
+
+def circuits(design, uses=BETWEEN_SITES):
+    return {cable.rate_mbit for cable in cables_of(design) if cable.use in uses}
+
+
+@pytest.mark.parametrize(("most_mbit", "expected"), [(104, [TARGET]), (105, [])])
+def test_the_target_turns_at_the_need_and_replaces_the_shortage_of_the_link(most_mbit, expected):
+    """10 MiB/s are 83.9 Mbit/s; on 80 % of the link, 104.9."""
+    assert missed(limited(REPLICA, most_mbit)) == expected
+
+
+def test_two_circuits_do_not_double_what_can_be_had():
+    """100 MiB/s are 839 Mbit/s; with a margin of 20 % on 80 % of the link, 1,258."""
+    design = limited(FORMS[2], 1000, writes_mib_s=100)
+
+    assert [route.rate_mbit for route in design.network_links] == [1000, 1000]
+    assert missed(design) == [TARGET]
+    assert plain(shortage_sentences(Assessment(design))[0]).endswith("1.3 Gbit/s; 1 Gbit/s can be had.")
+
+
+@pytest.mark.parametrize("form", FORMS, ids=lambda form: form.product)
+def test_a_variant_that_needs_less_meets_it_with_no_larger_circuit(form):
+    design = limited(form, 1000)
+
+    assert Assessment(design).target(TARGET).is_met
+    assert missed(design) == []
+    assert max(circuits(design)) <= 1000
+
+
+@pytest.mark.parametrize("form", [REPLICA, MIRRORED], ids=lambda form: form.product)
+def test_every_output_has_the_same_words_and_the_figure_of_the_link_needed(form):
+    design = limited(form, 50)
+    variant, project = Assessment(design), Project(designs=(design,))
+    evidence = gather(project, ENGLISH, BundledRuler())
+    needs = f"needs {plain(answers.link_need(variant).text)}"
+    gap = f"{needs}; 50 Mbit/s can be had"
+
+    assert missed(design) == [TARGET]
+    assert plain(answers.targets(variant).note) == f"available bandwidth ({gap})"
+    assert gap in " ".join(map(plain, fits_of(project)[design.id].lines))
+    assert f"The design {gap}." in " ".join(map(plain, texts_in((summary_section(evidence),))))
+    table = " ".join(map(plain, texts_in((requirements_table(evidence),))))
+    assert f"Available bandwidth at most 50 Mbit/s {needs}".lower() in table.lower()
+    assert not any("too slow" in plain(risk.cause) for risk in variant.risks)
+
+
+@pytest.mark.parametrize("form", FORMS, ids=lambda form: form.product)
+def test_no_remedy_or_quick_fix_asks_for_more_than_can_be_had(form):
+    design = limited(form, 50)
+    project = Project(designs=(design,))
+    findings = analyse(design)
+
+    assert any("Only 50 Mbit/s can be had" in plain(finding.remedy) for finding in findings)
+    for finding in findings:
+        remedy = plain(finding.remedy).lower()
+        assert not any(words in remedy for words in ("bandwidth", "provide")), finding.rule
+        if fix := fix_for(project, design.id, finding.rule, finding.subjects):
+            assert max(circuits(fix.apply(project).designs[0])) <= 50, finding.rule
+
+
+def test_a_link_that_could_be_faster_is_still_told_as_too_slow():
+    design = with_link_rate(limited(REPLICA, 1000), 100)
+
+    assert missed(design) == ["bandwidth"]
+    assert any(plain(finding.remedy).startswith("Provide 105 Mbit/s") for finding in analyse(design))
+
+
+def test_a_link_that_is_set_to_more_misses_it_unless_the_client_owns_it():
+    design = with_link_rate(limited(REPLICA, 1000), 10_000)
+
+    assert list(map(plain, shortage_sentences(Assessment(design)))) == [
+        "Available bandwidth: WAN set to 10 Gbit/s; 1 Gbit/s can be had."
+    ]
+    assert missed(changed_all(design, "network_links", owned=True)) == []
+
+
+def test_a_single_site_does_not_have_the_target():
+    assert Assessment(limited(Form(ACTIVECLUSTER.id, 3, 0), 50)).target(TARGET) is None
+
+
+@pytest.mark.parametrize("product", [ACTIVECLUSTER.id, "peer-persistence"])
+@pytest.mark.parametrize(("most_mbit", "isl_mbit", "is_fcip"), [(6000, 4000, False), (1000, 1000, True)])
+def test_inter_switch_links_take_a_speed_of_the_switches_or_else_gateways(product, most_mbit, isl_mbit, is_fcip):
+    """Switches for adapters of 32 Gbit/s run at 4, 8, 16 or 32."""
+    design = limited(Form(product, 2, 2), most_mbit)
+
+    assert {node.hba_rate_mbit for node in design.nodes} == {32_000}
+    assert circuits(design, {CableUse.ISL}) == {isl_mbit}
+    assert needs_fcip(design, isl_mbit) is is_fcip
+
+
+@pytest.mark.parametrize(("most_mbit", "expected"), [(200, []), (150, ["rpo"])])
+def test_the_longer_rpo_of_a_slower_wan_is_judged(most_mbit, expected):
+    """Sending 300 s of 83.9 Mbit/s takes 157 s on 80 % of 200 Mbit/s, and 210 s on 80 % of 150."""
+    design = limited(REPLICA, most_mbit)
+    component, site = map(design.cluster.recovery_targets, FailureCase)
+    cluster = design.cluster.with_recovery_targets(component, replace(site, rpo_s=480))
+
+    assert missed(generate(design.evolve(cluster=cluster))) == expected
+
+
+def test_variants_are_ranked_on_the_lowest_limit():
+    strict, free = limited(REPLICA, 50), limited(REPLICA, None).evolve(id="free")
+
+    held = on_common_targets((Assessment(strict), Assessment(free)))
+
+    assert [[check.id for check in variant.missed_targets] for variant in held] == [[TARGET], [TARGET]]
+
+
+def test_a_mirror_that_cannot_be_carried_is_not_recommended_for_its_recovery():
+    mirrored, replicas = limited(MIRRORED, 50).evolve(id="mirrored", label="Mirrored"), limited(REPLICA, 50)
+
+    recommendation = recommendation_of((Assessment(mirrored), Assessment(replicas)))
+
+    assert recommendation.design == replicas.id
+    assert "The available bandwidth rules out Mirrored." in plain(recommendation.paragraph)
+
+
+@pytest.mark.slow
+def test_propose_says_why_an_architecture_cannot_meet_it():
+    (proposed,) = propose(Project(designs=(limited(REPLICA, 50),)), products=(HYPER_V_REPLICA,))
+
+    assert "Available bandwidth: needs 110 Mbit/s; 50 Mbit/s can be had." in plain(proposed.reason)
