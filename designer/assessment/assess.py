@@ -161,6 +161,9 @@ class Assessment:
         """The parts that a target or a rule finds too small. With any, the variant misses a target."""
         by_rules = {PART_BY_RULE[finding.rule] for finding in self._open_findings if finding.rule in PART_BY_RULE}
         by_targets = {PART_BY_TARGET[check.id] for check in self.missed_targets if check.id in PART_BY_TARGET}
+        limit = bandwidth_limit(self.design, self.demand)
+        if limit is not None and limit.is_exceeded:  # no link that can be had is large enough
+            by_rules.discard(SizedPart.LINKS)
         return frozenset(by_rules | by_targets)
 
     @property

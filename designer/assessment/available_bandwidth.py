@@ -82,20 +82,26 @@ class BandwidthLimit:
 
 
 def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
-    """Return None if no limit is stated, and for a single site."""
-    most_mbit = design.cluster.requirements.max_link_mbit
-    if most_mbit is None or design.is_single_site:
+    """Return None where no limit applies."""
+    most_mbit = link_limit_mbit(design)
+    if most_mbit is None:
         return None
     oversized = tuple(link for link in _set_circuits(design) if circuit_mbit(link) > most_mbit)
-    if design.replica is not None:
-        return BandwidthLimit(replica_load(design).needed_mbit, most_mbit, replica_writes(design).is_assumed, oversized)
-    needed_mbit = sum(load.total_mbit for load in demand.links)
-    return BandwidthLimit(needed_mbit, most_mbit, demand.writes.is_assumed, oversized)
+    if replicas_mbit := replica_load(design).needed_mbit:
+        return BandwidthLimit(replicas_mbit, most_mbit, replica_writes(design).is_assumed, oversized)
+    mirrors_mbit = sum(load.total_mbit for load in demand.links)
+    return BandwidthLimit(mirrors_mbit, most_mbit, demand.writes.is_assumed, oversized)
+
+
+def link_limit_mbit(design: Design) -> int | None:
+    """Return the most that can be had; None if it is not stated, or if no link joins two sites."""
+    most_mbit = design.cluster.requirements.max_link_mbit
+    return most_mbit if most_mbit is not None and inter_site_links(design) else None
 
 
 def cannot_mirror(design: Design, demand: Demand) -> bool:
     """Whether mirrored volumes need more than can be had even while nothing has failed."""
-    most_mbit = design.cluster.requirements.max_link_mbit
+    most_mbit = link_limit_mbit(design)
     return most_mbit is not None and sum(load.normal_total_mbit for load in demand.links) > most_mbit
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.headroom import after_growth
+from designer.assessment.available_bandwidth import link_limit_mbit
 from designer.assessment.outcome_words import joined
 from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
@@ -65,8 +66,8 @@ def targets_text(design: Design) -> Message:
     assert line is not None
     if design.cluster.has_default_targets and not by_tier:
         line = msg("{targets} (defaults)", targets=line)
-    most_mbit = design.cluster.requirements.max_link_mbit
-    if most_mbit is None or design.is_single_site:
+    most_mbit = link_limit_mbit(design)
+    if most_mbit is None:
         return line
     return joined(line, msg("at most {rate} between the sites", rate=rate_text(most_mbit))) or line
 

@@ -4,12 +4,13 @@ from collections.abc import Callable, Iterable, Iterator
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text, gib_text, memory_text, microseconds, milliseconds_text, rate_text
+from designer.base.units import duration_text, gib_text, memory_text, microseconds, milliseconds_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import products_of
+from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.planning.storage_choice import storage_choice_of
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms
@@ -171,7 +172,7 @@ def _lengths(design: Design) -> dict[str, _Values]:
 def _rates(design: Design) -> dict[str, _Values]:
     carried = {link.id for link in design.replication_links if is_on_routes(design, link)}
     links = design.network_links + design.replication_links
-    return {link.id: (msg("over the LAN") if link.id in carried else rate_text(link.rate_mbit),) for link in links}
+    return {link.id: (msg("over the LAN") if link.id in carried else bandwidth_text(design, link),) for link in links}
 
 
 def _distinct(values: Iterable[_Text]) -> _Values:

@@ -3,13 +3,15 @@
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
-from designer.base.units import gib_text, memory_text, rate_text
+from designer.base.units import gib_text, memory_text
 from designer.editing.quick_fixes.capacity import KINDS_BY_PART, enlargements, overfull_arrays
 from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.ownership import owned_ids, with_all_bought
 from designer.model.set_values import Generated, generated_elements, is_fixed, value_of, with_automatic
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate, with_known_set_values
+from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.resilience.evaluation.name_lists import named
 
 _TITLES = {
@@ -51,7 +53,8 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
 
     needed = {element.id: element for element in generated_elements(free)}
     sizes = [
-        (key, _TITLES[kind], _size_text(elements[key], kind), _size_text(needed[key], kind)) for key, kind in too_small
+        (key, _TITLES[kind], _size_text(design, elements[key], kind), _size_text(design, needed[key], kind))
+        for key, kind in too_small
     ]
     for key, needed_gib in arrays.items():
         sizes.append((key, msg("Array capacity"), gib_text(design.array(key).usable_gib or 0), gib_text(needed_gib)))
@@ -73,7 +76,9 @@ def _lines(design: Design, sizes: list[tuple[str, Message, Message, Message]]) -
     return tuple(lines)
 
 
-def _size_text(element: Generated, kind: ValueKind) -> Message:
+def _size_text(design: Design, element: Generated, kind: ValueKind) -> Message:
+    if isinstance(element, NetworkLink | ReplicationLink):
+        return bandwidth_text(design, element)
     numbers = value_of(element, kind)
     match kind:
         case ValueKind.MEMORY:
@@ -82,7 +87,5 @@ def _size_text(element: Generated, kind: ValueKind) -> Message:
             return msg("{n} × {facts}", n=numbers[0], facts=str(numbers[1]))
         case ValueKind.DRIVES:
             return msg("{n} × {facts}", n=numbers[0], facts=gib_text(numbers[1]))
-        case ValueKind.VOLUME_SIZE:
-            return gib_text(min(numbers))
         case _:
-            return rate_text(numbers[0])
+            return gib_text(min(numbers))

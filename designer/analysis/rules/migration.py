@@ -30,6 +30,7 @@ from designer.model.node import CpuVendor, Node
 from designer.model.reference import limits
 from designer.model.reference.cpu_generations import CpuOrder, cpu_order
 from designer.model.reference.limits import Standing
+from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, saving_note, transport_of
 
@@ -156,23 +157,24 @@ def long_blackout(design: Design) -> Iterator[Observation]:
                 promised=exact_duration_text(microseconds(bound_s)),
                 vms=vms,
             ),
-            _blackout_remedy(design),
+            _blackout_remedy(design, longest.vm),
         )
 
 
-def _blackout_remedy(design: Design) -> Message:
+def _blackout_remedy(design: Design, vm: VirtualMachine) -> Message:
     usual = msg("Add bandwidth, or migrate these VMs when they are idle.")
     if swaps_roles(design):
         usual = msg(
             "Add bandwidth, migrate these VMs when they are idle, or measure the R1/R2 swap and enter its duration."
         )
-    return _migration_remedy(design, usual, msg("Migrate these VMs when they are idle."))
+    return _migration_remedy(design, vm, usual, msg("Migrate these VMs when they are idle."))
 
 
-def _migration_remedy(design: Design, usual: Message, otherwise: Message) -> Message:
-    """The routes between the sites limit a live migration only in a stretched cluster."""
-    route_ids = [route.id for route in design.network_links] if design.is_stretched else []
-    return bandwidth_remedy(design, route_ids, usual, otherwise)
+def _migration_remedy(design: Design, vm: VirtualMachine, usual: Message, otherwise: Message) -> Message:
+    """The routes between the sites limit only a VM that can be migrated over them."""
+    if moves_of(design).across(vm) is None:
+        return usual
+    return bandwidth_remedy(design, (route.id for route in design.network_links), usual, otherwise)
 
 
 def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
@@ -233,6 +235,7 @@ def never_converges(design: Design) -> Iterator[Observation]:
             ),
             _migration_remedy(
                 design,
+                worst.vm,
                 msg("Add live migration bandwidth, or migrate the VM when it is less busy."),
                 msg("Migrate these VMs when they are idle."),
             ),
@@ -252,7 +255,7 @@ def slow_drain(design: Design) -> Iterator[Observation]:
         if total_s > limits.MAINTENANCE_WINDOW_S.value:
             remedy = msg("Plan a longer maintenance window, or add live migration bandwidth.")
             if len(design.nodes_in(node.site)) == 1:  # its VMs go to the other site
-                remedy = _migration_remedy(design, remedy, msg("Plan a longer maintenance window."))
+                remedy = _migration_remedy(design, moves[0].vm, remedy, msg("Plan a longer maintenance window."))
             yield Observation(
                 (node.id,),
                 sentences(

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
 from designer.model.requirements import MOST_TIERS, Tier, TierTargets
 from designer.model.tiers import tier_of, tier_targets
+from designer.planning.sizing.distance import inter_site_links
 from designer.requirements.vms import VmKey, by_name
 
 _Members = tuple[tuple[VmKey, str], ...]
@@ -28,7 +29,7 @@ _demands = attrgetter(
 def have_different_targets(designs: Iterable[Design]) -> bool:
     designs = [design for design in designs if design.vms]
     demands = {_demands(design.cluster) for design in designs}
-    limits = {design.cluster.requirements.max_link_mbit for design in designs if not design.is_single_site}
+    limits = {design.cluster.requirements.max_link_mbit for design in designs if inter_site_links(design)}
     return len(demands) > 1 or len(limits) > 1 or _have_different_tiers(designs)
 
 

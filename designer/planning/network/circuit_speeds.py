@@ -1,5 +1,7 @@
 """The speeds that a circuit between the sites can have, within the available bandwidth (docs/model/links.md)."""
 
+from designer.base.texts import Message, msg
+from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 
@@ -11,6 +13,14 @@ _FIBRE_CHANNEL_SPAN = 8
 def circuit_mbit(link: NetworkLink | ReplicationLink) -> int:
     """Return the speed of one of the link's circuits. A replication link has one for each path."""
     return link.rate_mbit // link.paths if isinstance(link, ReplicationLink) else link.rate_mbit
+
+
+def bandwidth_text(design: Design, link: NetworkLink | ReplicationLink) -> Message:
+    """Give the link's bandwidth. Where its paths add up to more than can be had, give them singly: “2 × 1 Gbit/s”."""
+    is_above_limit = available_mbit(design, link.rate_mbit) < link.rate_mbit
+    if is_above_limit and isinstance(link, ReplicationLink) and link.paths > 1:
+        return msg("{n} × {facts}", n=link.paths, facts=rate_text(circuit_mbit(link)))
+    return rate_text(link.rate_mbit)
 
 
 def available_mbit(design: Design, wanted_mbit: int) -> int:

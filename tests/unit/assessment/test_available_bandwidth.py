@@ -129,6 +129,18 @@ def test_a_link_that_is_set_to_more_misses_it_unless_the_client_owns_it():
     assert missed(changed_all(design, "network_links", owned=True)) == []
 
 
+def test_the_card_blames_an_owned_link_only_if_a_sufficient_one_can_be_had():
+    """60 MiB/s are 503 Mbit/s; with a margin of 20 % on 80 % of the link, 755."""
+
+    def kept(most_mbit):
+        design = limited(Form("peer-persistence", 2, 2), most_mbit, writes_mib_s=60)
+        design = changed_all(design, "replication_links", rate_mbit=500, owned=True)
+        return list(map(plain, fits_of(Project(designs=(design,)))[design.id].kept))
+
+    assert kept(700) == []
+    assert kept(3000)[0].endswith("the client owns 500 Mbit/s; a new one would have 2 × 3 Gbit/s.")
+
+
 def test_a_single_site_does_not_have_the_target():
     assert Assessment(limited(Form(ACTIVECLUSTER.id, 3, 0), 50)).target(TARGET) is None
 
