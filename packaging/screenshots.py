@@ -303,10 +303,10 @@ def change(user: User) -> None:
     user.type("Folder", "Client/1.0")
     user.with_file("Client/1.0/hld.pdf", user.click, "Export")
     user.click("Requirements")
-    user.type("Growth", "50\r")
+    user.type("Growth", "60\r")
     for label in ("Resize…", "Resize", "Compare", "Enter prices…"):
         user.click(label)
-    user.enter("52000")
+    user.enter("95000")
     for label in ("Confirm all", "Close", "Export", "Issue as version"):
         user.click(label)
     user.type("Folder", "Client/1.1")

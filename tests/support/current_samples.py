@@ -17,7 +17,7 @@ from designer.model.project_data.register import (
     RegisterKind,
     Translation,
 )
-from designer.model.requirements import Tier, TierTargets
+from designer.model.requirements import USUAL_GROWTH_PERCENT, Tier, TierTargets
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
@@ -28,6 +28,7 @@ from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.storage_choice import StorageChoice
+from designer.requirements.table import GROWTH
 from tests.support.tiers import STANDARD, TEST, tiered
 
 _Text = tuple[str, str]
@@ -40,6 +41,11 @@ _BOTH_ROUTES = f"link:{LAN}+link:{LAN}-b"
 _MIRRORED = ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí.")
 _MIGRATION = ("Live migration to the secondary site", "Živá migrace do sekundární lokality")
 _NO_DATA_LOST = Targets(data_loss_s=0, recovery_s=900, availability_percent=99.99)
+
+
+def with_stated_growth(design: Design, percent: int = USUAL_GROWTH_PERCENT) -> Design:
+    requirements = design.cluster.requirements.evolve(workload_growth_percent=percent, confirmed=(GROWTH.id,))
+    return design.evolve(cluster=design.cluster.evolve(requirements=requirements))
 
 
 class _Sample:
@@ -58,7 +64,7 @@ class _Sample:
 
     def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
-        design = generate(with_network(design, suitable_layout(design)))
+        design = generate(with_stated_growth(with_network(design, suitable_layout(design))))
         cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
         self._designs.append(design.evolve(description=self.text(description), cluster=cluster))
 
@@ -224,9 +230,9 @@ def active_active() -> Project:
 
 
 _PRICES = {
-    "server/Xeon Gold 6500/2x16/393216/": Price(once=19_000, yearly=1800),
     "server/Xeon Gold 6500/2x16/524288/": Price(once=21_000, yearly=2000),
     "server/Xeon Gold 6500/2x24/": Price(once=32_000, yearly=3000),
+    "server/Xeon Gold 6500/2x32/": Price(once=52_000, yearly=4800),
     "array/": Price(once=120_000, yearly=12_000),
     "switch/": Price(once=12_000),
     "replication-link/2/8000/": Price(yearly=20_000),

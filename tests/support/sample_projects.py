@@ -28,7 +28,13 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
-from tests.support.current_samples import active_active, s2d_campus, storage_replica, stretch_or_replicate
+from tests.support.current_samples import (
+    active_active,
+    s2d_campus,
+    storage_replica,
+    stretch_or_replicate,
+    with_stated_growth,
+)
 from tests.support.sample_texts import with_texts
 from tests.support.sample_translations import CZECH
 
@@ -155,7 +161,8 @@ def _article_design(blueprint: Blueprint, description: str) -> Design:
             quorum=settings.quorum.evolve(automatic_failover_wanted=False),
         ),
     )
-    return design.evolve(layout=arrange(design))
+    # The single node of 2+1 runs the VMs only under memory pressure, so there is no room to grow.
+    return with_stated_growth(design, 0).evolve(layout=arrange(design))
 
 
 _PLACES = {PRIMARY: "Praha", SECONDARY: "Kolín"}
@@ -481,11 +488,11 @@ def _survivor_design(design_id: str, label: str, *, dynamic: bool) -> Design:
         for vm, (name, startup, maximum, demand, weight, static) in zip(design.vms, _SURVIVOR_VMS, strict=True)
     )
     groups = tuple(group.evolve(name=vm.name) for group, vm in zip(design.groups, vms, strict=True))
-    return design.evolve(vms=vms, groups=groups)
+    return with_stated_growth(design, 0).evolve(vms=vms, groups=groups)
 
 
 def _variant(blueprint: Blueprint, design_id: str, label: str) -> Design:
-    return build(blueprint).evolve(id=design_id, label=label)
+    return with_stated_growth(build(blueprint)).evolve(id=design_id, label=label)
 
 
 def _project(name: str, **fields: object) -> Project:

@@ -31,7 +31,7 @@ def site_distance_km(design: Design) -> int:
     if stated_km := design.cluster.requirements.distance_km:
         return stated_km
     links = inter_site_links(design)
-    typed = [link for link in links if is_fixed(link, ValueKind.DISTANCE) and link.distance_km]
+    typed = [link for link in links if ValueKind.DISTANCE in link.set_values and link.distance_km]
     return max((link.distance_km for link in typed or links), default=0)
 
 
