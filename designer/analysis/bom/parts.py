@@ -28,6 +28,7 @@ from designer.model.project_data.part_kinds import box_kind, server_kind, spelle
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
+from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.planning.network.fabrics import fabric_switches
 from designer.replica.clusters import each_cluster, used_witness_paths
 
@@ -239,7 +240,7 @@ def _links(design: Design) -> Iterator[BomItem]:
         yield BomItem(
             spelled_kind(kind, link.rate_mbit, link.distance_km),
             PartGroup.LINKS,
-            _listed(title, rate_text(link.rate_mbit), _distance(link.distance_km)),
+            _listed(title, bandwidth_text(design, link), _distance(link.distance_km)),
             1,
             lot.ids,
             Price(once=link.cost, yearly=link.cost_per_year),

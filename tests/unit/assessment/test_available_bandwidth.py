@@ -20,10 +20,10 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, STO
 from designer.model.switch import NetworkLayout
 from designer.planning.generate import generate
 from designer.planning.network.cables import BETWEEN_SITES, CableUse, cables_of
-from designer.planning.network.circuit_speeds import needs_fcip
 from designer.planning.structure.by_architecture import structure_of
 from designer.report.content import texts_in
 from designer.report.evidence import gather
+from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.summary import summary_section
 from designer.requirements.fit import fits_of
@@ -153,7 +153,7 @@ def test_inter_switch_links_take_a_speed_of_the_switches_or_else_gateways(produc
 
     assert {node.hba_rate_mbit for node in design.nodes} == {32_000}
     assert circuits(design, {CableUse.ISL}) == {isl_mbit}
-    assert needs_fcip(design, isl_mbit) is is_fcip
+    assert any("FCIP gateways" in plain(text) for _, text in client_topics(design)) is is_fcip
 
 
 @pytest.mark.parametrize(("most_mbit", "expected"), [(200, []), (150, ["rpo"])])

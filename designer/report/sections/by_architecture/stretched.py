@@ -16,6 +16,7 @@ from designer.model.link import Network, NetworkRole
 from designer.model.products import products_of
 from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup
+from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.report.by_kind import texts_for
 from designer.report.content import Text
 from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases
@@ -186,7 +187,8 @@ def _links(design: Design) -> Iterator[Topic]:
     parts = [msg("LAN {rates}", rates=each)] if each else []
     own = [link for link in design.replication_links if not carriers_of(design, link)]
     if own:
-        parts.append(msg("{rate} for replication", rate=rate_text(sum(link.rate_mbit for link in own))))
+        rate = bandwidth_text(design, own[0]) if len(own) == 1 else rate_text(sum(link.rate_mbit for link in own))
+        parts.append(msg("{rate} for replication", rate=rate))
     elif design.replication_links:
         parts.append(msg("replication shares the LAN"))
     if parts:

@@ -19,6 +19,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.circuit_speeds import needs_fcip
+from designer.planning.network.fabrics import inter_switch_links
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of, used_witness_paths
@@ -27,7 +28,10 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import medium_text
 from designer.storage.racks import SiteText
 
-_FCIP = msg("The switches do not have this speed, so each circuit needs FCIP gateways, which are not in the bill.")
+_FCIP = msg(
+    "The Fibre Channel switches do not have the speed that can be had, so their circuits need FCIP gateways, "
+    "which are not in the bill."
+)
 _Row = tuple[Text, Message]
 
 
@@ -72,6 +76,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
             *_needs(design, needed_rate_text),
             writer_of(design).wan(design) or msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
             msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
+            _FCIP if any(needs_fcip(design, circuit.rate_mbit) for circuit in inter_switch_links(design)) else None,
             msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
         )
         yield SiteText(msg("From the carrier"), msg("Between the racks")).in_document(design), text
