@@ -1,6 +1,8 @@
 """The registers chapter: the targets, the sizing assumptions, and the architect's entries."""
 
-from designer.base.texts import Message, msg
+from dataclasses import replace
+
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
@@ -32,21 +34,30 @@ _WIDE = frozenset({"reason", "mitigation"})
 def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: bool = False) -> Section | None:
     """The targets and how each is met, then one table per non-empty register."""
     registers = printed_entries(evidence.project, evidence.chosen.design)
-    tables = [tiers_table(evidence.chosen.assessment), requirements_table(evidence, with_tests=with_tests)]
+    facts = tuple(stated_facts(evidence.project, evidence.chosen.design))
+    targets = requirements_table(evidence, with_tests=with_tests)
+    if is_brief:
+        # The builder's documents state all but the growth among the targets and the links, so a note holds that.
+        facts = tuple(fact for fact in facts if fact[0] == GROWTH.title)
+        if facts and targets is not None:
+            targets, facts = _with_noted_fact(targets, *facts[0]), ()
+    tables = [tiers_table(evidence.chosen.assessment), targets]
     by_kind = {kind: tuple(entry for entry in registers if entry.kind is kind) for kind in RegisterKind}
     for kind, entries in by_kind.items():
         if kind is RegisterKind.ASSUMPTION:
-            tables.append(_sizing_assumptions(evidence, is_brief=is_brief))
+            tables.append(_sizing_assumptions(facts))
         tables.append(_table(kind, entries) if entries else None)
     tables += [_options(entry) for entry in registers if entry.options]
     shown = tuple(table for table in tables if table is not None)
     return Section(Chapter.REGISTERS.heading, shown) if shown else None
 
 
-def _sizing_assumptions(evidence: Evidence, *, is_brief: bool) -> Table | None:
-    """The builder's documents state all but the growth among the targets and the links."""
-    rows = stated_facts(evidence.project, evidence.chosen.design)
-    facts = tuple(row for row in rows if not is_brief or row[0] == GROWTH.title)
+def _with_noted_fact(table: Table, title: Message, value: Text, origin: Message) -> Table:
+    fact = msg("{title}: {value} ({origin}).", title=title, value=value, origin=origin)
+    return replace(table, note=sentences(table.note if isinstance(table.note, Message) else None, fact))
+
+
+def _sizing_assumptions(facts: tuple[Row, ...]) -> Table | None:
     columns = Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))
     return Table("", columns, facts) if facts else None
 

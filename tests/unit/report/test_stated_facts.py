@@ -11,11 +11,13 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.hld.servers import servers_section
+from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
 from designer.requirements.stored_texts import current_description, doubts, is_source
 from designer.requirements.table import DISTANCE
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_imports import growth_sentence, with_sentences
+from tests.support.shipped import gathered
 from tests.unit.report.test_design_chapters import rows, shown
 
 SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
@@ -83,6 +85,12 @@ def test_the_assumptions_say_that_no_growth_is_planned_unless_a_sentence_states_
     facts = stated_facts(project, project.designs[0])
 
     assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == growths
+
+
+def test_the_builders_documents_note_the_growth_under_the_targets():
+    targets, *_ = registers_section(gathered("rolling-disaster"), is_brief=True).blocks
+
+    assert shown(targets.note).endswith("Growth: 20 % (stated).")
 
 
 def test_each_assumption_has_its_origin():
