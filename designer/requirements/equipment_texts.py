@@ -11,7 +11,8 @@ from designer.model.defaults.names import ENGLISH_NAMES, at_site_text
 from designer.model.design import Design
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.site import SiteRole
-from designer.planning.owned_equipment import owned_equipment
+from designer.planning.owned_equipment import owned_equipment, with_known_equipment
+from designer.storage.racks import site_fault_domains
 
 
 def owned_items(design: Design) -> list[Equipment]:
@@ -44,7 +45,7 @@ def unused_equipment_text(design: Design, others: Sequence[Design] = ()) -> Mess
 
 def uncounted_cost_text(designs: Sequence[Design]) -> Message | None:
     """Say that costs leave out the client's equipment, and name it if the variants agree on it."""
-    lists = [owned_items(design) for design in designs]
+    lists = [owned_items(design) for design in with_known_equipment(designs)]
     if not any(lists):
         return None
     if any(items != lists[0] for items in lists):
@@ -56,7 +57,9 @@ def uncounted_cost_text(designs: Sequence[Design]) -> Message | None:
 
 def site_name(role: SiteRole, designs: Sequence[Design]) -> str:
     """Return the name from the first design that has this site. The racks of a campus cluster come last."""
-    sites = (design.site_with_role(role) for design in sorted(designs, key=lambda design: design.pool is not None))
+    sites = (
+        design.site_with_role(role) for design in sorted(designs, key=lambda design: not site_fault_domains(design))
+    )
     return next((site.name for site in sites if site is not None), ENGLISH_NAMES.site(role))
 
 

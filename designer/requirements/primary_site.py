@@ -6,6 +6,7 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
 from designer.planning.extent import main_sites
+from designer.storage.racks import site_fault_domains
 
 PRIMARY_SITE = "primary-site"
 """The id of this fact."""
@@ -29,7 +30,7 @@ def both_sites(design: Design, others: Sequence[Design]) -> tuple[Site, Site] | 
     if primary is None:
         return None
     # The racks of a campus cluster are no buildings.
-    pairs = [sites for other in others if other.pool is None and len(sites := main_sites(other)) == 2]
+    pairs = [sites for other in others if site_fault_domains(other) and len(sites := main_sites(other)) == 2]
     for sites in pairs:
         if building_name(primary) and building_name(primary) == building_name(sites[1]):
             return primary, sites[0].evolve(id=sites[1].id, role=SiteRole.SECONDARY)

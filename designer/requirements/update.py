@@ -6,6 +6,7 @@ from designer.model.project_data.estate import LeftOutReason
 from designer.model.project_data.last_import import ImportAnswers, LastImport, ListedVm
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
 from designer.planning.generate import with_known_set_values
+from designer.planning.owned_equipment import with_known_equipment
 from designer.requirements.stored_texts import sizing_entries
 from designer.requirements.table import FACT_BY_ID, GROWTH, VCPU_RATIO
 from designer.requirements.vms import by_name
@@ -61,6 +62,7 @@ def with_recorded_set_values(project: Project) -> Project:
     """Decide which values of an earlier release's designs count as set. An edit must not come first, or all would."""
     if all(design.records_set_values for design in project.designs):
         return project
+    project = project.evolve(designs=with_known_equipment(project.designs))
     pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
     return project.evolve(designs=tuple(with_known_set_values(design, basis) for design, basis in pairs))
 

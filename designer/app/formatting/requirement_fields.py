@@ -141,7 +141,7 @@ SITES: Section = (
     (
         PageField(table.SITE_PLACE, key="primary"),
         PageField(table.SITE_PLACE, key="secondary"),
-        PageField(table.MAX_LINK, "Requirements.max_link_mbit", q.RATE),
+        PageField(table.MAX_LINK, "Requirements.max_link_mbit", q.RATE, msg_in("short label", "Available bandwidth")),
     ),
     (_site("primary-rack"), _site("secondary-rack"), _site("third")),
 )

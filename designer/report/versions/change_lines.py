@@ -10,6 +10,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
 from designer.model.site import Site
+from designer.planning.owned_equipment import with_known_equipment
 from designer.report.subject import DocumentSubject
 from designer.report.versions.changed_design import design_topics, minor_changes
 from designer.report.versions.changed_requirements import Topic, requirement_topics
@@ -24,8 +25,8 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     """Return a line for each decision; none without an earlier version, or if nothing that it keeps has changed."""
     if not (earlier := history(subject.project)):
         return ()
-    after, issued = subject.design, earlier[-1].issued
-    before = earlier_design(earlier[-1], after)
+    after, issued = _knowing(subject.design, subject.project.designs), earlier[-1].issued
+    before = _knowing(earlier_design(earlier[-1], after), earlier[-1].designs)
     stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
     topics = (
         (primary_site,),
@@ -47,6 +48,11 @@ def earlier_design(baseline: Baseline, design: Design) -> Design:
     """Return the variant that was issued. A plain baseline names none: take the same one, or else its first."""
     key = baseline.issued.design if baseline.issued else design.id
     return next((old for old in baseline.designs if old.id == key), baseline.designs[0])
+
+
+def _knowing(design: Design, variants: Sequence[Design]) -> Design:
+    """Return the design with the owned equipment that, in an earlier release, only other variants could list."""
+    return with_known_equipment((design, *variants))[0]
 
 
 def _joined(topics: Sequence[Topic], most: int) -> list[Message]:

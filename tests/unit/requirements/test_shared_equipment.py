@@ -14,6 +14,7 @@ from designer.editing.commands.variants import AddDesign
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import ArrayFamily
 from designer.model.era import Era
+from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.advice import todays_blueprint
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites, UseEverywhere
@@ -108,6 +109,13 @@ def test_difference_is_told_and_ended():
         "Owned equipment (Primary): none in “stretched” and “single”; 1 server (2 × 12 cores, 384 GiB) in “replica”."
     ]
     assert told(edited(apart, UseEverywhere("replica", "owned", "server:primary"))) == []
+
+
+def test_single_site_of_an_earlier_release_does_not_differ_by_a_line_that_it_could_not_list():
+    stretched = edited(in_brno(), tick("stretched", "link-lan")).design("stretched")
+    old = Project(designs=tuple(it.evolve(records_set_values=False) for it in (stretched, in_brno().design("single"))))
+
+    assert told(old) == told(edited(old, SetMemory("single", "p1", 768 * GIB))) == []
 
 
 def test_available_bandwidth_caps_every_variant_after_resize():

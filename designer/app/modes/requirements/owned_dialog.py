@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLayout, QWidget
 
 from designer.app.dialogs.variants.form import Form
 from designer.app.document.document_controller import DocumentController
@@ -58,7 +58,9 @@ class OwnedDialog(Dialog):
         self.error = styled_label(role="error", wrap=True)
         self.error.hide()
         self.buttons = ButtonBox(self, context, msg("OK"), self._submit)
-        self.setLayout(column(forms, STRETCH, hint, self.error, self.buttons, margins=16, spacing=10))
+        layout = column(forms, hint, self.error, self.buttons, margins=16, spacing=10)
+        layout.setSizeConstraint(QLayout.SizeConstraint.SetFixedSize)  # the dialog grows with the fields that appear
+        self.setLayout(layout)
 
     def _submit(self) -> None:
         project = self._controller.project
@@ -89,11 +91,10 @@ class _LotFields:
         self._first = self._owned[0] if self._owned else next(planned, Equipment(kind=key.kind, site=key.site))
         self.count = form.number(_TITLES[key.kind], 0, max(_MOST_COUNT, len(self._owned)))
         self.count.setValue(len(self._owned))
-        details = self._add_details()
+        self._details = self._add_details()
         self._shown = self._values()
-        for field in details:
-            field.setEnabled(bool(self._owned))
-            self.count.valueChanged.connect(lambda count, field=field: field.setEnabled(count > 0))
+        self._offer_details(len(self._owned))
+        self.count.valueChanged.connect(self._offer_details)
 
     def items(self) -> Iterator[Equipment]:
         changes = {name: value for name, value in self._values().items() if value != self._shown[name]}
@@ -102,7 +103,12 @@ class _LotFields:
             # A preset names a certain product, which this no longer is.
             yield item.evolve(**changes, preset="") if changes else item
 
+    def _offer_details(self, count: int) -> None:
+        for field in self._details:
+            self._form.offer(field, applies=count > 0)
+
     def _add_details(self) -> list[QWidget]:
+        """Add the fields of the specification, and return those that are shown once there is such a thing."""
         return []
 
     def _values(self) -> dict[str, object]:
@@ -122,10 +128,12 @@ class _ServerFields(_LotFields):
         self.memory.setValue(server.memory_mib // MIB_PER_GIB)
         self.drives.setValue(server.drives)
         self.drive_size.setValue(server.drive_gib)
-        has_pools = any(design.pools for design in self._designs)
+        sizes: list[QWidget] = [self.sockets, self.cores, self.memory]
+        if server.drives or any(node.drives for design in self._designs for node in design.nodes):
+            return [*sizes, self.drives, self.drive_size]
         for field in (self.drives, self.drive_size):
-            form.offer(field, applies=has_pools or server.drives > 0)
-        return [self.sockets, self.cores, self.memory, self.drives, self.drive_size]
+            form.offer(field, applies=False)
+        return sizes
 
     def _values(self) -> dict[str, object]:
         return {

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, column, grows, row
+from designer.app.layouts import STRETCH, TOP, aligned, column, grows, row
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import LABEL_WIDTH
 from designer.app.modes.requirements.owned_dialog import OwnedDialog
@@ -26,7 +26,10 @@ class OwnedSummary(QWidget):
         title.setFixedWidth(LABEL_WIDTH)
         self.text, self.note = styled_label(wrap=True), DifferenceNote(controller, context)
         self.button = named(push_button(context, msg("Edit…"), self._edit), "fact:owned", title.text())
-        self.setLayout(column(row(title, grows(self.text), self.button), self.note, STRETCH, spacing=2))
+        # A long list wraps, while its title and the button stay level with the field beside them.
+        title.setMinimumHeight(self.button.sizeHint().height())
+        line = row(aligned(title, TOP), grows(self.text), aligned(self.button, TOP))
+        self.setLayout(column(line, self.note, STRETCH, spacing=2))
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
 
     def show_designs(self, designs: Sequence[Design]) -> None:

@@ -35,6 +35,7 @@ from designer.base.texts import Message, Translator, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.write_load import write_load
+from designer.planning.owned_equipment import with_known_equipment
 from designer.requirements.commands import SwapSites
 from designer.requirements.differences import VMS, differences
 from designer.requirements.primary_site import PRIMARY_SITE, both_sites
@@ -143,20 +144,18 @@ class RequirementsPage(QWidget):
         return grid(heads, *rows, spacing=(_COLUMN_GAP, 2 * UNIT), shares=(1, 1, 1))
 
     def _sites(self) -> QGridLayout:
-        """The gaps are columns here, so that the swap button can stand in one and the fields stay in line."""
-        layout = grid(spacing=(0, 2 * UNIT), shares=(1, 0, 1, 0, 1))
+        layout = _grid_with_gaps()
         for line, fields in enumerate(requirement_fields.SITES):
             for place, field in enumerate(fields):
                 layout.addWidget(self.editors[field.name], line, 2 * place)
                 if (line, place) == (0, 0):
                     layout.addWidget(self.swap, 0, 1, TOP)
-        for place in (1, 3):
-            layout.setColumnMinimumWidth(place, _COLUMN_GAP)
         return layout
 
     def _platform(self) -> QGridLayout:
-        layout = grid((self.editors[ERA.id],), spacing=(_COLUMN_GAP, 0), shares=(1, 1, 1))
-        layout.addWidget(self.owned, 0, 1, 1, 2)
+        layout = _grid_with_gaps()
+        layout.addWidget(self.editors[ERA.id], 0, 0)
+        layout.addWidget(self.owned, 0, 2, 1, 3)
         return layout
 
     def _swap_sites(self) -> None:
@@ -186,7 +185,7 @@ class RequirementsPage(QWidget):
         self._no_sites.setHidden(any(design.sites for design in designs))
         primary = self.editors[requirement_fields.SITES[0][0].name].source
         self.swap.setVisible(primary is not None and both_sites(primary, designs) is not None)
-        self.owned.show_designs(designs)
+        self.owned.show_designs(with_known_equipment(designs))
         self.networks.show_designs(designs)
         self._network_fold.setVisible(any(design.networks for design in designs))
         self._show_differences(designs)
@@ -224,6 +223,14 @@ class RequirementsPage(QWidget):
         self.tier_note.show_differences(of_tiers, designs)
         self.vm_note.show_differences([difference for difference in rest if difference.fact == VMS], designs)
         self.other_note.show_differences([difference for difference in rest if difference.fact != VMS], designs)
+
+
+def _grid_with_gaps() -> QGridLayout:
+    """The page's three columns, whose gaps are columns too. A button can stand in one, and the fields stay in line."""
+    layout = grid(spacing=(0, 2 * UNIT), shares=(1, 0, 1, 0, 1))
+    for place in (1, 3):
+        layout.setColumnMinimumWidth(place, _COLUMN_GAP)
+    return layout
 
 
 def _totals(designs: Sequence[Design], words: Translator) -> tuple[Message, ...]:
