@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
-from designer.planning.generate import generate, with_known_set_values
+from designer.planning.generate import generate
 from designer.planning.sizing.primary_room import primary_outlasts_components
 from designer.requirements.changes import moves, size_changes
 from designer.requirements.equipment_texts import unused_equipment_text
@@ -58,10 +58,10 @@ def fits_of(project: Project) -> dict[str, VariantFit]:
 
 def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> VariantFit:
     """Resize starts from ``basis``, the design with what an older import was sized for."""
-    if not design.vms or any(step.id != "witness" for step in missing_steps(design)):
+    if not _is_finished(design):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
     variant = Assessment(design, reliability)
-    resized = generate(with_known_set_values(basis or design))
+    resized = generate(basis or design)
     new_sizes, moved = size_changes(design, resized), moves(design, resized)
 
     does_resize_help, kept = False, tuple[Message, ...]()
@@ -90,6 +90,18 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         meets_targets=variant.meets_targets,
         errors=variant.errors,
     )
+
+
+def outdated_sizes(project: Project, design_id: str) -> tuple[Message, ...]:
+    """Return the sizes that Resize would change, without assessing the variant."""
+    design = project.design(design_id)
+    if not _is_finished(design):
+        return ()
+    return size_changes(design, generate(with_earlier_sizing(project).design(design_id)))
+
+
+def _is_finished(design: Design) -> bool:
+    return bool(design.vms) and all(step.id == "witness" for step in missing_steps(design))
 
 
 def _verdict(variant: Assessment, *, does_resize_help: bool) -> tuple[FitState, list[Message]]:

@@ -25,10 +25,11 @@ from designer.model.set_values import generated_elements, kind_at, value_of
 from designer.model.site import SiteRole
 from designer.model.switch import NetworkLayout
 from designer.planning.storage_choice import Variant, storage_choice_of, usual_choice
-from designer.requirements.commands import SetFact
+from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
+from tests.support.client_facts import server
 
 GIB = 1024
 VM_SIZES = ((6, 2, 40), (24, 4, 900), (8, 2, 120), (64, 16, 2300), (24, 8, 300), (96, 8, 3500), (8, 4, 100))
@@ -111,6 +112,14 @@ def other_product(product):
     return edit
 
 
+def owned_servers(project):
+    return SetOwnedEquipment(project.designs[STRETCHED].id, (server(SiteRole.SECONDARY),))
+
+
+def swap_sites(project):
+    return SwapSites(project.designs[STRETCHED].id)
+
+
 def another_node(project):
     return AddElement(project.designs[SINGLE].id, ElementKind.NODE, inside="site-p", wired=True)
 
@@ -157,21 +166,28 @@ def engagement(rng):
         growth_percent=rng.choice((0, 45, 90)),
         vcpus_per_core=rng.choice((2, 6)),
         headroom_percent=rng.choice((0, 25)),
+        era=Era.W2025 if pooled.product.first_era is Era.W2025 else rng.choice((Era.W2019, Era.W2022)),
     )
     answered = [
         fewer_vms(final.vms),
         fact("growth", final.growth_percent),
         fact("vcpu-ratio", final.vcpus_per_core),
         fact("headroom", final.headroom_percent),
+        fact("era", final.era),
         other_product(new_product),
         another_node,
         another_variant,
     ]
-    facts = [fact("distance", rng.choice((5, 80))), backup_tier]
+    facts = [
+        fact("distance", rng.choice((5, 80))),
+        fact("max-link", rng.choice((1000, 10_000))),
+        backup_tier,
+        rng.choice((owned_servers, swap_sites)),
+    ]
     volume_gib = rng.choice((3000, 30_000))
     set_values = [
         (STRETCHED, "p1", {"memory_mib": rng.choice((192, 1024)) * GIB}),
-        (STRETCHED, "s1", {"sockets": 2, "cores_per_socket": rng.choice((6, 48))}),
+        (STRETCHED, "s2", {"sockets": 2, "cores_per_socket": rng.choice((6, 48))}),
         (STRETCHED, "p2", {"votes": 0}),
         (STRETCHED, "link-replication", {"rtt_us": 1500}),
         (STRETCHED, "link-lan", {"rate_mbit": 10_000}),

@@ -9,7 +9,7 @@ from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.authoring import ArrangeChapters, ExplainRecommendation, SetChapterText
-from designer.editing.commands.automatic import MakeAutomatic
+from designer.editing.commands.automatic import MakeAutomatic, UpdateAutomatic
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.comparison import (
     AcceptReason,
@@ -417,6 +417,7 @@ DESIGN_COMMANDS = (
     "AddVms",
     "MakeAutomatic",
     "SetDistance",
+    "UpdateAutomatic",
     "RemoveElements",
     "RenameElement",
     "ClusterVm",
@@ -615,6 +616,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
     switches = _mostly([switch.id for switch in design.switches])
     movable = st.lists(nodes, min_size=1, max_size=2).map(tuple)
     points = st.lists(st.tuples(_coordinates, _coordinates), max_size=3).map(tuple)
+    values = st.lists(st.tuples(known, st.sampled_from(ValueKind)), max_size=3).map(tuple)
     rules = st.sampled_from(["QU01", "ST01"])
     subjects = st.lists(known, max_size=2, unique=True).map(tuple)
     simple: dict[str, SearchStrategy[Command]] = {
@@ -657,9 +659,8 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetProperty": _settable(design),
         "SetProperties": st.builds(SetProperties, this, st.lists(_plain_changes(design), max_size=3).map(tuple)),
         "SetClusterSetting": _settings.map(lambda pair: SetClusterSetting(design.id, *pair)),
-        "MakeAutomatic": st.builds(
-            MakeAutomatic, this, st.lists(st.tuples(known, st.sampled_from(ValueKind)), max_size=3).map(tuple)
-        ),
+        "MakeAutomatic": st.builds(MakeAutomatic, this, values),
+        "UpdateAutomatic": st.builds(UpdateAutomatic, this, values),
         "SetDistance": st.builds(SetDistance, this, st.integers(-1, 500)),
         "SetVote": st.builds(SetVote, this, nodes, st.integers(0, 2)),
         "SetMemory": st.builds(SetMemory, this, known, st.integers(0, 1 << 20)),

@@ -1,4 +1,4 @@
-"""The command that makes set values automatic again."""
+"""The commands that generate single values."""
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -28,3 +28,17 @@ class MakeAutomatic(DesignCommand):
             return as_automatic(element, *(kind for kind in element.set_values if (element.id, kind) in wanted))
 
         return generate_values(with_each(with_known_set_values(design), released), wanted)
+
+
+@record
+class UpdateAutomatic(DesignCommand):
+    """Generate those of these values anew that are automatic."""
+
+    values: tuple[ValueKey, ...]
+
+    def label(self, project: Project) -> Message:
+        element_ids = dict.fromkeys(element_id for element_id, _ in self.values)
+        return msg("Change {what}", what=self._captions(project, *element_ids))
+
+    def _edit(self, design: Design) -> Design:
+        return generate_values(design, self.values)

@@ -2,19 +2,16 @@
 
 from collections.abc import Collection
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.commands.automatic import UpdateAutomatic
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.by_architecture import editing_of
-from designer.editing.support.design_command import DesignCommand
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.project import Project
 from designer.model.value_kind import ValueKind
-from designer.planning.generate import generate_values
 from designer.topology.carriers import carriers_of, is_on_routes
 
 
@@ -38,24 +35,11 @@ def with_following_limits(design: Design, route_ids: Collection[str], command: C
 
     Such a link is no hardware, and its automatic limit would otherwise keep it at the routes' former bandwidth.
     """
-    link_ids = []
+    limits = []
     for link in design.replication_links:
         is_affected = any(route.id in route_ids for route in carriers_of(design, link))
         if is_affected and is_on_routes(design, link):
-            link_ids.append(link.id)
-    if not link_ids:
+            limits.append((link.id, ValueKind.BANDWIDTH))
+    if not limits:
         return command
-    return MacroCommand((command, _UpdateLimits(design.id, tuple(link_ids))), label, merge_key=command.merge_key)
-
-
-@record
-class _UpdateLimits(DesignCommand):
-    """A limit that is set stays."""
-
-    link_ids: tuple[str, ...]
-
-    def label(self, project: Project) -> Message:
-        return msg("Change {what}", what=self._captions(project, *self.link_ids))
-
-    def _edit(self, design: Design) -> Design:
-        return generate_values(design, [(link_id, ValueKind.BANDWIDTH) for link_id in self.link_ids])
+    return MacroCommand((command, UpdateAutomatic(design.id, tuple(limits))), label, merge_key=command.merge_key)

@@ -10,8 +10,10 @@ from designer.comparison.diff.difference import difference
 from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.link import ReplicationLink
 from designer.model.tiers import is_from_backup
 from designer.planning.extent import oldest_era
+from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.owned_equipment import owned_equipment, with_owned_equipment
 from designer.planning.sizing.distance import inter_site_links
 from designer.planning.structure.era_change import built_on
@@ -81,7 +83,9 @@ def _details(names: list[Message | str]) -> Iterator[Message]:
 
 def _choices(design: Design) -> dict[Message | str, tuple[Message | str, ...]]:
     carried = [link for link in design.replication_links if is_on_routes(design, link)]
-    rates = Counter(sorted(link.rate_mbit for link in inter_site_links(design) if link not in carried))
+    rates = Counter[int]()
+    for link in sorted((link for link in inter_site_links(design) if link not in carried), key=circuit_mbit):
+        rates[circuit_mbit(link)] += link.paths if isinstance(link, ReplicationLink) else 1
     drives = sorted({(node.drives, node.drive_gib) for node in design.nodes if node.drives})
     uncopied = sum((vm.kept_local or not vm.replicated) and not is_from_backup(design, vm) for vm in design.vms)
     return equipment_of(design) | {

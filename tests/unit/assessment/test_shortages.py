@@ -68,7 +68,7 @@ def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short)
     design = with_link_rate(with_writes(FORMS[2], 10), rate_mbit)
 
     assert ("bandwidth" in missed(design)) is is_short
-    assert any(finding.rule == "HR03" for finding in analyse(design)) is is_short
+    assert any(finding.rule in {"HR02", "HR03"} for finding in analyse(design)) is is_short
 
 
 def test_a_variant_whose_link_suffices_ranks_above_its_equal():
