@@ -6,8 +6,8 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
+from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
-from designer.planning.sizing.distance import inter_site_links
 from designer.topology.carriers import carriers_of
 
 

@@ -17,8 +17,8 @@ from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.value_kind import ValueKind
+from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
-from designer.planning.sizing.distance import inter_site_links
 from designer.replica.sizing import replica_load, replica_writes
 from designer.topology.carriers import carriers_of
 

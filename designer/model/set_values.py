@@ -24,7 +24,7 @@ _Element = TypeVar("_Element", bound=Generated)
 SIZES = (ValueKind.MEMORY, ValueKind.CPU, ValueKind.DRIVES, ValueKind.VOLUME_SIZE, ValueKind.BANDWIDTH)
 """The kinds that are bought."""
 
-_OF_LINKS = {
+_OF_LINKS: dict[ValueKind, tuple[str, ...]] = {
     ValueKind.BANDWIDTH: ("rate_mbit",),
     ValueKind.DISTANCE: ("distance_km",),
     ValueKind.LATENCY: ("rtt_us",),

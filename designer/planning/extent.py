@@ -1,8 +1,10 @@
-"""The main sites of a design, their node counts and its Windows version."""
+"""The main sites of a design, their node counts, the links between them, and its Windows version."""
 
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.site import Site, SiteRole
+from designer.topology.carriers import sites_of
 
 
 def main_sites(design: Design) -> tuple[Site, ...]:
@@ -13,6 +15,15 @@ def main_sites(design: Design) -> tuple[Site, ...]:
 
 def node_counts(design: Design) -> tuple[int, ...]:
     return tuple(len(design.nodes_in(site.id)) for site in main_sites(design))
+
+
+def inter_site_links(design: Design) -> tuple[NetworkLink | ReplicationLink, ...]:
+    """Return the LAN and replication links between the two sites; not those to a third site."""
+    sites = {site.id for site in main_sites(design)}
+    return (
+        *(link for link in design.network_links if {link.a, link.b} == sites),
+        *(link for link in design.replication_links if {*sites_of(design, link)} == sites),
+    )
 
 
 def oldest_era(design: Design) -> Era:

@@ -21,8 +21,8 @@ from designer.model.set_values import SIZES, as_automatic, as_set
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import Switch
+from designer.planning.extent import inter_site_links
 from designer.planning.network.host_ports import port_rate_mbit, with_following_paths, with_rate
-from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.topology.carriers import is_on_routes

@@ -90,8 +90,8 @@ def with_kept_equipment(before: Design, design: Design) -> Design:
 
 
 def _places(design: Design) -> set[str]:
-    links = (*design.network_links, *design.replication_links)
-    return {element.id for element in (*design.sites, *design.nodes, *design.arrays, *design.switches, *links)}
+    collections = ("sites", "nodes", "arrays", "switches", "network_links", "replication_links")
+    return {element.id for name in collections for element in getattr(design, name)}
 
 
 def _has_given_hosts(design: Design) -> bool:

@@ -122,7 +122,8 @@ def _device_names(design: Design, wordings: Sequence[DefaultNames]) -> dict[tupl
     for site, other in zip(sites, reversed(sites), strict=True) if len(sites) == 2 else ():
         arrays = zip(design.arrays_in(site.id), design.arrays_in(other.id), strict=False)
         switches = zip(design.switches_in(site.id), design.switches_in(other.id), strict=False)
-        for device, counterpart in (*arrays, *switches):
+        pairs: list[tuple[Array | Switch, Array | Switch]] = [*arrays, *switches]
+        for device, counterpart in pairs:
             names[site.role, device.name] = _name_at(site.role, counterpart.name, wordings)
     return names
 

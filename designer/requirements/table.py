@@ -27,11 +27,11 @@ from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CO
 from designer.model.site import Site
 from designer.model.tiers import tier_title
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
-from designer.planning.extent import oldest_era
+from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.generate import with_known_set_values
 from designer.planning.network.routing import planned_network, planned_networks
 from designer.planning.owned_equipment import LOT_KEYS, LotKey, owned_equipment, with_owned_equipment
-from designer.planning.sizing.distance import inter_site_links, site_distance_km, with_site_distance
+from designer.planning.sizing.distance import site_distance_km, with_site_distance
 from designer.requirements.equipment_texts import equipment_text
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.tiers import with_tier, with_tier_order

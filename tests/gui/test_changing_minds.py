@@ -33,7 +33,7 @@ from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
-from designer.planning.sizing.distance import inter_site_links
+from designer.planning.extent import inter_site_links
 from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences

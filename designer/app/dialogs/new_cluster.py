@@ -5,7 +5,6 @@ from dataclasses import replace
 from PySide6.QtWidgets import QWidget
 
 from designer.app.cluster_setup.popup import SETUP_TITLE
-from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.new_variant import as_one_step
@@ -15,6 +14,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
+from designer.app.widgets.form import Form, PreviewDialog
 from designer.app.widgets.parts import PADDING, secondary_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in

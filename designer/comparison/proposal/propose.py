@@ -30,11 +30,10 @@ from designer.model.set_values import with_automatic
 from designer.model.storage.product import StorageProduct
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.extent import main_sites, node_counts, oldest_era
+from designer.planning.extent import inter_site_links, main_sites, node_counts, oldest_era
 from designer.planning.generate import generate, with_known_set_values
 from designer.planning.labels import label_beside
 from designer.planning.network.by_architecture import networking_of
-from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of

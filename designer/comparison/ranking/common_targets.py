@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
 from designer.model.requirements import MOST_TIERS, Tier, TierTargets
 from designer.model.tiers import tier_of, tier_targets
-from designer.planning.sizing.distance import inter_site_links
+from designer.planning.extent import inter_site_links
 from designer.requirements.vms import VmKey, by_name
 
 _Members = tuple[tuple[VmKey, str], ...]

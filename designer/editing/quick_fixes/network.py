@@ -11,12 +11,13 @@ from designer.model.link import Network, NetworkLink, NetworkRole
 from designer.model.node import Node
 from designer.model.switch import Switch
 from designer.model.value_kind import ValueKind
+from designer.planning.extent import inter_site_links
 from designer.planning.network.cables import networks_by_switch, ports_used
 from designer.planning.network.host_ports import usual_teaming
 from designer.planning.network.layouts import suitable_layout
 from designer.planning.network.routing import planned_networks
 from designer.planning.network.vm_networks import guest_vlans
-from designer.planning.sizing.distance import inter_site_links, links_shorter_than_sites
+from designer.planning.sizing.distance import links_shorter_than_sites
 
 _PORT_COUNTS = (24, 48, 64, 96, 128)
 _VLANS = range(2, 4095)

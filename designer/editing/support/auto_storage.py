@@ -22,11 +22,10 @@ from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.arithmetic.packing import volume_size_gib
-from designer.planning.extent import main_sites, node_counts
+from designer.planning.extent import inter_site_links, main_sites, node_counts
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.capacity import is_independent
-from designer.planning.sizing.distance import inter_site_links
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,

@@ -8,22 +8,12 @@ from designer.model.products import products_of
 from designer.model.set_values import is_fixed
 from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
-from designer.planning.extent import main_sites
-from designer.topology.carriers import sites_of
+from designer.planning.extent import inter_site_links
 from designer.topology.fibre import least_rtt_us, usual_rtt_us
 
 _UNKNOWN_RTT_US = 1000
 """The latency that is assumed while the distance is not known."""
 _Link = TypeVar("_Link", NetworkLink, ReplicationLink)
-
-
-def inter_site_links(design: Design) -> tuple[NetworkLink | ReplicationLink, ...]:
-    """Return the LAN and replication links between the two sites; not those to a third site."""
-    sites = {site.id for site in main_sites(design)}
-    return (
-        *(link for link in design.network_links if {link.a, link.b} == sites),
-        *(link for link in design.replication_links if {*sites_of(design, link)} == sites),
-    )
 
 
 def site_distance_km(design: Design) -> int:

@@ -12,10 +12,9 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.tiers import is_from_backup
-from designer.planning.extent import oldest_era
+from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.owned_equipment import owned_equipment, with_owned_equipment
-from designer.planning.sizing.distance import inter_site_links
 from designer.planning.structure.era_change import built_on
 from designer.report.versions.changed_requirements import Topic, instead
 from designer.requirements.changes import equipment_of

@@ -10,7 +10,7 @@ from designer.model.link import NetworkLink
 from designer.model.project import Project
 from designer.planning.advice import advised
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
-from designer.planning.sizing.distance import inter_site_links
+from designer.planning.extent import inter_site_links
 from designer.requirements.revision import revise
 
 D = "two-plus-one"

@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QListWidget, QSizePolicy, QWidget
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.import_wizard.selection_page import size_text
-from designer.app.dialogs.variants.form import Form
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.node_counts import CountsField
 from designer.app.dialogs.variants.product_options import ProductOptions
@@ -18,6 +17,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import choose
 from designer.app.widgets.fact_table import FactCell, FactRow
+from designer.app.widgets.form import Form
 from designer.app.widgets.parts import PADDING, compact_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n

@@ -2,8 +2,8 @@
 
 from PySide6.QtCore import QSignalBlocker
 
-from designer.app.dialogs.variants.form import Form
 from designer.app.services.context import AppContext
+from designer.app.widgets.form import Form
 from designer.help.field_labels import field_label
 from designer.help.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
 from designer.model.link import SanProtocol

@@ -9,12 +9,12 @@ from PySide6.QtWidgets import QWidget
 from designer.analysis.lookups import oldest_era
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.popup import SETUP_TITLE
-from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
 from designer.app.dialogs.variants.product_options import ProductOptions
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend
 from designer.app.services.context import AppContext
+from designer.app.widgets.form import Form, PreviewDialog
 from designer.app.widgets.parts import secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in, msg_n

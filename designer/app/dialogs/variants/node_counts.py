@@ -6,8 +6,8 @@ from contextlib import suppress
 from PySide6.QtCore import QSignalBlocker
 
 from designer.app.cluster_setup.popup import SetupButton
-from designer.app.dialogs.variants.form import Form
 from designer.app.services.context import AppContext
+from designer.app.widgets.form import Form
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text

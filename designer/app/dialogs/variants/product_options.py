@@ -3,10 +3,10 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from designer.app.dialogs.variants.form import Form
 from designer.app.formatting.quantities import SECONDS
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
+from designer.app.widgets.form import Form
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.base.units import duration_text, microseconds

@@ -4,11 +4,11 @@ from PySide6.QtWidgets import QWidget
 
 from designer.analysis.lookups import oldest_era
 from designer.app.cluster_setup.popup import SETUP_TITLE
-from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, container, extend, gap, grows, scroll_area
 from designer.app.services.context import AppContext
+from designer.app.widgets.form import Form, PreviewDialog
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in

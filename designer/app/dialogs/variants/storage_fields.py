@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.app.cluster_setup.by_architecture import ClusterSetup
-from designer.app.dialogs.variants.form import Form
 from designer.app.dialogs.variants.product_options import ProductOptions
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
+from designer.app.widgets.form import Form
 from designer.base.texts import msg, msg_in
 from designer.help.choice_labels import name_of_choice
 from designer.model.era import Era

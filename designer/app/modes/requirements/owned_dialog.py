@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 
 from PySide6.QtWidgets import QLayout, QWidget
 
-from designer.app.dialogs.variants.form import Form
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, extend, row
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT
@@ -12,6 +11,7 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
 from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.form import Form
 from designer.app.widgets.parts import PADDING, hint_label, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import msg

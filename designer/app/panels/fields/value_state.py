@@ -21,8 +21,8 @@ from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.project import Project
 from designer.model.set_values import SIZES, Generated, ValueKey, is_fixed, kind_at
 from designer.model.value_kind import ValueKind
+from designer.planning.extent import inter_site_links
 from designer.planning.generate import with_known_set_values
-from designer.planning.sizing.distance import inter_site_links
 from designer.requirements.update import with_earlier_sizing
 from designer.storage.capacity.logs import log_volumes
 

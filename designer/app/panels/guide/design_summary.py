@@ -22,7 +22,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import tier_groups
-from designer.planning.sizing.distance import inter_site_links
+from designer.planning.extent import inter_site_links
 from designer.replica.sizing import production_vms, replicated_vms
 from designer.topology.carriers import is_on_routes
 
