@@ -7,7 +7,6 @@ from hypothesis.strategies import SearchStrategy
 
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
-from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.authoring import ArrangeChapters, ExplainRecommendation, SetChapterText
 from designer.editing.commands.automatic import MakeAutomatic, UpdateAutomatic
 from designer.editing.commands.bulk import SetProperties
@@ -92,6 +91,7 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.design_platform import Platform
+from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
 from designer.model.layout import Route, Waypoint
 from designer.model.link import SanProtocol
@@ -132,7 +132,15 @@ from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
+from designer.requirements.commands import (
+    AddOnOtherVersion,
+    SetFact,
+    SetHostNames,
+    SetOwnedEquipment,
+    SetWrites,
+    SwapSites,
+    UseEverywhere,
+)
 from designer.requirements.resize import Resize, UseEmptyNodes
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from tests.support.blueprints import built
@@ -441,7 +449,9 @@ DESIGN_COMMANDS = (
     "SetVote",
     "SetMemory",
     "MoveVms",
-    "SwapSiteRoles",
+    "SwapSites",
+    "SetOwnedEquipment",
+    "AddOnOtherVersion",
     "AddResource",
     "ReplaceResource",
     "RemoveResource",
@@ -617,6 +627,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
     movable = st.lists(nodes, min_size=1, max_size=2).map(tuple)
     points = st.lists(st.tuples(_coordinates, _coordinates), max_size=3).map(tuple)
     values = st.lists(st.tuples(known, st.sampled_from(ValueKind)), max_size=3).map(tuple)
+    equipment = st.builds(Equipment, kind=st.sampled_from(EquipmentKind), site=st.none() | st.sampled_from(SiteRole))
     rules = st.sampled_from(["QU01", "ST01"])
     subjects = st.lists(known, max_size=2, unique=True).map(tuple)
     simple: dict[str, SearchStrategy[Command]] = {
@@ -665,7 +676,9 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetVote": st.builds(SetVote, this, nodes, st.integers(0, 2)),
         "SetMemory": st.builds(SetMemory, this, known, st.integers(0, 1 << 20)),
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
-        "SwapSiteRoles": st.just(SwapSiteRoles(design.id)),
+        "SwapSites": st.just(SwapSites(design.id)),
+        "SetOwnedEquipment": st.builds(SetOwnedEquipment, this, st.lists(equipment, max_size=3).map(tuple)),
+        "AddOnOtherVersion": st.builds(AddOnOtherVersion, this, st.sampled_from(Era), words),
         "SetNetworkLayout": st.builds(SetNetworkLayout, this, st.none() | st.sampled_from(NetworkLayout)),
         "SetSan": st.builds(SetSan, this, st.sampled_from(SanProtocol)),
         "SetReplicationCarrier": st.builds(SetReplicationCarrier, this, mirrors, st.booleans()),

@@ -1,11 +1,10 @@
 """A labelled form whose fields report changes through one signal, and the frame of a dialog with a preview."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QLineEdit, QSpinBox, QWidget
 
-from designer.app.cluster_setup.popup import SetupButton
 from designer.app.layouts import column, form, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
@@ -16,7 +15,6 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
-from designer.model.storage.product import StorageProduct
 
 Entries = Iterable[tuple[str, Message | str]]
 """The keys and texts of a combo box."""
@@ -93,13 +91,10 @@ class Form(QWidget):
         self.add(label, field)
         return field
 
-    def setup_button(self, extra: Sequence[StorageProduct | None] = ()) -> SetupButton:
-        """Add the popup's button across both columns."""
-        button = SetupButton(self._context, extra)
-        button.setMinimumWidth(sum(self._widths) + PADDING)
-        button.changed.connect(self.changed)
-        self._rows.addRow(button)
-        return button
+    def add_wide(self, field: QWidget) -> None:
+        """Add a field without a label across both columns."""
+        field.setMinimumWidth(sum(self._widths) + PADDING)
+        self._rows.addRow(field)
 
     def flag(self, label: Message) -> QCheckBox:
         box = QCheckBox(self._context.text(label))

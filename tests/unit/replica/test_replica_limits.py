@@ -83,11 +83,11 @@ def test_windows_server_2012_keeps_15_recovery_points_besides_the_latest(era, us
 
 
 def test_one_busy_vm_fills_its_own_volume_and_its_own_adapter():
-    """512 MiB/s fill 100 GiB in 200 s, and need 21 Gbit/s at the peak."""
+    """512 MiB/s fill 100 GiB in 200 s, and need 16.1 Gbit/s at the peak."""
     design = changed_all(replicated(vms=3), "vms", disk_gib=1000, write_mib_s=0)
     own = design.luns[0].evolve(id="own", name="Own", r1=design.luns[0].r1.evolve(size_gib=1100))
     design = changed(design.evolve(luns=(*design.luns, own)), "vms", "vm-01", write_mib_s=512, luns=("own",))
-    design = changed(design, "nodes", "p1", nics=tuple(nic.evolve(rate_mbit=20_000) for nic in design.node("p1").nics))
+    design = changed(design, "nodes", "p1", nics=tuple(nic.evolve(rate_mbit=16_000) for nic in design.node("p1").nics))
 
     assert seconds_until_full(design) == {"own": 200}
     assert {"p1", "p2", "p3"}.intersection(found(design, "HR15")[0].subjects) == {"p1"}

@@ -12,6 +12,7 @@ from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.node_counts import CountsField
 from designer.app.dialogs.variants.product_options import ProductOptions
+from designer.app.dialogs.variants.setup_field import add_setup_button
 from designer.app.layouts import LEFT, TOP, aligned, column, container, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
@@ -72,7 +73,7 @@ class TargetPage(QWidget):
         others = Form(context, label_width=130, field_width=250)
         others.heading(msg("Other variants"))
         self.each_architecture = others.flag(msg("Propose one variant for each architecture"))
-        self.other, self.other_options = others.setup_button(), ProductOptions(context, others)
+        self.other, self.other_options = add_setup_button(others, context), ProductOptions(context, others)
         self._counts = CountsField(context, others, self.other)
         self.counts = self._counts.line
         self._followed = self.button.setup
@@ -106,7 +107,7 @@ class TargetPage(QWidget):
         form.heading(SETUP_TITLE)
         eras = ((era.value, ERA_FACTS[era].label.removeprefix("Windows Server ")) for era in reversed(Era))
         self.era = form.choice(msg("Windows Server"), eras)
-        self.button, self.options = form.setup_button(), ProductOptions(self._context, form)
+        self.button, self.options = add_setup_button(form, self._context), ProductOptions(self._context, form)
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)

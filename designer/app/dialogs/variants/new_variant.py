@@ -11,6 +11,7 @@ from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
 from designer.app.dialogs.variants.product_options import ProductOptions
+from designer.app.dialogs.variants.setup_field import add_setup_button
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, extend
 from designer.app.services.context import AppContext
@@ -50,7 +51,7 @@ class NewVariantDialog(PreviewDialog):
         self._present = ClusterSetup(oldest_era(design) or Era.W2025, platform_of(design).product, design.san)
         form = self._form = Form(context)
         form.heading(SETUP_TITLE)
-        self.button = form.setup_button(extra=(on_pools(platform_of(design).product, ()),))
+        self.button = add_setup_button(form, context, extra=(on_pools(platform_of(design).product, ()),))
         self.button.show_setup(self._present)
         self.options = ProductOptions(context, form)
         if choice := storage_choice_of(design):

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.dialogs.variants.product_options import ProductOptions
+from designer.app.dialogs.variants.setup_field import add_setup_button
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
 from designer.app.widgets.form import Form
@@ -35,7 +36,7 @@ _MAX_VOLUMES = 64
 class StorageFields:
     def __init__(self, context: AppContext, form: Form, extra: Sequence[StorageProduct | None] = ()) -> None:
         self._form = form
-        self.button = form.setup_button(extra)
+        self.button = add_setup_button(form, context, extra)
         self.options = ProductOptions(context, form)
         self.volumes = form.number(msg("Number of CSVs"), 1, _MAX_VOLUMES)
         self.volumes.setValue(USUAL_VOLUMES)

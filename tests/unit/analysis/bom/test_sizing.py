@@ -19,10 +19,10 @@ def test_a_write_is_told_against_what_it_may_take():
 
 
 def test_without_measured_writes_the_needed_bandwidth_is_stated_as_an_assumption():
-    """5 % of 160 GiB a day are 0.795 Mbit/s; five times that needs 7.75 with the default margins."""
+    """5 % of 160 GiB a day are 0.795 Mbit/s; five times that needs 5.96 with the default margins."""
     load = next(size for size in line_sizes(sound()) if str(size.title) == "Bandwidth needed on Replication")
 
-    assert str(load.value) == "8\u00a0Mbit/s"
+    assert str(load.value) == "6\u00a0Mbit/s"
     assert "is an assumption: 5\u00a0% of the disks a day" in str(load.reason)
 
 

@@ -156,7 +156,7 @@ def test_a_thousand_vms_survive_the_loss_of_either_site(product):
 def test_csvs_are_filled_by_size_and_leave_room_for_growth():
     estate = inventory([*(vm(f"small{n}", disk_gib=500) for n in range(4)), vm("large", disk_gib=2000)])
 
-    usage = volume_usage(drafted(estate, nodes=((2, 2),), volumes=2).design)
+    usage = volume_usage(drafted(estate, nodes=((2, 0),), storage=product_named("none"), volumes=2).design)
 
     assert [(one.used_gib, one.size_gib) for one in usage.values()] == [(2000, 3000)] * 2  # 2,000 × 1.2 ÷ 0.8
 
