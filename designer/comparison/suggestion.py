@@ -1,6 +1,6 @@
-"""Where no variant meets every target, find the best one that would after a small change."""
+"""Find a variant that would meet every target after a small change, and would then rank first."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -13,7 +13,7 @@ from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.base.units import memory_text
+from designer.base.units import duration_text, memory_text, microseconds
 from designer.comparison.automatic_failover import failover_advice, voting_sites
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.order import ranked
@@ -25,6 +25,7 @@ from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
 from designer.planning.sizing.nodes import with_set_size
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 
@@ -58,21 +59,30 @@ class _Draft:
 
 
 def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
-    """Try a witness, votes, a mediator and memory; None if a variant meets every target already, or nothing helps."""
-    if any(variant.meets_targets for variant in variants):
-        return None
+    """Try a witness, votes, a mediator, memory and a shorter replication interval; None if nothing helps.
+
+    Where a variant meets every target already, only the interval is tried, which costs nothing.
+    """
+    meeting = [variant for variant in variants if variant.meets_targets]
     taken = {variant.design.id for variant in variants}
-    running = (variant for variant in variants if variant.design.vms and not variant.idle_count)
-    cures = [cure for variant in running if (cure := variant.derived(_Cure).offer(taken, variant))]
-    order = ranked([cure.assessment for cure in cures])
-    return next((cure for cure in cures if cure.assessment is order[0]), None)
+    cures = []
+    for variant in variants:
+        is_running = bool(variant.design.vms) and not variant.idle_count
+        if is_running and not variant.meets_targets:
+            cure = variant.derived(_Cure, _free_drafts if meeting else _drafts).offer(taken, variant)
+            cures += [cure] if cure else []
+    if not cures:
+        return None
+    first = ranked([*meeting, *(cure.assessment for cure in cures)])[0]
+    return next((cure for cure in cures if cure.assessment is first), None)
 
 
 class _Cure:
     """The smallest cure of one variant, sought once for any rivals, names, prices and drawing."""
 
-    def __init__(self, variant: Assessment) -> None:
-        cures = ((place, cure) for place, draft in enumerate(_drafts(variant)) if (cure := _tried(variant, draft)))
+    def __init__(self, variant: Assessment, drafts: Callable[[Assessment], list[_Draft]]) -> None:
+        self._drafts = drafts
+        cures = ((place, cure) for place, draft in enumerate(drafts(variant)) if (cure := _tried(variant, draft)))
         self._place, cure = next(cures, (0, None))
         self._latest = variant.design, cure
 
@@ -80,7 +90,7 @@ class _Cure:
         base, known = self._latest
         if known is None:
             return None
-        cure = known if base is variant.design else _described(variant, _drafts(variant)[self._place])
+        cure = known if base is variant.design else _described(variant, self._drafts(variant)[self._place])
         design_id = free_id(cure.based_on, taken)
         design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
         cure = replace(cure, assessment=known.assessment.carried_over(design, variant.prices))
@@ -96,7 +106,19 @@ def _drafts(variant: Assessment) -> list[_Draft]:
         for sized in _with_memory(voted)
         if sized.changes
     )
-    return sorted(drafts, key=lambda draft: len(draft.changes))
+    return sorted((*_free_drafts(variant), *drafts), key=lambda draft: len(draft.changes))
+
+
+def _free_drafts(variant: Assessment) -> list[_Draft]:
+    """Return the variant at each shorter replication interval, the longest first, if it misses an RPO."""
+    if not any(check.id == "rpo" for check in variant.missed_targets):
+        return []
+    drafts = []
+    for design in contender_of(variant.design).with_shorter_intervals(variant.design):
+        interval = duration_text(microseconds(clusters_of(design).settings.interval_s))
+        description = msg("replication every {interval}", interval=interval)
+        drafts.append(_Draft(design, ((msg_in("variant with", "a shorter interval"), description),)))
+    return drafts
 
 
 def _tried(variant: Assessment, draft: _Draft) -> Suggestion | None:

@@ -36,6 +36,7 @@ def size_changes(before: Design, after: Design) -> tuple[Message, ...]:
         *_node_changes(msg("Memory per node"), _memory, before, after),
         *_node_changes(msg("Cores per node"), _cores, before, after),
         *_node_changes(msg("CPUs"), lambda node: node.cpu_family, before, after),
+        *_node_changes(field_label("processor_compatibility"), _compatibility, before, after),
         *_node_changes(msg("Votes"), lambda node: str(node.votes), before, after),
         *_capacity_changes(before, after),
         *_link_changes(before, after),
@@ -88,7 +89,7 @@ def _renaming(before: Design, after: Design) -> Iterator[Message]:
         yield _line(field_label("product_name"), (old.title,), (new.title,))
 
 
-def _node_changes(title: Message, size: Callable[[Node], _Text], before: Design, after: Design) -> Iterator[Message]:
+def _node_changes(title: _Text, size: Callable[[Node], _Text], before: Design, after: Design) -> Iterator[Message]:
     """Name the nodes, unless all change alike."""
     kept = (node for node in after.nodes if node.id in before.node_ids)
     groups = group_by(kept, lambda node: (size(before.node(node.id)), size(node)))
@@ -123,6 +124,10 @@ def _copied(design: Design) -> set[str]:
 
 def _memory(node: Node) -> Message:
     return memory_text(node.memory_mib)
+
+
+def _compatibility(node: Node) -> Message:
+    return msg("yes") if node.processor_compatibility else msg("no")
 
 
 def _cores(node: Node) -> Message:

@@ -9,8 +9,10 @@ from enum import Enum, auto
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import shortage_sentences
 from designer.assessment.drawbacks import drawbacks, tier_miss
+from designer.assessment.shortages import vms_without_copy
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.project import Project
@@ -70,7 +72,8 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         does_resize_help = is_better(after, variant)
         kept = fixed_shortages(after)
 
-    if kept or (does_resize_help and new_sizes):
+    would_grow = any(enlargements(design, resized)) or bool(vms_without_copy(design))
+    if kept or (does_resize_help and would_grow):
         state, lines = FitState.TOO_SMALL, [msg("Too small."), *new_sizes, *kept]
         if not does_resize_help:
             lines += [*shortage_sentences(variant), *_errors(variant)]
@@ -110,7 +113,8 @@ def _verdict(variant: Assessment, *, does_resize_help: bool) -> tuple[FitState, 
     if variant.meets_targets:
         return FitState.FITS_WITH_ERRORS if errors else FitState.FITS, [msg("Meets every target."), *errors]
     if does_resize_help:
-        return FitState.MISSES, [msg("Large enough, but its VMs are badly placed."), *drawbacks(variant), *errors]
+        head = msg("Large enough, but misses a target until it is resized.")
+        return FitState.MISSES, [head, *drawbacks(variant), *errors]
     if variant.short_parts or variant.idle_count:
         return FitState.MISSES, [msg("Larger parts alone do not help."), *drawbacks(variant), *errors]
     miss = tier_miss(variant)

@@ -105,7 +105,7 @@ def server_text(node: Node) -> Message:
         "Server with {sockets} × {cores} cores ({family}), {memory}, {adapters}",
         sockets=node.sockets,
         cores=node.cores_per_socket,
-        family=node.cpu_family or "–",
+        family=node.cpu_family or msg("model not known"),
         memory=memory_text(node.memory_mib),
         adapters=tuple(adapters) or msg("no adapters"),
     )

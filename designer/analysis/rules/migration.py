@@ -65,7 +65,7 @@ def different_cpu_families(design: Design) -> Iterator[Observation]:
             "The nodes have different CPUs ({families}), and VMs on {nodes} do not run in compatibility mode. A VM "
             "started on a newer CPU cannot move to an older one without a restart; this includes failback after a "
             "failover.",
-            families=tuple(dict.fromkeys(node.cpu_family for node in nodes)),
+            families=tuple(dict.fromkeys(node.cpu_family or msg("model not known") for node in nodes)),
             nodes=named(design, ids(strict)),
         )
         unordered = msg(

@@ -9,9 +9,11 @@ from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
+from designer.model.link import NetworkLink
+from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.model.replica import ReplicaSettings
-from designer.model.set_values import values_of
+from designer.model.set_values import kind_at, values_of
 from designer.model.site import SiteRole
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of, template
@@ -21,6 +23,7 @@ from designer.planning.structure.era_change import built_on
 
 _HARDWARE = ("hbas", "drives", "drive_gib", "pool_reserve_mib")
 _Value = TypeVar("_Value", bound=Frozen)
+_Element = TypeVar("_Element", Node, NetworkLink)
 
 
 def started_on(design: Design, platform: Platform) -> Design:
@@ -68,7 +71,8 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
         nodes = (node.with_fields_of(like.get(design.site(node.site).role, node), _HARDWARE) for node in design.nodes)
         design = design.evolve(nodes=tuple(nodes))
     arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
-    return with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
+    design = with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
+    return generate_values(design, values_of(design, [link.id for link in design.network_links]))
 
 
 def _can_convert(design: Design, new: Platform) -> bool:
@@ -102,11 +106,13 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
     usual_link = after.network_links[0].evolve(networks=before.network_links[0].networks)
     return design.evolve(
         cluster=_rebased(design.cluster, _settings(old), _settings(new)),
-        nodes=tuple(_rebased(node, before.nodes[0], after.nodes[0]) for node in design.nodes),
+        nodes=tuple(_rebased_element(node, before.nodes[0], after.nodes[0]) for node in design.nodes),
         vms=tuple(_rebased(vm, before.vms[0], after.vms[0].evolve(luns=before.vms[0].luns)) for vm in design.vms),
         groups=tuple(_rebased(group, before.groups[0], usual_group) for group in design.groups),
         networks=after.networks if design.networks == before.networks else design.networks,
-        network_links=tuple(_rebased(link, before.network_links[0], usual_link) for link in design.network_links),
+        network_links=tuple(
+            _rebased_element(link, before.network_links[0], usual_link) for link in design.network_links
+        ),
     )
 
 
@@ -114,6 +120,12 @@ def _settings(platform: Platform) -> ClusterSettings:
     """Return the wizard's cluster settings, without those of sizing and those that depend on sites and a witness."""
     cluster = template(platform).cluster.with_fields_of(ClusterSettings(), ("requirements", "spreads_vms"))
     return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic), replica=None)
+
+
+def _rebased_element(element: _Element, old: _Element, new: _Element) -> _Element:
+    """Whether a generated value follows is stored, so its number is not compared."""
+    generated = [name for name in type(element).model_fields if kind_at(element, name)]
+    return _rebased(element, old, new).with_fields_of(element, generated)
 
 
 def _rebased(value: _Value, old: _Value, new: _Value) -> _Value:

@@ -74,6 +74,11 @@ def generation_of(vendor: CpuVendor, family: str) -> Generation | None:
     return matches[0] if len(matches) == 1 else None
 
 
+def vendor_of(family: str) -> CpuVendor | None:
+    """Return the vendor among whose generations the CPU's name is found."""
+    return next((vendor for vendor in CpuVendor if generation_of(vendor, family)), None)
+
+
 def without_model(vendor: CpuVendor, family: str) -> str:
     """Name the generation in place of one model, whose cores are fixed. A series such as ``Xeon 5600`` stays."""
     generation, brand = generation_of(vendor, family), re.search(r"xeon|epyc|opteron", family, re.IGNORECASE)

@@ -10,7 +10,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
-from designer.model.reference.cpu_generations import without_model
+from designer.model.reference.cpu_generations import CpuOrder, cpu_order, without_model
 from designer.model.requirements import USUAL_VCPUS_PER_CORE
 from designer.model.set_values import as_set, is_fixed
 from designer.model.value_kind import ValueKind
@@ -111,6 +111,19 @@ def with_sized_nodes(design: Design) -> Design:
     nodes = [fitted_node(node, needs[node.id]) for node in design.nodes]
     if confined_vms(design) or any(is_fixed(node, ValueKind.CPU) for node in nodes):
         nodes = _with_one_cpu_family(nodes)
+    return _with_compatible_cpus(design.evolve(nodes=tuple(nodes)))
+
+
+def _with_compatible_cpus(design: Design) -> Design:
+    """VMs migrate between owned servers and others of another or unknown generation only in compatibility mode."""
+    mixed: set[str] = set()
+    for cluster in each_cluster(design):
+        owned = [node for node in cluster.nodes if node.owned]
+        if any(cpu_order(node, other) is not CpuOrder.SAME for node in owned for other in cluster.nodes):
+            mixed |= cluster.node_ids
+    if not mixed:
+        return design
+    nodes = (node.evolve(processor_compatibility=True) if node.id in mixed else node for node in design.nodes)
     return design.evolve(nodes=tuple(nodes))
 
 

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 from designer.analysis.bom.price_rows import price_rows
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
@@ -52,6 +52,9 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         labels = tuple(msg("“{title}”", title=design.label) for design in outdated)
         text = msg("The automatic sizes of {variants} are out of date; Resize updates them.", variants=labels)
         yield OpenItem(text, CheckPlace.REQUIREMENTS)
+    suggestion = subject.comparison and subject.comparison.suggestion
+    if suggestion and subject.assessment.meets_targets:
+        yield OpenItem(sentences(suggestion.sentence, msg("It would then rank first.")), CheckPlace.COMPARE)
     if subject.warning is not None:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
     yield from (

@@ -9,6 +9,7 @@ from designer.assessment.effect import WorstCase, worst_case
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
@@ -45,13 +46,17 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
     )
     tests = {test.event: test.id for test in planned_tests(variant)} if with_tests else None
     rows = tuple(_row(it, tests) for it in variant.assessment.targets if it.target is not None and it.tier is None)
-    defaults = (
-        msg("These are default targets, which the client is to confirm.")
-        if variant.design.cluster.has_default_targets
-        and all(fact.origin(variant.design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
-        else None
-    )
+    defaults = _defaults_note(variant.design)
     return Table("", columns, rows, _with_averages_note(variant.assessment, defaults)) if rows else None
+
+
+def _defaults_note(design: Design) -> Message | None:
+    are_unconfirmed = all(fact.origin(design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
+    if not (design.cluster.has_default_targets and are_unconfirmed):
+        return None
+    if design.cluster.requirements.max_link_mbit is not None:
+        return msg("Apart from the available bandwidth, these are default targets, which the client is to confirm.")
+    return msg("These are default targets, which the client is to confirm.")
 
 
 def _with_averages_note(variant: Assessment, note: Message | None) -> Message | str:

@@ -164,7 +164,8 @@ class _Page:
     def _headline(self) -> Message:
         project, design = self._evidence.project, self._chosen.design
         is_first = self._evidence.is_comparison and _first(self._evidence) is self._chosen
-        if is_first and self._suggestion is not None and project.recommended != design.id:
+        only_comes_closest = self._suggestion is not None and not self._chosen.meets_targets
+        if is_first and only_comes_closest and project.recommended != design.id:
             return msg(
                 "{label} comes closest to the targets: {layout}.", label=design.label, layout=self._phrases.layout
             )
@@ -191,7 +192,7 @@ class _Page:
             yield from (msg("{name}", name=reason),) * bool(reason)
             yield from drawbacks(chosen)
             yield msg("By the figures alone: {sentence}", sentence=recommendation.deciding)
-        if self._suggestion is not None and repeats_options:
+        if self._suggestion is not None and (repeats_options or chosen.meets_targets):
             yield self._suggestion.sentence
 
 

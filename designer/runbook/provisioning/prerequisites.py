@@ -94,7 +94,7 @@ def _server(design: Design, node: Node) -> Message:
         msg(
             "CPU: {vendor} {family}, {sockets} × {cores} cores, {threads} logical processors.",
             vendor=name_of_choice(node.cpu_vendor),
-            family=node.cpu_family,
+            family=node.cpu_family or msg("model not known"),
             sockets=node.sockets,
             cores=node.cores_per_socket,
             threads=node.logical_processors,

@@ -327,5 +327,6 @@ def test_owned_equipment_is_stated_in_one_dialog_and_listed(page, controller, qt
     dialog.buttons.main.click()
 
     assert [[node.id for node in it.nodes if node.owned] for it in controller.project.designs] == [["p1"], ["p1", "p2"]]
+    assert controller.design.node("p1").cpu_family == ""  # nobody named the CPUs
     listed = "2 servers at the primary site (2 × 16 cores, 512\u00a0GiB); 1 inter-site link (1\u00a0Gbit/s)"
     qtbot.waitUntil(lambda: page.owned.text.text() == listed)

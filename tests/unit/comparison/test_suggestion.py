@@ -1,10 +1,12 @@
-"""Where no variant meets every target, the smallest change that would is suggested."""
+"""The smallest change with which a variant would meet every target, and rank first, is suggested."""
 
 from designer.assessment.assess import Assessment
 from designer.comparison.suggestion import suggestion_for
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace
+from designer.requirements.commands import SetFact
+from tests.support.client_facts import edited, unnamed
 from tests.support.designs import changed, with_settings
 from tests.support.product_designs import design_on
 
@@ -60,3 +62,15 @@ def test_the_vms_stay_where_the_architect_put_them():
     design = changed(build(Blueprint(2, 2)), "vms", "vm-01", node="p2")
 
     assert suggested(design).design.vms == design.vms
+
+
+def test_a_shorter_interval_is_suggested_where_the_mended_variant_would_rank_first():
+    """Replication every 5 minutes loses more than 5 minutes of data; the next shorter interval is 30 s."""
+    project = edited(unnamed(), SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300))
+    variants = [Assessment(project.design(key)) for key in ("stretched", "replica")]
+    assert [variant.meets_targets for variant in variants] == [True, False]
+
+    suggestion = suggestion_for(variants)
+
+    assert (suggestion.based_on, suggestion.design.replica.interval_s) == ("replica", 30)
+    assert suggestion_for([*variants, suggestion.assessment]) is None

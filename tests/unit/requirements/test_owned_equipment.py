@@ -16,8 +16,11 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import NodeNeed, node_needs
 from designer.planning.variants import variant_of
 from designer.report.sections.inventory.materials import bill_list
+from designer.requirements.commands import SetOwnedEquipment
 from designer.requirements.fit import FitState, fit_of
+from tests.support.client_facts import RESIZE, edited, server, unnamed
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.findings import found
 
 
 def _owned() -> Design:
@@ -81,3 +84,12 @@ def test_of_two_sites_one_keeps_a_spare_only_if_its_vms_must_stay(*, restart_on_
     design = with_settings(_with_a_small_owned_node(3, 3), "targets", restart_on_site=restart_on_site)
 
     assert node_needs(design)["p2"].shared_cores == cores
+
+
+@pytest.mark.parametrize(("family", "is_needed"), [("Xeon Gold 6226", True), ("", True), ("Xeon Gold 6548", False)])
+def test_vms_can_migrate_between_owned_and_new_servers(family: str, *, is_needed: bool) -> None:
+    project = edited(unnamed(), SetOwnedEquipment("stretched", (server(cpu_family=family),)), RESIZE)
+
+    design = project.design("stretched")
+    assert {node.processor_compatibility for node in design.nodes} == {is_needed}
+    assert not found(design, "MG02")

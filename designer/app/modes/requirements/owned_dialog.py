@@ -18,9 +18,11 @@ from designer.base.texts import msg
 from designer.base.units import MIB_PER_GIB
 from designer.editing.undo.macro import MacroCommand
 from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.model.array import ArrayFamily
 from designer.model.design import Design
 from designer.model.equipment import Equipment, EquipmentKind
+from designer.model.reference.cpu_generations import vendor_of
 from designer.model.site import SiteRole
 from designer.planning.owned_equipment import LotKey, owned_equipment, places_for, specification_of
 from designer.requirements.commands import SetOwnedEquipment
@@ -118,6 +120,11 @@ class _LotFields:
 class _ServerFields(_LotFields):
     def _add_details(self) -> list[QWidget]:
         form, server = self._form, self._first
+        if not self._owned:  # the client's CPUs are not those that a variant would buy
+            self._first = server.evolve(cpu_family="", cpu_year=None, preset="")
+        self.cpu = form.line(field_label("cpu_family"), msg("not known"))
+        self.cpu.setMaxLength(80)
+        self.cpu.setText(self._first.cpu_family)
         self.sockets = form.number(msg("Sockets"), 1, 64)
         self.cores = form.number(msg("Cores per socket"), 1, 256)
         self.memory = form.number(msg("Memory"), 1, _MOST_GIB, "GiB")
@@ -128,7 +135,7 @@ class _ServerFields(_LotFields):
         self.memory.setValue(server.memory_mib // MIB_PER_GIB)
         self.drives.setValue(server.drives)
         self.drive_size.setValue(server.drive_gib)
-        sizes: list[QWidget] = [self.sockets, self.cores, self.memory]
+        sizes: list[QWidget] = [self.cpu, self.sockets, self.cores, self.memory]
         if server.drives or any(node.drives for design in self._designs for node in design.nodes):
             return [*sizes, self.drives, self.drive_size]
         for field in (self.drives, self.drive_size):
@@ -136,7 +143,10 @@ class _ServerFields(_LotFields):
         return sizes
 
     def _values(self) -> dict[str, object]:
+        family = self.cpu.text().strip()
         return {
+            "cpu_family": family,
+            "cpu_vendor": vendor_of(family) or self._first.cpu_vendor,
             "sockets": self.sockets.value(),
             "cores_per_socket": self.cores.value(),
             "memory_mib": self.memory.value() * MIB_PER_GIB,

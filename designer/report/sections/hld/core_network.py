@@ -29,7 +29,7 @@ from designer.report.terms import medium_text
 from designer.storage.racks import SiteText
 
 _FCIP = msg(
-    "The Fibre Channel switches do not have the speed that can be had, so their circuits need FCIP gateways, "
+    "The Fibre Channel switches cannot run at the available bandwidth, so their circuits need FCIP gateways, "
     "which are not in the bill."
 )
 _Row = tuple[Text, Message]

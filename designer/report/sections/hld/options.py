@@ -91,7 +91,8 @@ def _diagrams(evidence: Evidence) -> Storyboard:
 
 def _title(evidence: Evidence, design: Design) -> Text:
     """As in the summary, a variant that a small change would improve is recommended only by the architect."""
-    only_comes_closest = evidence.compared.suggestion is not None and evidence.project.recommended != design.id
+    can_be_mended = evidence.compared.suggestion is not None and not evidence.chosen.assessment.meets_targets
+    only_comes_closest = can_be_mended and evidence.project.recommended != design.id
     is_recommended = design.id == evidence.chosen.design.id and design.vms and not only_comes_closest
     return msg("{label} (recommended)", label=design.label) if is_recommended else design.label
 

@@ -50,7 +50,7 @@ def _nodes_table(design: Design) -> Table:
             "{sockets} × {cores} cores, {family}",
             sockets=node.sockets,
             cores=node.cores_per_socket,
-            family=node.cpu_family,
+            family=node.cpu_family or msg("model not known"),
         )
         alike[cpus, memory_text(node.memory_mib), memory_text(node.kept_by_parent_mib)].append(node.id)
     columns = (

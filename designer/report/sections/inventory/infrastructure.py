@@ -328,7 +328,10 @@ def _has_hbas(design: Design) -> bool:
 
 def _processors(node: Node) -> Message:
     return msg(
-        "{sockets} × {cores} cores, {family}", sockets=node.sockets, cores=node.cores_per_socket, family=node.cpu_family
+        "{sockets} × {cores} cores, {family}",
+        sockets=node.sockets,
+        cores=node.cores_per_socket,
+        family=node.cpu_family or msg("model not known"),
     )
 
 
