@@ -49,7 +49,7 @@ class BandwidthLimit:
         return TargetCheck(
             AVAILABLE_BANDWIDTH,
             msg("Available bandwidth"),
-            msg("at most {limit}", limit=rate_text(self.most_mbit)),
+            msg("at most {rate} per circuit", rate=rate_text(self.most_mbit)),
             self._result,
             is_met,
             msg("the workload"),

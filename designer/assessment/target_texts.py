@@ -69,7 +69,7 @@ def targets_text(design: Design) -> Message:
     most_mbit = link_limit_mbit(design)
     if most_mbit is None:
         return line
-    return joined(line, msg("at most {rate} between the sites", rate=rate_text(most_mbit))) or line
+    return joined(line, msg("at most {rate} per circuit between the sites", rate=rate_text(most_mbit))) or line
 
 
 def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Message:

@@ -129,8 +129,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Requirements.max_link_mbit": Meaning(
         msg(
-            "The most bandwidth that can be had between the sites. A variant that needs more misses a target, "
-            "and no faster circuit is ordered. Empty: no limit."
+            "The fastest circuit that can be had between the sites. A variant that needs more misses a target, "
+            "because further circuits are only for redundancy. Empty: no limit."
         )
     ),
     "Requirements.domain": Meaning(msg("The Active Directory domain that the nodes join.")),

@@ -239,7 +239,7 @@ _LABELS: dict[str, Message] = {
     "mediators": msg("Mediator"),
     "memory": msg("Memory"),
     "memory_mib": msg("Memory"),
-    "max_link_mbit": msg("Available bandwidth"),
+    "max_link_mbit": msg("Available bandwidth per circuit"),
     "max_rtt_us": msg("Latency limit (RTT)"),
     "network_layout": msg("Network layout"),
     "peer": msg("Peer switch"),

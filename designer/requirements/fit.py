@@ -66,7 +66,7 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
     resized = generate(basis or design)
     new_sizes, moved = size_changes(design, resized), moves(design, resized)
 
-    does_resize_help, kept = False, tuple[Message, ...]()
+    after, does_resize_help, kept = variant, False, tuple[Message, ...]()
     if not variant.meets_targets:
         after = Assessment(resized, reliability) if new_sizes or moved else variant
         does_resize_help = is_better(after, variant)
@@ -77,6 +77,10 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         state, lines = FitState.TOO_SMALL, [msg("Too small."), *new_sizes, *kept]
         if not does_resize_help:
             lines += [*shortage_sentences(variant), *_errors(variant)]
+        elif not kept and (miss := tier_miss(after)):
+            lines.append(msg("Even after Resize, {miss}.", miss=miss))
+        elif not kept and not after.meets_targets:
+            lines.append(msg("Even after Resize, it misses a target."))
     else:
         state, lines = _verdict(variant, does_resize_help=does_resize_help)
         if new_sizes:

@@ -6,6 +6,8 @@ from enum import Enum, auto
 from designer.analysis.bom.price_rows import price_rows
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.planning.network.circuit_speeds import needs_fcip
+from designer.planning.network.fabrics import inter_switch_links
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
@@ -52,6 +54,9 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         labels = tuple(msg("“{title}”", title=design.label) for design in outdated)
         text = msg("The automatic sizes of {variants} are out of date; Resize updates them.", variants=labels)
         yield OpenItem(text, CheckPlace.REQUIREMENTS)
+    if any(needs_fcip(subject.design, circuit.rate_mbit) for circuit in inter_switch_links(subject.design)):
+        text = msg("At the available bandwidth, Fibre Channel needs FCIP gateways. They are not in the bill.")
+        yield OpenItem(text, CheckPlace.PRICES)
     suggestion = subject.comparison and subject.comparison.suggestion
     if suggestion and subject.assessment.meets_targets:
         yield OpenItem(sentences(suggestion.sentence, msg("It would then rank first.")), CheckPlace.COMPARE)

@@ -95,7 +95,7 @@ def test_every_output_has_the_same_words_and_the_figure_of_the_link_needed(form)
     assert gap in " ".join(map(plain, fits_of(project)[design.id].lines))
     assert f"The design {gap}." in " ".join(map(plain, texts_in((summary_section(evidence),))))
     table = " ".join(map(plain, texts_in((requirements_table(evidence),))))
-    assert f"Available bandwidth at most 50 Mbit/s {needs}".lower() in table.lower()
+    assert f"Available bandwidth at most 50 Mbit/s per circuit {needs}".lower() in table.lower()
     assert not any("too slow" in plain(risk.cause) for risk in variant.risks)
 
 

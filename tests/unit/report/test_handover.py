@@ -16,6 +16,7 @@ from designer.base.errors import DesignerError
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
+from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report import document, subject
@@ -23,9 +24,11 @@ from designer.report.handover.export import export_handover
 from designer.report.handover.issued_files import EXPORTED_NAMES
 from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
+from designer.requirements.commands import SetFact
 from tests.performance.commands import SEPARATE
 from tests.support.blueprints import built
 from tests.support.builders import project_of
+from tests.support.client_facts import RESIZE, edited, unnamed
 from tests.support.commands import in_process
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
@@ -156,3 +159,19 @@ def test_the_history_of_another_customer_is_open(tmp_path):
     issued = export_handover(project, HandoverOrder(tmp_path, {}, version="1.0")).command.apply(project)
     assert places(issued) == set()
     assert places(issued.evolve(document=issued.document.evolve(customer="Fabrikam"))) == {CheckPlace.VERSIONS}
+
+
+def test_outdated_sizes_and_unbilled_gateways_are_open_items():
+    """Fibre Channel switches of 32 Gbit/s run down to 4, so circuits of 1 Gbit/s need gateways."""
+
+    def texts(project):
+        return [
+            str(item.text) for item in open_items(subject.find_subject(project, "stretched", with_comparison=False))
+        ]
+
+    outdated = "The automatic sizes of “stretched” are out of date; Resize updates them."
+    gateways = "At the available bandwidth, Fibre Channel needs FCIP gateways. They are not in the bill."
+    limited = edited(unnamed(network=NetworkLayout.CONVERGED), SetFact("stretched", "max-link", 1000))
+
+    assert outdated in texts(limited)
+    assert {outdated, gateways}.intersection(texts(edited(limited, RESIZE))) == {gateways}

@@ -121,7 +121,7 @@ FACTS = {
     "The Windows version is now Windows Server 2022 instead of Windows Server 2025.": SetFact("single", "era", "2022"),
     "The primary site is now Vyskov instead of Brno.": SwapSites("single"),
     "Brno is now called Olomouc.": SetFact("single", "site-name", "Olomouc", "primary"),
-    "Available bandwidth: 1 Gbit/s instead of no limit.": SetFact("single", "max-link", 1000),
+    "Available bandwidth per circuit: 1 Gbit/s instead of no limit.": SetFact("single", "max-link", 1000),
     "Owned equipment: now 1 inter-site link (1 Gbit/s). Before: none.": SetOwnedEquipment("single", (LINE,)),
     "The variant “replica” was withdrawn.": RemoveDesign("replica"),
 }
