@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from designer.base.texts import msg
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
@@ -10,6 +11,8 @@ from designer.storage.racks import site_fault_domains
 
 PRIMARY_SITE = "primary-site"
 """The id of this fact."""
+SITES_ALIKE = msg("Nothing tells the two sites apart yet. Name them first.")
+"""What a swap says if it changes nothing."""
 
 
 def building_name(site: Site) -> str:

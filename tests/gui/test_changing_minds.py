@@ -227,7 +227,7 @@ class ChangingMinds(RuleBasedStateMachine):
 
     @rule(variant=variants)
     def resize(self, variant):
-        self.run(Resize((key := self.show(variant).id,)))
+        self.run(Resize((key := self.show(variant).id,), releases_sizes=True))
         afresh = fresh(key, self.facts[key], self.choices[key])
         assert sizes_of(self.controller.design) == sizes_of(afresh)
         assert bill_of(self.controller.design) == bill_of(afresh)

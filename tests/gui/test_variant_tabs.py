@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.commands.mnemonics import read
 from designer.app.window.main_window import MainWindow
+from designer.editing.commands.elements import RenameElement
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
@@ -95,19 +96,24 @@ def test_a_node_cut_out_of_one_variant_brings_its_vms_into_another(
     assert str(window.strip.notice.message).startswith("1 VM was not pasted")
 
 
-def test_the_sites_swap_their_roles_in_one_step_that_says_what_has_moved(
-    open_window: Callable[[Project], MainWindow],
-) -> None:
+def test_the_sites_swap_in_one_step_once_they_can_be_told_apart(open_window: Callable[[Project], MainWindow]) -> None:
     window = open_window(Project(title="One", designs=(build(Blueprint(2, 1, vms=6)),)))
-    controller = window._controller
-    before, told = controller.project, []
-    controller.noticed.connect(lambda notice: told.append(notice.hint))
+    controller, told = window._controller, []
+    controller.noticed.connect(lambda notice: told.append(str(notice.message)))
+    window.actions_set.trigger("variant.swap_sites")
+    assert told == ["Nothing tells the two sites apart yet. Name them first."]
+    controller.run(RenameElement(controller.design_id, "site-s", "Brno"))
+    before = controller.project
 
     controller.select(("site-s",))
     QTest.mouseClick(window.each.inspector.form.findChild(QPushButton, "swapSites"), Qt.MouseButton.LeftButton)
 
-    assert {vm.node for vm in controller.design.vms} == {"s1"}
-    assert [str(hint) for hint in told] == ["6 VMs moved to the other site with their storage."]
+    design = controller.design
+    assert (design.name_of("site-p"), design.nodes, design.vms) == (
+        "Brno",
+        before.designs[0].nodes,
+        before.designs[0].vms,
+    )
     controller.undo()
     assert controller.project == before
 

@@ -184,12 +184,12 @@ def test_the_platform_can_change_at_any_time(old, new, seed: int) -> None:
 
 @pytest.mark.slow
 def test_a_link_that_never_catches_up_is_raised_by_its_fix() -> None:
-    """3 VMs of 80 GiB that change ten times a day: 239 Mbit/s on average, and 1,164 at the peak after growth."""
+    """3 VMs of 80 GiB that change ten times a day: 239 Mbit/s on average, and 895 at the peak with its margin."""
     project = SetClusterSetting(DESIGN, "replica.change_percent", 1000.0).apply(drawn(3, 2))
     project = SetProperty(DESIGN, "link-lan", "rate_mbit", 100).apply(project)
     (error,) = errors(project)
 
     project = fix_for(project, DESIGN, error.rule, error.subjects).apply(project)
 
-    assert project.design(DESIGN).network_links[0].rate_mbit >= 1164
+    assert project.design(DESIGN).network_links[0].rate_mbit >= 895
     assert errors(project) == []

@@ -8,9 +8,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
-from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.undo.macro import MacroCommand
+from designer.requirements.commands import AddOnOtherVersion
 from designer.requirements.differences import differences
 from designer.requirements.revision import revise
 from tests.support.builders import commands
@@ -20,10 +20,10 @@ start = cache(three_architectures)
 
 
 def asks_for_a_difference(command):
-    """An imported design brings its own VMs, and a script can change the roles of one variant's sites."""
+    """An import brings its own VMs, a copy its own Windows version, and a script can change one variant's roles."""
     if isinstance(command, MacroCommand):
         return any(map(asks_for_a_difference, command.commands))
-    return isinstance(command, ImportDesign | SwapSiteRoles) or getattr(command, "path", "") == "role"
+    return isinstance(command, ImportDesign | AddOnOtherVersion) or getattr(command, "path", "") == "role"
 
 
 @pytest.mark.slow

@@ -12,7 +12,6 @@ from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
-from designer.assets.translations import all_default_names
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, sentences
 from designer.editing.commands.variants import (
@@ -170,9 +169,9 @@ class VariantHandlers(WindowPart):
 
     def swap_sites(self) -> None:
         """Make the other building the primary site, in all variants."""
-        from designer.requirements.commands import SwapSites  # noqa: PLC0415 - loads the analysis
+        from designer.app.document.site_swap import swap_sites  # noqa: PLC0415 - loads the analysis
 
-        self._controller.run(SwapSites(self._controller.design_id, all_default_names()))
+        swap_sites(self._controller, self._controller.design_id)
 
     def add_empty(self) -> None:
         """Add a variant with nothing in it and show it."""

@@ -47,7 +47,7 @@ from designer.requirements.inventory_update.plan import (
     remembered_tiers,
 )
 from designer.requirements.inventory_update.vm_update import HEADINGS
-from designer.requirements.primary_site import both_sites
+from designer.requirements.primary_site import SITES_ALIKE, both_sites
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.table import DISTANCE, ERA, GROWTH, HEADROOM, MAX_LINK, VCPU_RATIO
@@ -105,7 +105,7 @@ def run(arguments: Namespace, console: Console) -> int:
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory"))).project
     updated = revise(updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers"))).project
-    updated = _with_swapped_sites(updated) if arguments.swap_sites else updated
+    updated, swap_text = _with_swapped_sites(updated) if arguments.swap_sites else (updated, None)
     unmatched = [
         msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
         for pattern, _ in arguments.in_tier
@@ -134,7 +134,7 @@ def run(arguments: Namespace, console: Console) -> int:
         return 0
     if update is not None:
         _print_update(update, console)
-    for line in _fact_lines(project, stated, is_swapped=arguments.swap_sites):
+    for line in filter(None, (*_fact_lines(project, stated), swap_text)):
         console.say(line)
     for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
         console.say(line)
@@ -149,19 +149,20 @@ def run(arguments: Namespace, console: Console) -> int:
     return 0
 
 
-def _fact_lines(project: Project, stated: Mapping[str, object], *, is_swapped: bool) -> Iterator[Message]:
+def _fact_lines(project: Project, stated: Mapping[str, object]) -> Iterator[Message]:
     for fact in (fact for fact in _FACTS.values() if fact.id in stated):
         shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
         yield msg("{field}: {reason}", field=fact.title, reason=shown)
-    if is_swapped:
-        primary = site_name(SiteRole.PRIMARY, project.designs)
-        yield msg("The sites were swapped. The primary site is called “{name}”.", name=primary)
 
 
-def _with_swapped_sites(project: Project) -> Project:
+def _with_swapped_sites(project: Project) -> tuple[Project, Message]:
     """Follow the first variant that knows both sites. If there is none, the command refuses."""
     knowing = (design for design in project.designs if both_sites(design, project.designs))
-    return revise(project, SwapSites(next(knowing, project.designs[0]).id, all_default_names())).project
+    swapped = revise(project, SwapSites(next(knowing, project.designs[0]).id, all_default_names())).project
+    if swapped == project:
+        return project, SITES_ALIKE
+    primary = site_name(SiteRole.PRIMARY, swapped.designs)
+    return swapped, msg("The sites were swapped. The primary site is called “{name}”.", name=primary)
 
 
 def _tier(text: str) -> Tier:

@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.document.site_swap import swap_sites
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.quantities import MEMORY, SPACE
 from designer.app.layouts import LEFT, STRETCH, TOP, Part, column, container, gap, grid, grows, row, scroll_area
@@ -30,13 +31,11 @@ from designer.app.widgets.parts import (
     separator,
     styled_label,
 )
-from designer.assets.translations import all_default_names
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.write_load import write_load
 from designer.planning.owned_equipment import with_known_equipment
-from designer.requirements.commands import SwapSites
 from designer.requirements.differences import VMS, differences
 from designer.requirements.primary_site import PRIMARY_SITE, both_sites
 from designer.requirements.table import (
@@ -161,7 +160,7 @@ class RequirementsPage(QWidget):
     def _swap_sites(self) -> None:
         """Swap the sites that the fields show."""
         if source := self.editors[requirement_fields.SITES[0][0].name].source:
-            self._controller.run(SwapSites(source.id, all_default_names()))
+            swap_sites(self._controller, source.id)
 
     def _fold(self, title: Message, content: QLayout) -> Fold:
         fold = Fold(self._context, title, {}, lambda body: body.addLayout(content), parent=None)
