@@ -77,10 +77,7 @@ def fit_of(design: Design, reliability: TypedReliability, basis: Design | None =
         state, lines = FitState.TOO_SMALL, [msg("Too small."), *new_sizes, *kept]
         if not does_resize_help:
             lines += [*shortage_sentences(variant), *_errors(variant)]
-        elif not kept and (miss := tier_miss(after)):
-            lines.append(msg("Even after Resize, {miss}.", miss=miss))
-        elif not kept and not after.meets_targets:
-            lines.append(msg("Even after Resize, it misses a target."))
+        lines += _remaining_miss(after, is_explained=bool(kept))
     else:
         state, lines = _verdict(variant, does_resize_help=does_resize_help)
         if new_sizes:
@@ -109,6 +106,15 @@ def outdated_sizes(project: Project, design_id: str) -> tuple[Message, ...]:
 
 def _is_finished(design: Design) -> bool:
     return bool(design.vms) and all(step.id == "witness" for step in missing_steps(design))
+
+
+def _remaining_miss(resized: Assessment, *, is_explained: bool) -> list[Message]:
+    """Say what a variant still misses once it is resized. A fixed size that is too small explains most misses."""
+    if miss := tier_miss(resized):
+        return [msg("Even after Resize, {miss}.", miss=miss)]
+    if resized.meets_targets or is_explained:
+        return []
+    return [msg("Even after Resize, it misses a target.")]
 
 
 def _verdict(variant: Assessment, *, does_resize_help: bool) -> tuple[FitState, list[Message]]:

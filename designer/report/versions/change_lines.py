@@ -28,17 +28,16 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     after, issued = _knowing(subject.design, subject.project.designs), earlier[-1].issued
     before = _knowing(earlier_design(earlier[-1], after), earlier[-1].designs)
     stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
-    topics = (
-        (primary_site,),
-        *requirement_topics(stated, after, subject.project.designs),
+    of_client = ((primary_site,), *requirement_topics(stated, after, subject.project.designs))
+    of_design = (
         (_variant(subject, before, issued), _withdrawn(earlier[-1], subject.project)),
         *design_topics(before, after, stated),
     )
-    lines = _joined(topics, MOST_LINES - 2) or [*minor_changes(before, after)]
+    lines = _joined(of_client, of_design, MOST_LINES - 2) or [*minor_changes(before, after)]
     if issued is None:
         return tuple(lines)
     assessment = subject.assessment
-    lines += _joined(((_results(issued, assessment), _cost(issued.cost, printed_cost(assessment))),), 2)
+    lines += (*_results(issued, assessment), *_cost(issued.cost, printed_cost(assessment)))
     if not lines and current_version(subject) is None:
         return (msg("Texts or other details were revised; the design, its main results and its cost are the same."),)
     return tuple(lines)
@@ -55,13 +54,22 @@ def _knowing(design: Design, variants: Sequence[Design]) -> Design:
     return with_known_equipment((design, *variants))[0]
 
 
-def _joined(topics: Sequence[Topic], most: int) -> list[Message]:
-    """Join the decisions of the shortest topics until the lines fit, so that none is dropped."""
-    told = [[sentences(*parts) for decision in topic if (parts := tuple(decision))] for topic in topics]
-    for lines in sorted(filter(None, told), key=lambda lines: len(str(sentences(*lines)))):
-        if sum(map(len, told)) > most:
-            lines[:] = [sentences(*lines)]
-    return [line for lines in told for line in lines]
+def _joined(of_client: Sequence[Topic], of_design: Sequence[Topic], most: int) -> list[Message]:
+    """Join the decisions of a topic until the lines fit, so that none is dropped.
+
+    The client's decisions keep their own lines longest. Otherwise the shortest topics are joined first.
+    """
+    client, design = ([_lines(topic) for topic in topics] for topics in (of_client, of_design))
+    for group in (design, client):
+        for lines in sorted(filter(None, group), key=lambda lines: len(str(sentences(*lines)))):
+            if sum(map(len, (*client, *design))) > most:
+                lines[:] = [sentences(*lines)]
+    return [line for lines in (*client, *design) for line in lines]
+
+
+def _lines(topic: Topic) -> list[Message]:
+    decisions = (tuple(decision) for decision in topic)
+    return [sentences(*decision) for decision in decisions if decision]
 
 
 def _with_present_primary_site(

@@ -52,8 +52,7 @@ def design_topics(before: Design, after: Design, swapped: Design | None = None) 
     return (
         (_node_count(before, after), (*_server(before, after), *told(_CPUS))),
         (storage + told(_CAPACITY, _DRIVES), told(_UNCOPIED)),
-        (told(_LINKS),),
-        (told(msg("Witness"), msg("Nodes without a vote")), others),
+        (told(_LINKS), told(msg("Witness"), msg("Nodes without a vote")), others),
     )
 
 

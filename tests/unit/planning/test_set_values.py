@@ -23,6 +23,7 @@ from designer.requirements.commands import SetFact
 from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.requirements.update import with_recorded_set_values
+from tests.support.client_facts import unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed
 
@@ -135,3 +136,13 @@ def test_deciding_changes_no_size_and_no_issued_document(path):
     assert not any(design.records_set_values for design in project.designs)
     assert numbers(decided) == numbers(project)
     assert content_fingerprint(decided) == content_fingerprint(project)
+
+
+@pytest.mark.parametrize("name", ["stretched", "replica", "single"])
+def test_setting_a_size_to_its_automatic_value_changes_no_other(name):
+    design = generate(unnamed().design(name))
+    typed = SetProperty(name, "p1", "memory_mib", design.node("p1").memory_mib)
+
+    project = revised(Project(designs=(design,)), typed, Resize((name,)))
+
+    assert numbers(project) == numbers(Project(designs=(design,)))
