@@ -37,14 +37,13 @@ def started_on(design: Design, platform: Platform) -> Design:
 def with_platform(design: Design, platform: Platform, words: DefaultNames) -> Design:
     """Return the design on the platform. Settings at the old platform's default take the new default."""
     old = platform_of(design)
+    # The version comes first, because the new product may not run on the old one.
+    if design.nodes and old.era is not platform.era:
+        design = built_on(design, platform.era)
+        old = old.evolve(era=platform.era)
     if old.storage != platform.storage:
         design = _with_product(design, old, old.evolve(storage=platform.storage), words)
-        old = old.evolve(storage=platform.storage)
-    if not design.nodes:
-        return started_on(design, platform)
-    if old.era is not platform.era:
-        design = built_on(design, platform.era)
-    return design.evolve(platform=platform)
+    return design.evolve(platform=platform) if design.nodes else started_on(design, platform)
 
 
 def with_era(design: Design, era: Era) -> Design:

@@ -235,3 +235,10 @@ def test_a_half_drawn_design_takes_another_product(nodes, gone):
     design = without(generated(HYPER_V_REPLICA, nodes, nodes), gone)
     command = SetPlatform(design.id, Platform(era=Era.W2025, storage=ACTIVECLUSTER.id))
     assert command.apply(Project(designs=(design,))).designs[0].replica is None
+
+
+def test_a_later_version_and_a_product_that_needs_it_are_one_edit():
+    design = built(Blueprint(2, 2, era=Era.W2012R2, storage=usual_choice(HYPER_V_REPLICA, 2, 2)))
+    command = SetPlatform(design.id, Platform(era=Era.W2025, storage=STORAGE_REPLICA.id))
+    (changed,) = command.apply(Project(designs=(design,))).designs
+    assert (changed.eras, storage_choice_of(changed).product) == ({Era.W2025}, STORAGE_REPLICA)
