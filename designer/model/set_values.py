@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from operator import attrgetter
 from typing import TypeVar
 
+from designer.base.ids import replace_by_id
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -125,9 +126,8 @@ def with_automatic(design: Design, kinds: Collection[ValueKind] = SIZES) -> Desi
     design = with_each(design, lambda element: as_automatic(element, *kinds))
     if ValueKind.VOLUME_SIZE not in kinds:
         return design
-    return design.evolve(
-        arrays=tuple(array if array.owned else array.evolve(usable_gib=None) for array in design.arrays)
-    )
+    bought = [array.evolve(usable_gib=None) for array in design.arrays if not array.owned]
+    return design.evolve(arrays=replace_by_id(design.arrays, *bought))
 
 
 def _with_set_values(element: _Element, kinds: Collection[ValueKind]) -> _Element:

@@ -114,7 +114,9 @@ def with_known_equipment(designs: Sequence[Design]) -> tuple[Design, ...]:
     """Tell the variants of an earlier release of owned equipment that they have no place for, and so could not list."""
     if all(design.records_set_values for design in designs):
         return tuple(designs)
-    known = {key: lot for design in reversed(designs) for key, lot in owned_equipment(design).items() if lot}
+    known: dict[LotKey, OwnedLot] = {}
+    for design in reversed(designs):  # so that the first variant to list a lot has the last word
+        known |= {key: lot for key, lot in owned_equipment(design).items() if lot}
 
     def told(design: Design) -> Design:
         if design.records_set_values:

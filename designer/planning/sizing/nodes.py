@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import reduce
 
 from designer.base.grouping import group_by, multimap
+from designer.base.ids import replace_by_id
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -123,8 +124,8 @@ def _with_compatible_cpus(design: Design) -> Design:
             mixed |= cluster.node_ids
     if not mixed:
         return design
-    nodes = (node.evolve(processor_compatibility=True) if node.id in mixed else node for node in design.nodes)
-    return design.evolve(nodes=tuple(nodes))
+    compatible = [design.node(node_id).evolve(processor_compatibility=True) for node_id in mixed]
+    return design.evolve(nodes=replace_by_id(design.nodes, *compatible))
 
 
 def _with_one_cpu_family(nodes: Sequence[Node]) -> list[Node]:
