@@ -12,6 +12,7 @@ from designer.model.link import NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.storage.lookup import kind_of, kinds_of
 from designer.topology.carriers import as_carried
 
@@ -114,3 +115,9 @@ def ids(elements: Iterable[Element]) -> tuple[str, ...]:
 def oldest_era(design: Design) -> Era | None:
     """Return the oldest Windows version among the nodes, whose limits apply to the cluster; None without nodes."""
     return min((node.os for node in design.nodes), key=list(Era).index, default=None)
+
+
+def needed_gib(design: Design, array: Array) -> int:
+    """Return the total size of the LUN copies on the array, with the volumes of replicas and their history."""
+    luns = (lun for cluster in each_cluster(design) for lun in cluster.luns)
+    return sum(copy.size_gib for lun in luns for copy in lun.copies if copy.array == array.id)

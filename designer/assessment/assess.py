@@ -8,7 +8,6 @@ from typing import Any, TypeVar
 from designer.analysis.availability.approximations import Approximation, approximations
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import single_points_text
-from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.analysis.renaming import new_names, with_names
@@ -33,6 +32,8 @@ from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
+from designer.costs.bill import CostFigure, costs
+from designer.costs.total import Total, total_of
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -70,7 +71,7 @@ class Assessment:
             return Assessment(design, self.reliability, prices)
         carried = copy(self)
         carried.design, carried.prices, carried._derived = design, prices, dict(self._derived)  # noqa: SLF001 - a copy
-        for priced in ("cost", "purchase"):
+        for priced in ("cost", "total", "purchase"):
             vars(carried).pop(priced, None)
         vars(carried).update(with_names(vars(carried), names))
         return carried
@@ -244,8 +245,13 @@ class Assessment:
 
     @cached_property
     def cost(self) -> CostFigure | None:
-        """None until a price is entered."""
+        """The bill; None until a price is entered."""
         return costs(self.design, self.prices)
+
+    @cached_property
+    def total(self) -> Total:
+        """The cost by which variants are ranked: typed prices, and estimates for the rest."""
+        return total_of(self.design, self.prices)
 
     @cached_property
     def purchase(self) -> Purchase:

@@ -2,8 +2,8 @@
 
 from collections import Counter
 
-from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
+from designer.analysis.lookups import needed_gib
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.write_load import WriteRate, write_load

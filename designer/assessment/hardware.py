@@ -2,10 +2,10 @@
 
 from collections import Counter
 
-from designer.analysis.bom.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB
+from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.model.design import Design
 from designer.model.reference import limits
 

@@ -3,9 +3,9 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from designer.analysis.bom.costs import billed_costs, cost_terms, unit_price
-from designer.analysis.bom.parts import OPTIONAL_GROUPS, OTHER, PartGroup, parts_of
 from designer.base.record import record
+from designer.costs.bill import billed_costs, cost_terms, unit_price
+from designer.costs.parts import OPTIONAL_GROUPS, OTHER, PartGroup, parts_of
 from designer.model.design import Design
 from designer.model.prices import PriceList
 

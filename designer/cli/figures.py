@@ -2,9 +2,6 @@
 
 from dataclasses import asdict
 
-from designer.analysis.bom.costs import billed_costs, cost_reason, costs
-from designer.analysis.bom.licences import Metric, licence_counts, processor_count, recovery_rights_text
-from designer.analysis.bom.sizing import replica_sizes
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory, PressureLevel, memory_figures
 from designer.analysis.figures.replication_link import (
     LinkLoad,
@@ -13,9 +10,12 @@ from designer.analysis.figures.replication_link import (
     synchronous_links,
     write_budget,
 )
+from designer.assessment.sizing_table import replica_sizes
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
+from designer.costs.bill import billed_costs, cost_reason, costs
+from designer.costs.licences import Metric, licence_counts, processor_count, recovery_rights_text
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits

@@ -9,6 +9,7 @@ from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
 from designer.storage.racks import SiteText, worded_for
 
+ESTIMATED_COST = "estimated-cost"
 _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], CriterionValue]]] = {
     "node-loss": (
         msg("Single-node failure (worst case)"),
@@ -90,9 +91,11 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
         lambda variant: metrics.cost(variant.design, variant.prices, "purchase"),
     ),
     "annual-cost": (msg("Cost per year"), "", lambda variant: metrics.cost(variant.design, variant.prices, "yearly")),
+    ESTIMATED_COST: (msg("Cost with estimates"), "", metrics.estimated_cost),
 }
-PARTS_OF_COST = frozenset({"purchase-cost", "annual-cost"})
-_PRICED = {"cost", *PARTS_OF_COST}
+OTHER_COSTS = frozenset({"purchase-cost", "annual-cost", ESTIMATED_COST})
+"""The criteria that give the cost in another way than ``cost``."""
+_PRICED = {"cost", *OTHER_COSTS}
 OF_TWO_SITES = frozenset({"lan-cut", "blackout-s", *(name for name in _CRITERIA if "-after-site-" in name)})
 _HIGHER_IS_BETTER = frozenset({"votes-left-after-site-loss", HEADROOM})
 

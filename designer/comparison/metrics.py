@@ -5,7 +5,6 @@ from dataclasses import replace
 from math import inf
 
 from designer.analysis.availability.texts import minutes_reason, patching_warning, single_points_text
-from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.figures.memory import use_text
 from designer.analysis.headroom import today_and_grown, verdict_text
@@ -23,6 +22,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
+from designer.costs.bill import cost_reason, costs, money_text
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -309,3 +309,17 @@ def cost(design: Design, prices: PriceList = NO_PRICES, sum_name: str = "total")
         return CriterionValue(None, reason)
     amount = getattr(figure, sum_name)
     return CriterionValue(amount, reason, told=figure.marked(amount), is_partial=not figure.is_complete)
+
+
+def estimated_cost(variant: Assessment) -> CriterionValue:
+    """Return the total that ranks the variant. It is for the architect, and no document prints it."""
+    total = variant.total
+    period = msg_n(
+        "Typed prices, and estimates for the other parts, over {n} year.",
+        "Typed prices, and estimates for the other parts, over {n} years.",
+        total.years,
+    )
+    told = money_text(round(total.amount), total.currency)
+    if total.is_estimated:
+        told = msg("{value} ({origin})", value=told, origin=msg("estimated"))
+    return CriterionValue(total.amount, period, told=told)

@@ -13,13 +13,13 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import figures
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
+from designer.costs.quotations import with_kept_quotations
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of
-from designer.requirements.prices import with_kept_prices
 
 MEASURES = (
     "node-loss",
@@ -83,7 +83,7 @@ def evaluate_shape(
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
     reshaped = variant_of(design, shape)
     project = Project(designs=(design.evolve(id=reshaped.id),), prices=prices)
-    prices = with_kept_prices(project, project.with_design(reshaped)).prices
+    prices = with_kept_quotations(project, project.with_design(reshaped)).prices
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))
     silent = tuple(node.id for node in reshaped.nodes if node.votes == 0)
     return SweepPoint(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed, prices), errors)

@@ -1,6 +1,6 @@
 """Released tables by replication technology, derived from the product records."""
 
-from designer.analysis.bom.licences import replication_label
+from designer.analysis.product_labels import replication_label
 from designer.model.array import ArrayFamily, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.products import native_product, product_for
 from designer.model.reference.limits import Limit

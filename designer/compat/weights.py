@@ -10,7 +10,7 @@ from math import inf
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.criteria import PARTS_OF_COST
+from designer.comparison.criteria import OTHER_COSTS
 from designer.comparison.criterion import Criterion
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.project import Project
@@ -87,9 +87,7 @@ class SetWeights(BaseCommand):
 def weigh(comparison: Comparison, weights: Mapping[str, float]) -> WeightedRanking:
     """Rank the designs with weights by criterion id; the default weight is :data:`DEFAULT_WEIGHT`."""
     designs = [column.design.id for column in comparison.columns]
-    known = [
-        (criterion, merits_of(criterion)) for criterion in comparison.criteria if criterion.id not in PARTS_OF_COST
-    ]
+    known = [(criterion, merits_of(criterion)) for criterion in comparison.criteria if criterion.id not in OTHER_COSTS]
     telling = [(criterion, merits) for criterion, merits in known if merits is not None]
     table = [
         (weights.get(criterion.id, DEFAULT_WEIGHT), tuple(merit or 0.0 for merit in merits))

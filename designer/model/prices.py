@@ -1,5 +1,7 @@
 """The project's price list: one price for each kind of part, shared by all variants."""
 
+from enum import StrEnum
+
 from pydantic import Field
 
 from designer.base.frozen import Frozen
@@ -29,7 +31,8 @@ class Price(Frozen):
 class ListedPrice(Frozen):
     """The price of a kind of part. ``kind`` spells out its specification, such as ``licence/SRDF/S/array``.
 
-    A price that is to be checked was entered for the kind ``carried_from``. It is empty where the elements store it.
+    Earlier releases let a part that changed keep its price, marked to be checked: it was entered for the kind
+    ``carried_from``. Such a price is empty where the elements store it.
     """
 
     kind: str = Field(min_length=1, max_length=2000)
@@ -44,11 +47,45 @@ class NamedCost(Frozen):
     price: Price = Price()
 
 
+class Rate(StrEnum):
+    """A figure from which parts without a price are estimated. The shipped amounts are a resource."""
+
+    SERVER = "server"
+    SERVER_CORE = "server-core"
+    SERVER_GIB = "server-gib"
+    SERVER_YEARLY = "server-yearly"
+    DRIVE = "drive"
+    DRIVE_TIB = "drive-tib"
+    SUPPORT_PERCENT = "support-percent"
+    DATACENTER_PACK = "datacenter-pack"
+    STANDARD_PACK = "standard-pack"
+    ARRAY = "array"
+    ARRAY_TIB = "array-tib"
+    SWITCH = "switch"
+    SWITCH_PORT = "switch-port"
+    FABRIC = "fabric"
+    CIRCUIT_YEARLY = "circuit-yearly"
+    CIRCUIT_GBIT_YEARLY = "circuit-gbit-yearly"
+    WITNESS = "witness"
+    WITNESS_LINK_YEARLY = "witness-link-yearly"
+    ENABLER_LICENCE = "enabler-licence"
+    ARRAY_LICENCE = "array-licence"
+    REPLICATION_PRODUCT = "replication-product"
+    REPLICATION_VM_YEARLY = "replication-vm-yearly"
+
+
+class EditedRate(Frozen):
+    """The architect's own amount for a rate."""
+
+    rate: Rate
+    amount: float = Field(ge=0, le=MOST_PRICE)
+
+
 class PriceList(Frozen):
     """Entered prices, all in one ``currency``, with annual costs counted for ``years``.
 
     Where either is None, a design's own cost settings apply. ``is_example`` marks the prices as made up.
-    ``named_costs`` count in every variant.
+    ``named_costs`` count in every variant. ``rates`` replace the shipped ones in the estimates.
     """
 
     currency: str | None = Field(default=None, max_length=MOST_CURRENCY_LENGTH)
@@ -56,6 +93,7 @@ class PriceList(Frozen):
     items: tuple[ListedPrice, ...] = ()
     is_example: bool = False
     named_costs: tuple[NamedCost, ...] = ()
+    rates: tuple[EditedRate, ...] = ()
 
     def price_of(self, kind: str) -> Price:
         return next((item.price for item in self.items if item.kind == kind), NO_PRICE)

@@ -2,6 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.costs.quotations import with_kept_quotations, with_sized_array_prices
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.stale_scenarios import without_stale_scenarios
@@ -14,7 +15,6 @@ from designer.requirements.commands import AddOnOtherVersion, SwapSites
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts, with_kept_equipment
-from designer.requirements.prices import with_kept_prices
 from designer.requirements.surroundings import with_edited_surroundings, without_unseen_surroundings
 from designer.requirements.table import CONFIRMED, ERA, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
@@ -36,7 +36,7 @@ class RevisedProject:
     facts: tuple[Message, ...] = ()
 
     def unshared(self) -> Project:
-        return with_kept_prices(self.before, self.alone)
+        return with_kept_quotations(self.before, self.alone)
 
 
 @refusing
@@ -48,7 +48,7 @@ def revise(
     Where the variants differ, what is new follows the one ``shown``. A command that goes on with the revision
     ``continued``, as while a number is typed, reaches the variants that agreed before that one.
     """
-    recorded = with_recorded_set_values(project)
+    recorded = with_sized_array_prices(with_recorded_set_values(project))
     before, start = (continued.before, continued.alone) if continued else (recorded, recorded)
     alone = command.apply(start)
     if alone is recorded:
@@ -62,7 +62,7 @@ def revise(
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
     shared = without_unseen_surroundings(without_deleted_ids(shared))
-    return RevisedProject(before, alone, with_kept_prices(before, shared), reached, tuple(sharing.titles.values()))
+    return RevisedProject(before, alone, with_kept_quotations(before, shared), reached, tuple(sharing.titles.values()))
 
 
 def _swapped(before: Project, after: Project, design_id: str) -> RevisedProject:
@@ -71,7 +71,7 @@ def _swapped(before: Project, after: Project, design_id: str) -> RevisedProject:
     alone = before.with_design(after.design(design_id))
     # The choice to keep it to one variant needs a variant in which something changed.
     facts = (msg("Primary site"),) if reached and alone != before else ()
-    return RevisedProject(before, alone, with_kept_prices(before, after), reached, facts)
+    return RevisedProject(before, alone, with_kept_quotations(before, after), reached, facts)
 
 
 def _brings_facts(command: Command) -> bool:

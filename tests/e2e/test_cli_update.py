@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from designer.analysis.bom.parts import parts_of
 from designer.assets.loader import resource_bytes
+from designer.costs.parts import parts_of
 from designer.editing.commands.elements import renamed
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without

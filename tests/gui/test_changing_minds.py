@@ -12,10 +12,10 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
 
-from designer.analysis.bom.costs import unit_price
-from designer.analysis.bom.parts import parts_of
 from designer.app.document.document_controller import DocumentController
 from designer.base.texts import msg
+from designer.costs.bill import unit_price
+from designer.costs.parts import parts_of
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.network import SetSan

@@ -9,8 +9,8 @@ import sys
 import time
 from statistics import median
 
-from designer.analysis.bom.parts import parts_of
 from designer.app.document.document_controller import DocumentController
+from designer.costs.parts import parts_of
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import SetMemory, SetProperty
 from designer.editing.support.new_elements import ElementKind

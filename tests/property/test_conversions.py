@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from designer.analysis.bom.parts import parts_of
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
+from designer.costs.parts import parts_of
 from designer.model.link import SanProtocol
 from designer.model.products import product_named
 from designer.model.storage.catalogue import ON_POOLS

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from designer.analysis.bom.parts import parts_of
 from designer.base.texts import msg
+from designer.costs.parts import parts_of
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.reshape import AddVariant

@@ -7,7 +7,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from designer.analysis.bom.parts import parts_of
 from designer.assessment.assess import Assessment, assess
 from designer.base.texts import sentences_in
 from designer.comparison.compare import compare
@@ -16,6 +15,7 @@ from designer.comparison.ranking.order import ranked, row_keys
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
 from designer.compat.weights import weigh
+from designer.costs.parts import parts_of
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets

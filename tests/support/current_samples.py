@@ -2,14 +2,15 @@
 
 from dataclasses import replace
 
-from designer.analysis.bom.parts import SURVIVORS, parts_of
 from designer.assets.samples import sample
+from designer.costs.parts import parts_of
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import Targets
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import SURVIVORS
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
@@ -250,9 +251,10 @@ _PRICES = {
 
 def _example_prices(project: Project) -> PriceList:
     prices = PriceList(currency="EUR", years=5, is_example=True)
-    for kind in {part.kind for design in project.designs for part in parts_of(design)}:
-        (price,) = (price for start, price in _PRICES.items() if kind.startswith(start))
-        prices = prices.with_price(kind, Price(once=95_000, yearly=9500) if kind.endswith(SURVIVORS) else price)
+    for part in (part for design in project.designs for part in parts_of(design)):
+        (price,) = (price for start, price in _PRICES.items() if part.kind.startswith(start))
+        is_smaller_array = (part.unsized_kind or "").endswith(SURVIVORS)
+        prices = prices.with_price(part.kind, Price(once=95_000, yearly=9500) if is_smaller_array else price)
     return prices
 
 

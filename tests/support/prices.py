@@ -1,7 +1,7 @@
 """Enter and read prices as the price table does."""
 
-from designer.analysis.bom.costs import costs
-from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.costs.bill import costs
+from designer.costs.price_rows import PriceRow, price_rows
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.model.prices import Price
 from designer.model.project import Project

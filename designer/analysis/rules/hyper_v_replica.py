@@ -5,12 +5,11 @@ from functools import wraps
 from math import ceil
 
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
-from designer.analysis.bom.licences import RIGHTS_CONDITION
-from designer.analysis.bom.materials import needed_gib
 from designer.analysis.by_architecture import replication_analysis_of
 from designer.analysis.figures.survivors import after_site_loss, left_out_for, not_counted_text
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids
+from designer.analysis.lookups import ids, needed_gib
+from designer.analysis.product_labels import RIGHTS_CONDITION
 from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
 from designer.analysis.tier_findings import group_targets, judged_groups, of_group
 from designer.base.grouping import multimap

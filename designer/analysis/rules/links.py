@@ -6,7 +6,6 @@ The calculations are in :mod:`designer.analysis.figures.replication_link`.
 from collections.abc import Iterator
 
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
-from designer.analysis.bom.licences import replication_label
 from designer.analysis.figures.replication_link import (
     LinkLoad,
     independent_paths,
@@ -18,6 +17,7 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
+from designer.analysis.product_labels import replication_label
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import milliseconds_text

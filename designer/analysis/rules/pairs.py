@@ -2,10 +2,9 @@
 
 from collections.abc import Iterator
 
-from designer.analysis.bom.materials import needed_gib
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
+from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, needed_gib, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.grouping import group_by, multimap

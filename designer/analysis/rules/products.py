@@ -3,9 +3,9 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.bom.licences import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, ids, pairs, pairs_by_arrays
+from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.texts import Message, msg, msg_in, sentences

@@ -2,8 +2,8 @@
 
 import re
 
-from designer.analysis.bom.costs import money_text
 from designer.base.texts import Message, msg
+from designer.costs.bill import money_text
 from designer.editing.undo.command import refusal
 from designer.inventory.parsing.table import number
 from designer.model.prices import MOST_PRICE

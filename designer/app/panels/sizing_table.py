@@ -2,9 +2,9 @@
 
 from PySide6.QtCore import Qt
 
-from designer.analysis.bom.sizing import SizingRow, line_sizes, purchase_sizes
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
+from designer.assessment.sizing_table import SizingRow, line_sizes, purchase_sizes
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design

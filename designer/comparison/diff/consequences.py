@@ -3,15 +3,15 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from designer.analysis.bom.costs import money_text
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import FailureLine, tabulate
-from designer.comparison.criteria import PARTS_OF_COST
+from designer.comparison.criteria import ESTIMATED_COST, OTHER_COSTS
 from designer.comparison.criterion import Criterion
+from designer.costs.bill import money_text
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
@@ -35,7 +35,7 @@ class Consequences:
 
     def without_costs(self) -> "Consequences":
         """Today's prices say nothing of what an earlier design cost."""
-        return replace(self, criteria=tuple(it for it in self.criteria if it.id not in {"cost", *PARTS_OF_COST}))
+        return replace(self, criteria=tuple(it for it in self.criteria if it.id not in {"cost", *OTHER_COSTS}))
 
 
 def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | None:
@@ -54,7 +54,8 @@ def consequences(project: Project, before: Design, after: Design) -> Consequence
     """Compare ``after`` with ``before`` under the project's settings."""
     pair = (before.evolve(id="before"), after.evolve(id="after"))
     table = tabulate([assess(design, project) for design in pair])
-    criteria = tuple(criterion for criterion in table.criteria if criterion.cells[0].value != criterion.cells[1].value)
+    changed = (criterion for criterion in table.criteria if criterion.cells[0].value != criterion.cells[1].value)
+    criteria = tuple(criterion for criterion in changed if criterion.id != ESTIMATED_COST)
     failures = tuple(line for line in table.failures if _outcomes(line)[0] != _outcomes(line)[1])
     old, new = _unwaived(analyse(before)), _unwaived(analyse(after))
     return Consequences(criteria, failures, _missing(old, new), _missing(new, old))

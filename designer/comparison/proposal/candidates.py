@@ -3,8 +3,8 @@
 from functools import cache
 from typing import NamedTuple
 
-from designer.analysis.bom.licences import least_licences
 from designer.comparison.by_architecture import contender_of
+from designer.costs.licences import least_licences
 from designer.model.design import Design
 from designer.model.storage.product import StorageProduct
 from designer.model.tiers import is_from_backup

@@ -8,6 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.candidates import CountCandidate, Outlay, count_candidates
 from designer.comparison.ranking.order import is_too_far, ranked, standing
+from designer.costs.quotations import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -20,7 +21,6 @@ from designer.planning.generate import generate
 from designer.planning.reshape import Shape, reshape, witness_place
 from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.prices import with_kept_prices
 
 
 def sound_shape(design: Design, product: StorageProduct, primary: int, secondary: int) -> Shape:
@@ -88,7 +88,7 @@ class CountSearch:
         if candidate not in self._built:
             project, shape = self._project, sound_shape(self._start, self._product, *candidate.counts)
             design = generate(reshape(self._start, replace(shape, witness=self._witness or shape.witness), self._words))
-            added = with_kept_prices(project, AddDerivedDesign(design, design.label).apply(project))
+            added = with_kept_quotations(project, AddDerivedDesign(design, design.label).apply(project))
             priced = added.designs[-1].evolve(label=design.label)
             self._built[candidate] = Assessment(priced, project.reliability, added.prices)
         return self._built[candidate]
@@ -96,8 +96,7 @@ class CountSearch:
 
 def _cheapest(variants: Sequence[Assessment]) -> Assessment:
     """Return the one that the ranking finds least costly, without assessing any; of equals, the first."""
-    order = sorted(variants, key=_outlay)
-    return next(it for it in order if not any(rival.purchase.is_cheaper(it.purchase) for rival in order))
+    return min(variants, key=lambda variant: variant.total.amount)
 
 
 def _outlay(variant: Assessment) -> Outlay:

@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Sequence
 from functools import cmp_to_key, partial
 
-from designer.analysis.bom.parts import OWN_DISKS, PartGroup
 from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
@@ -12,6 +11,7 @@ from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, OverviewTopic, licence_measure
+from designer.costs.parts import OWN_DISKS, PartGroup
 from designer.model.policy import FailureCase
 from designer.replica.own_disks import own_disks_gib
 from designer.resilience.evaluation.matrix import events_of

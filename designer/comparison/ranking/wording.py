@@ -4,8 +4,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, islice
 
-from designer.analysis.bom.costs import marked_as_example, money_text
-from designer.analysis.bom.parts import FABRIC, MEDIATOR, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_sentence
 from designer.assessment.drawbacks import drawbacks
@@ -36,6 +34,8 @@ from designer.comparison.ranking.order import (
     missing_prices,
     standing,
 )
+from designer.costs.bill import marked_as_example, money_text
+from designer.costs.parts import FABRIC, MEDIATOR, PartGroup
 from designer.storage.racks import SiteText, worded_for
 
 _MOST_SENTENCES = 2

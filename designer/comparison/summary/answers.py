@@ -5,7 +5,6 @@ from math import inf
 
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
-from designer.analysis.bom.costs import cost_reason, money_text, unchecked_prices
 from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
@@ -24,6 +23,7 @@ from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
+from designer.costs.bill import cost_reason, money_text, unchecked_prices
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing

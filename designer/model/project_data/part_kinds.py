@@ -5,6 +5,9 @@ from designer.model.node import Node
 from designer.model.surroundings import ExternalBox
 from designer.model.switch import Switch
 
+SURVIVORS = "survivors"
+"""Before format 11, this stood for the capacity of an array that holds only the VMs that must survive."""
+
 
 def spelled_kind(*specification: object) -> str:
     return "/".join("" if value is None else str(value) for value in specification)
@@ -16,6 +19,11 @@ def server_kind(design: Design, node: Node) -> str:
     nics = "+".join(map(str, ethernet_rates(node)))
     drives = f"{node.drives}x{node.drive_gib}" if node.drives and node.id in design.pool_by_node else None
     return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
+
+
+def is_unsized_array(kind: str) -> bool:
+    """Whether the kind is that of an array without its capacity, as files before format 11 have it."""
+    return kind.startswith("array/") and kind.endswith(("/", f"/{SURVIVORS}"))
 
 
 def switch_kind(switch: Switch) -> str:

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from enum import Enum, auto
 
-from designer.analysis.bom.price_rows import price_rows
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.costs.price_rows import price_rows
 from designer.planning.network.circuit_speeds import needs_fcip
 from designer.planning.network.fabrics import inter_switch_links
 from designer.report.open_points import open_errors, placeholders_in

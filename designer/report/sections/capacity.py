@@ -2,11 +2,11 @@
 
 from collections.abc import Container
 
-from designer.analysis.bom.sizing import equipment_sizes
 from designer.analysis.figures.memory import node_memory
 from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
 from designer.assessment.effect import Recovery
 from designer.assessment.memory_left import fullest
+from designer.assessment.sizing_table import equipment_sizes
 from designer.assessment.survivors import Survivors
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import memory_text, percent_text

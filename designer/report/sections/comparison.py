@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, in_detail
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.charts.downtime_bars import yearly_bars
@@ -52,7 +53,8 @@ def _criteria(comparison: Comparison) -> Table:
         Column(msg("Criterion"), share=2),
         *(Column(column.design.label, Align.RIGHT) for column in comparison.columns),
     )
-    known = [criterion for criterion in comparison.criteria if any(cell.value is not None for cell in criterion.cells)]
+    printed = [criterion for criterion in comparison.criteria if criterion.id != ESTIMATED_COST]
+    known = [criterion for criterion in printed if any(cell.value is not None for cell in criterion.cells)]
     rows = tuple((Cell(criterion.title), *_cells(criterion)) for criterion in known)
     return Table(msg("Comparison criteria"), columns, rows)
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import reduce
 from math import inf
 
-from designer.analysis.bom.costs import EACH_YEAR, PURCHASE, money_text
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
@@ -22,6 +21,7 @@ from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import differences_note
+from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.tiers import tier_groups

@@ -2,18 +2,18 @@
 
 from collections.abc import Collection, Iterator
 
-from designer.analysis.bom.costs import cost_terms, money_text
-from designer.analysis.bom.kind_texts import kind_text
-from designer.analysis.bom.parts import SURVIVORS
-from designer.analysis.bom.price_rows import price_rows
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.costs.bill import cost_terms, money_text
+from designer.costs.kind_texts import kind_text
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.templates import LoadTemplate
 from designer.help.field_labels import field_label
 from designer.model.prices import ListedPrice, Price
 from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX
 from designer.model.project_data.company_template import IMAGE_NAME, CompanyTemplate
+from designer.model.project_data.part_kinds import is_unsized_array
 from designer.report.chapter import Chapter
 from designer.report.office.word.stored_styles import stored_styles, word_texts
 from designer.report.outline import listed_title
@@ -126,8 +126,7 @@ def _unit_prices(project: Project) -> dict[str, Price]:
 
 def _listed(kind: str, price: Price) -> ListedPrice:
     """An array without an entered capacity was priced for one client's volumes, so the next project must check it."""
-    is_unsized = kind.startswith("array/") and kind.endswith(("/", SURVIVORS))
-    return ListedPrice(kind=kind, price=price, carried_from=kind if is_unsized else None)
+    return ListedPrice(kind=kind, price=price, carried_from=kind if is_unsized_array(kind) else None)
 
 
 def _price_doubt(project: Project, kind: str) -> Message | None:

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.bom.costs import money_text
 from designer.assessment.assess import Assessment
 from designer.assets.translations import all_default_names
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.costs.bill import money_text
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost

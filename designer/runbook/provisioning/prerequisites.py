@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator
 
-from designer.analysis.bom.licences import replication_label
+from designer.analysis.product_labels import replication_label
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice

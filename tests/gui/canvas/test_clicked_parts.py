@@ -9,11 +9,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QToolButton
 from pytestqt.qtbot import QtBot
 
-from designer.analysis.bom.price_rows import price_rows
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.window.main_window import MainWindow
 from designer.assessment.outcome_words import Judgement
 from designer.comparison.summary.if_this_fails import if_this_fails
+from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.editing.commands.properties import SetProperty
 from designer.model.era import Era

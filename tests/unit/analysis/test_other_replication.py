@@ -4,14 +4,14 @@ import re
 
 import pytest
 
-from designer.analysis.bom.costs import costs
-from designer.analysis.bom.parts import product_parts
-from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.caveats import caveats
+from designer.assessment.sizing_table import line_sizes
+from designer.costs.bill import costs
+from designer.costs.parts import product_parts
+from designer.costs.quotations import with_kept_quotations
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
 from designer.model.replica import ReplicaProduct
-from designer.requirements.prices import with_kept_prices
 from tests.support.designs import changed, with_settings
 from tests.support.findings import found
 from tests.support.replica_findings import REPLICA_CASES, ten_terabytes
@@ -59,4 +59,4 @@ def test_the_price_survives_a_change_of_name(names):
     (part,) = product_parts(old)
     before = Project(designs=(old,), prices=PriceList(items=(ListedPrice(kind=part.kind, price=Price(once=9000)),)))
 
-    assert costs(new, with_kept_prices(before, before.with_design(new)).prices).total == 9000
+    assert costs(new, with_kept_quotations(before, before.with_design(new)).prices).total == 9000

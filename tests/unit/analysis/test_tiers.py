@@ -2,11 +2,11 @@
 
 import pytest
 
-from designer.analysis.bom.licences import windows_licences
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import headroom_text, worst_cpu_load, worst_headroom
 from designer.analysis.run import analyse
 from designer.assessment.downtime import annual_minutes, downtime_of
+from designer.costs.licences import windows_licences
 from designer.model.array import ReplicationMode
 from designer.model.node import Edition
 from designer.model.requirements import Tier, TierTargets

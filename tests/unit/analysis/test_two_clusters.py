@@ -10,15 +10,15 @@ from designer.analysis.availability.dynamic_votes import is_tractable, solve_mar
 from designer.analysis.availability.monte_carlo import estimate
 from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.uncertainty import uncertainty
-from designer.analysis.bom.licences import licence_counts, recovery_rights_text
-from designer.analysis.bom.parts import PartGroup, parts_of
-from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.figures.memory import memory_figures
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.headroom import worst_headroom
 from designer.analysis.run import analyse
+from designer.assessment.sizing_table import line_sizes
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
+from designer.costs.licences import licence_counts, recovery_rights_text
+from designer.costs.parts import PartGroup, parts_of
 from designer.model.layout import Layout
 from designer.model.node import Edition
 from designer.model.replica import ReplicaSettings

@@ -4,7 +4,6 @@ import re
 
 import pytest
 
-from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import evaluated
@@ -14,6 +13,7 @@ from designer.assessment.tier_results import tier_results
 from designer.assets.samples import sample
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.summary import answers
+from designer.costs.parts import PartGroup, parts_of
 from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.prices import Price, PriceList

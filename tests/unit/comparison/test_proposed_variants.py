@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
 from designer.comparison.proposal.propose import addition_of, propose
+from designer.costs.parts import PartGroup, parts_of
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets

@@ -4,13 +4,13 @@ from functools import cache
 
 import pytest
 
-from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.assessment.assess import Assessment
 from designer.base.texts import msg
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import architects_choice, recommendation_of
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.costs.parts import PartGroup, parts_of
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, RecoveryTargets

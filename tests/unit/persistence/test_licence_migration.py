@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.bom.licences import Metric, licence_counts
+from designer.costs.licences import Metric, licence_counts
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.persistence.migrations.v007_to_v008 import upgrade

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from designer.analysis.bom.parts import parts_of
+from designer.costs.parts import parts_of
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty

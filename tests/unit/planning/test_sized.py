@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from designer.analysis.bom.parts import parts_of
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
+from designer.costs.parts import parts_of
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.support.lookups import with_element

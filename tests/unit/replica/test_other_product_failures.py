@@ -4,12 +4,12 @@ from math import inf
 
 import pytest
 
-from designer.analysis.bom.licences import licence_counts
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import evaluated
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.difference import difference
 from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
+from designer.costs.licences import licence_counts
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.workload import StartPriority
 from designer.replica.clusters import clusters_of

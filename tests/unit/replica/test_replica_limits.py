@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from designer.analysis.bom.materials import local_cables
-from designer.analysis.bom.sizing import replica_sizes
 from designer.analysis.run import analyse
+from designer.assessment.sizing_table import replica_sizes
 from designer.base.texts import ENGLISH
+from designer.costs.materials import local_cables
 from designer.model.era import Era
 from designer.model.link import NetworkRole
 from designer.model.replica import ReplicaSettings

@@ -11,8 +11,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from designer.analysis.bom.price_rows import price_rows
 from designer.base.errors import DesignerError
+from designer.costs.price_rows import price_rows
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project

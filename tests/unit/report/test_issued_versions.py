@@ -5,10 +5,10 @@ from functools import cache
 import pypdfium2
 import pytest
 
-from designer.analysis.bom.parts import parts_of
 from designer.assets.translations import translator
 from designer.base.errors import EditRefused
 from designer.comparison.diff.consequences import consequences, issued_text
+from designer.costs.parts import parts_of
 from designer.editing.commands.comparison import KeepBaseline, RestoreDesign
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.importing import ImportDesign

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.bom.sizing import line_sizes
+from designer.assessment.sizing_table import line_sizes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project

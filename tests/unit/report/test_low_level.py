@@ -4,10 +4,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from designer.analysis.bom.parts import parts_of
 from designer.analysis.caveats import caveats
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH, msg
+from designer.costs.parts import parts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.era import Era

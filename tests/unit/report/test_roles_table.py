@@ -1,7 +1,7 @@
 """The document lists roles that are not VMs apart from the VMs, and does not count them as guests."""
 
-from designer.analysis.bom.licences import processor_count
 from designer.assets.translations import translator
+from designer.costs.licences import processor_count
 from designer.help.role_texts import role_counts
 from designer.report.sections.inventory.infrastructure import vm_sizes
 from designer.report.sections.inventory.roles import roles_table

@@ -2,8 +2,8 @@
 
 import pytest
 
-from designer.analysis.bom.costs import billed_costs
-from designer.analysis.bom.parts import FABRIC, PartGroup, parts_of
+from designer.costs.bill import billed_costs
+from designer.costs.parts import FABRIC, PartGroup, parts_of
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.prices import ListedPrice, Price, PriceList

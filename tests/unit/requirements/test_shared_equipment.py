@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from designer.analysis.bom.parts import parts_of
 from designer.comparison.summary.key_rows import design_caveats
+from designer.costs.parts import parts_of
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetMemory, SetProperty
 from designer.editing.commands.reshape import AddVariant

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from designer.costs.quotations import with_kept_quotations
 from designer.model.project import Project
 from designer.planning.variants import with_product
 from designer.requirements.changes import hardware_changes
 from designer.requirements.fit import FitState, fits_of
-from designer.requirements.prices import with_kept_prices
 from designer.requirements.resize import Resize
 from designer.requirements.vms import with_vms
 from tests.support.networked import Form, fresh
@@ -29,7 +29,7 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_is_kept(form,
     grown = start.with_design(with_vms(design, [*design.vms, design.vms[0].evolve(name="Files", disk_gib=9000)]))
 
     fit = fits_of(grown)[design.id]
-    resized = with_kept_prices(start, Resize((design.id,)).apply(grown))
+    resized = with_kept_quotations(start, Resize((design.id,)).apply(grown))
 
     assert fit.state is FitState.TOO_SMALL
     assert sum(str(line).startswith("Drives per node") for line in fit.lines) == len(design.sites)
@@ -43,7 +43,7 @@ def test_another_name_is_listed_and_marks_the_products_price():
     old, new = (with_product(fresh(form), replace(form.choice, product_name=name)) for name in ("Alpha", "Beta"))
     start = enter(Project(designs=(old,)), "replication-product", 100.0)
 
-    renamed = with_kept_prices(start, start.with_design(new))
+    renamed = with_kept_quotations(start, start.with_design(new))
 
     assert [*map(str, hardware_changes(old, new))] == ["Replication product: Alpha → Beta"]
     assert totals(renamed) == [100]

@@ -1,7 +1,7 @@
 """What the tests and the documents say of two single hosts that each run a VM without a replica."""
 
-from designer.analysis.bom.licences import recovery_rights_text
 from designer.base.texts import ENGLISH
+from designer.costs.licences import recovery_rights_text
 from designer.model.design import Design
 from designer.model.switch import NetworkLayout
 from designer.model.workload import ServiceRole

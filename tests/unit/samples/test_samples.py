@@ -7,13 +7,13 @@ from functools import cache
 
 import pytest
 
-from designer.analysis.bom.costs import costs
-from designer.analysis.bom.parts import parts_of
 from designer.analysis.run import analyse
 from designer.assets.loader import sample_names
 from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
+from designer.costs.bill import costs
+from designer.costs.parts import parts_of
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
 from designer.model.scenario import MovementKind

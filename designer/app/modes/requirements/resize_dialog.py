@@ -4,14 +4,14 @@ from collections.abc import Mapping
 
 from PySide6.QtWidgets import QWidget
 
-from designer.analysis.bom.costs import GROUP_NAMES, is_to_check
-from designer.analysis.bom.parts import parts_of
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, extend, gap, grows, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import UNIT, compact_label, plain_area, plain_label, show_or_hide
 from designer.base.texts import Message, msg, msg_in
+from designer.costs.bill import GROUP_NAMES, is_to_check
+from designer.costs.parts import parts_of
 from designer.drawing.graphics.ink import Face, Role
 from designer.requirements.fit import VariantFit
 from designer.requirements.resize import Resize

@@ -3,10 +3,10 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.bom.materials import arrays
-from designer.analysis.bom.parts import model_text
 from designer.assessment.settings import ChangedSetting
 from designer.base.texts import Message, msg, msg_n
+from designer.costs.materials import arrays
+from designer.costs.parts import model_text
 from designer.model.era import facts
 from designer.replica.clusters import local_pools
 from designer.report.clusters import hosts_with_own_disks, real_clusters

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from designer.analysis.bom.materials import mediator_host
 from designer.analysis.figures.replication_link import (
     estimated_rate_text,
     independent_paths,
@@ -14,6 +13,7 @@ from designer.analysis.figures.replication_link import (
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text, rate_text
+from designer.costs.materials import mediator_host
 from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink

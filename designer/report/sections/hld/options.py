@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 from textwrap import shorten
 
-from designer.analysis.bom.costs import money_text
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
+from designer.costs.bill import money_text
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.film.joint.chart import joint_chart

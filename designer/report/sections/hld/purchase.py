@@ -3,7 +3,11 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.bom.costs import (
+from designer.analysis.lookups import needed_gib
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import MIB_PER_GIB, memory_text
+from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
     CostFigure,
@@ -14,12 +18,9 @@ from designer.analysis.bom.costs import (
     money_text,
     unit_price,
 )
-from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import local_cables, needed_gib
-from designer.analysis.bom.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, listed_parts, marked_existing
-from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, memory_text
+from designer.costs.licences import licence_counts, unit_name
+from designer.costs.materials import local_cables
+from designer.costs.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, listed_parts, marked_existing
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price
 from designer.planning.network.cables import CableUse, cables_of

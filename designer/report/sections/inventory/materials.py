@@ -3,7 +3,13 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from designer.analysis.bom.costs import (
+from designer.analysis.figures.replication_link import paths_text
+from designer.analysis.lookups import needed_gib
+from designer.base.grouping import group_by
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import memory_text, rate_text
+from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
     CostFigure,
@@ -16,8 +22,8 @@ from designer.analysis.bom.costs import (
     money_text,
     unchecked_prices,
 )
-from designer.analysis.bom.licences import Metric, licence_counts, recovery_rights_text, unit_name
-from designer.analysis.bom.materials import (
+from designer.costs.licences import Metric, licence_counts, recovery_rights_text, unit_name
+from designer.costs.materials import (
     arrays,
     circuits_of,
     drives,
@@ -26,11 +32,10 @@ from designer.analysis.bom.materials import (
     lines,
     local_cables,
     mediator_host,
-    needed_gib,
     servers,
     switches,
 )
-from designer.analysis.bom.parts import (
+from designer.costs.parts import (
     FABRIC,
     MEDIATOR,
     OTHER,
@@ -45,11 +50,6 @@ from designer.analysis.bom.parts import (
     switch_text,
     witness_text,
 )
-from designer.analysis.figures.replication_link import paths_text
-from designer.base.grouping import group_by
-from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import memory_text, rate_text
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.analysis.bom.licences import replication_label
+from designer.analysis.product_labels import replication_label
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import (
     milliseconds_text,

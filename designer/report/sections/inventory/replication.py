@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from designer.analysis.bom.sizing import SizingRow, replica_sizes
+from designer.assessment.sizing_table import SizingRow, replica_sizes
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from designer.analysis.bom.sizing import SizingRow
+from designer.assessment.sizing_table import SizingRow
 from designer.base.texts import msg
 from designer.report.content import Cell, Column, Table, Text, Tone
 

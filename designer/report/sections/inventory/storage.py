@@ -1,9 +1,9 @@
 """The storage chapter: the product, arrays, replication links and the LUN map."""
 
-from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.figures.replication_link import full_copy_text, paths_text
 from designer.analysis.rules.products import figures_note
 from designer.assessment.demand import Demand, StorageDemand
+from designer.assessment.sizing_table import line_sizes
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text

@@ -7,7 +7,6 @@ from multiprocessing import active_children
 import pytest
 from PySide6.QtCore import QObject
 
-from designer.analysis.bom.price_rows import price_rows
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare import compare_job, comparer
 from designer.app.modes.compare.compare_page import ComparePage
@@ -16,6 +15,7 @@ from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import key_rows
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.reliability import SetPartFigures

@@ -3,9 +3,9 @@
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.analysis.bom.parts import PartGroup, parts_of
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
 from designer.comparison.compare import compare
+from designer.costs.parts import PartGroup, parts_of
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build

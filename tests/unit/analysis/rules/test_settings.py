@@ -2,9 +2,9 @@
 
 import pytest
 
-from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
+from designer.assessment.sizing_table import line_sizes
 from designer.editing.fixes import fix_for
 from designer.engine.run import run
 from designer.model.array import PairState, ReplicationMode

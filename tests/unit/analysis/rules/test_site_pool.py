@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from designer.analysis.bom.materials import drives
-from designer.analysis.bom.parts import own_disk_parts, parts_of
 from designer.analysis.caveats import caveats
 from designer.analysis.run import analyse
+from designer.costs.materials import drives
+from designer.costs.parts import own_disk_parts, parts_of
 from designer.model.era import Era
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.blueprint import WitnessPlace

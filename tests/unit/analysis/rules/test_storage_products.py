@@ -4,12 +4,12 @@ import re
 
 import pytest
 
-from designer.analysis.bom.licences import licence_counts
-from designer.analysis.bom.materials import drives
-from designer.analysis.bom.sizing import line_sizes, purchase_sizes
 from designer.analysis.caveats import caveats
 from designer.analysis.figures.replication_link import rack_loads, write_budget
 from designer.analysis.run import analyse
+from designer.assessment.sizing_table import line_sizes, purchase_sizes
+from designer.costs.licences import licence_counts
+from designer.costs.materials import drives
 from designer.editing.fixes import fix_for
 from designer.enabler.obstacles import find_obstacles
 from designer.model.array import LunCopy, LunPair, PairState

@@ -5,8 +5,8 @@ import io
 import pytest
 from openpyxl import load_workbook
 
-from designer.analysis.bom.costs import costs
 from designer.assets.translations import translator
+from designer.costs.bill import costs
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter

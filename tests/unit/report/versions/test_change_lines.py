@@ -4,8 +4,8 @@ from functools import cache
 
 import pytest
 
-from designer.analysis.bom.price_rows import price_rows
 from designer.assets.translations import translator
+from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.elements import AddElement, RemoveElements

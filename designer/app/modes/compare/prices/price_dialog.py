@@ -6,7 +6,6 @@ from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QSizePolicy, QSpinBox, QWidget
 
-from designer.analysis.bom.costs import cost_terms
 from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, container, gap, row
@@ -16,6 +15,7 @@ from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, secondary_button, show_or_hide
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
+from designer.costs.bill import cost_terms
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import ConfirmPrices, MarkExamplePrices, SetCostPeriod, SetCurrency
 from designer.editing.undo.command import Command

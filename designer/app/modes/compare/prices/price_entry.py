@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from designer.analysis.bom.price_rows import PriceRow
 from designer.app.formatting.typed_price import is_recurring, parse_amount
 from designer.base.texts import msg
+from designer.costs.price_rows import PriceRow
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.undo.command import refusal
 

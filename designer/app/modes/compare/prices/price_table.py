@@ -16,17 +16,6 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.analysis.bom.costs import (
-    EACH_YEAR,
-    PURCHASE,
-    billed_costs,
-    cost_reason,
-    cost_terms,
-    marked_as_example,
-    money_text,
-)
-from designer.analysis.bom.parts import OTHER
-from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.formatting.typed_price import yearly_reading
 from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
@@ -35,6 +24,17 @@ from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg, msg_n
+from designer.costs.bill import (
+    EACH_YEAR,
+    PURCHASE,
+    billed_costs,
+    cost_reason,
+    cost_terms,
+    marked_as_example,
+    money_text,
+)
+from designer.costs.parts import OTHER
+from designer.costs.price_rows import PriceRow, price_rows
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.prices import SetNamedCost, SetPrices, named_costs
 from designer.model.prices import MOST_COST_NAME_LENGTH, NamedCost

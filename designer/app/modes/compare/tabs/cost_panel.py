@@ -7,7 +7,6 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.availability.texts import minutes_text
-from designer.analysis.bom.costs import EACH_YEAR, PURCHASE, CostFigure, money_text, omitted_parts
 from designer.app.layouts import column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
@@ -28,6 +27,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.trade_off import COST, SERVERS, TradeOff, TradeOffPoint, trade_of
+from designer.costs.bill import EACH_YEAR, PURCHASE, CostFigure, money_text, omitted_parts
 from designer.drawing.charts.axis import linear_axis, log_axis
 from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 

@@ -1,8 +1,8 @@
 """Named other costs, and the purchase and yearly sums in every output."""
 
-from designer.analysis.bom.costs import billed_costs, costs, split_text
 from designer.assessment.assess import Assessment
 from designer.comparison.criteria import criteria_of
+from designer.costs.bill import billed_costs, costs, split_text
 from designer.editing.commands.prices import SetNamedCost
 from designer.editing.commands.variants import AddDesign, DuplicateDesign, RemoveDesign
 from designer.model.prices import NamedCost, Price

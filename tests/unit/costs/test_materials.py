@@ -1,7 +1,8 @@
 """What has to be bought: like parts together, nothing twice, and the same sum as the costs."""
 
-from designer.analysis.bom.costs import costs
-from designer.analysis.bom.materials import arrays, lines, needed_gib, servers
+from designer.analysis.lookups import needed_gib
+from designer.costs.bill import costs
+from designer.costs.materials import arrays, lines, servers
 from designer.model.link import LinkProtocol
 from tests.support.designs import changed, changed_all, sound, with_settings
 

@@ -2,11 +2,12 @@
 
 from contextlib import suppress
 
-from designer.analysis.bom.licences import Metric, unit_name
-from designer.analysis.bom.parts import FOR_SURVIVORS, SURVIVORS
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
+from designer.costs.licences import Metric, unit_name
+from designer.costs.parts import FOR_SURVIVORS
 from designer.help.choice_labels import name_of_choice
+from designer.model.project_data.part_kinds import SURVIVORS
 from designer.model.witness import WitnessKind
 
 

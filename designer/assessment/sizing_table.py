@@ -3,9 +3,6 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from designer.analysis.bom.costs import cost_reason, costs
-from designer.analysis.bom.licences import licence_counts, processor_count, quantity_text
-from designer.analysis.bom.materials import drives, mediator_host
 from designer.analysis.by_architecture import replication_analysis_of
 from designer.analysis.figures.replication_link import (
     LinkLoad,
@@ -19,6 +16,9 @@ from designer.analysis.lookups import ids
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds, percent_text, rate_text, two_digits
+from designer.costs.bill import cost_reason, costs
+from designer.costs.licences import licence_counts, processor_count, quantity_text
+from designer.costs.materials import drives, mediator_host
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList

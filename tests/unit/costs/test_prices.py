@@ -1,10 +1,10 @@
 """One price for each kind of part applies to all variants; prices stored in designs keep their totals."""
 
-from designer.analysis.bom.costs import costs
-from designer.analysis.bom.parts import PartGroup, parts_of
-from designer.analysis.bom.price_rows import price_rows
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
+from designer.costs.bill import costs
+from designer.costs.parts import PartGroup, parts_of
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.network import SetNetworkLayout
 from designer.model.era import Era
 from designer.model.project import Project

@@ -4,27 +4,28 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum
 
-from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import (
+from designer.analysis.by_architecture import analysis_of
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import MIB_PER_GIB, memory_text, rate_text
+from designer.costs.licences import licence_counts, unit_name
+from designer.costs.materials import (
     arrays,
     fabric_sites,
     holds_only_survivors,
     host_circuits,
     lines,
     local_storage,
+    ordered_gib,
     servers,
     switches,
 )
-from designer.analysis.by_architecture import analysis_of
-from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
-from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
 from designer.model.prices import NO_PRICE, Price
-from designer.model.project_data.part_kinds import box_kind, server_kind, spelled_kind, switch_kind
+from designer.model.project_data.part_kinds import SURVIVORS, box_kind, server_kind, spelled_kind, switch_kind
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
@@ -32,9 +33,8 @@ from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.planning.network.fabrics import fabric_switches
 from designer.replica.clusters import each_cluster, used_witness_paths
 
-FABRIC, MEDIATOR, OTHER, OWN_DISKS = "fabric", "mediator", "other", "own-disks"
-SURVIVORS, FOR_SURVIVORS = "survivors", msg("for the VMs that must survive")
-"""In place of the capacity of an array."""
+FABRIC, MEDIATOR, OTHER, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "other", "own-disks", "witness-link"
+FOR_SURVIVORS = msg("for the VMs that must survive")
 
 
 class PartGroup(StrEnum):
@@ -57,7 +57,8 @@ class BomItem:
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
 
     ``own_price`` is stored in the design, on the elements or in the cost setting named by ``setting``, as files before
-    format 8 have it. It takes precedence over the price list.
+    format 8 have it. It takes precedence over the price list. ``unsized_kind`` is the kind under which files before
+    format 11 list an array whose capacity is automatic. ``protected_vms`` is the size of a replication product.
     """
 
     kind: str
@@ -68,6 +69,8 @@ class BomItem:
     own_price: Price = NO_PRICE
     setting: str | None = None
     owned: bool = False
+    unsized_kind: str | None = None
+    protected_vms: int | None = None
 
     @property
     def needs_price(self) -> bool:
@@ -86,7 +89,7 @@ def marked_existing(item: Message | str) -> Message:
 
 def listed_parts(design: Design) -> tuple[BomItem, ...]:
     """Return the cluster's parts in the order of their groups."""
-    groups = _servers, _arrays, _switches, _links, _licences, product_parts, _others
+    groups = _servers, array_parts, own_disk_parts, _switches, _links, _licences, product_parts, _others
     return tuple(part for group in groups for part in group(design))
 
 
@@ -178,14 +181,24 @@ def _servers(design: Design) -> Iterator[BomItem]:
         yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost), owned=node.owned)
 
 
-def _arrays(design: Design) -> Iterator[BomItem]:
+def array_parts(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
-        kind, title = array_kind(array), _array_text(array)
+        title = _array_text(array)
+        unsized_kind = _array_kind(array, None) if array.usable_gib is None else None
         if holds_only_survivors(design, array):
-            kind, title = kind + SURVIVORS, _listed(title, FOR_SURVIVORS)
-        yield BomItem(kind, PartGroup.ARRAYS, title, len(lot.parts), lot.ids, Price(once=array.cost), owned=array.owned)
-    yield from own_disk_parts(design)
+            title = _listed(title, FOR_SURVIVORS)
+            unsized_kind = _array_kind(array, SURVIVORS)
+        yield BomItem(
+            _array_kind(array, ordered_gib(design, array)),
+            PartGroup.ARRAYS,
+            title,
+            len(lot.parts),
+            lot.ids,
+            Price(once=array.cost),
+            owned=array.owned,
+            unsized_kind=unsized_kind,
+        )
 
 
 def own_disk_parts(design: Design) -> Iterator[BomItem]:
@@ -202,8 +215,8 @@ def _drives_text(node: Node) -> Message:
     return msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib)
 
 
-def array_kind(array: Array, needed_gib: int | None = None) -> str:
-    return spelled_kind("array", model_name(array), array.storage_processors, needed_gib or array.usable_gib)
+def _array_kind(array: Array, capacity_gib: int | str | None) -> str:
+    return spelled_kind("array", model_name(array), array.storage_processors, capacity_gib)
 
 
 def own_disks_text(gib: int) -> Message:
@@ -281,7 +294,9 @@ def product_parts(design: Design) -> Iterator[BomItem]:
     """Yield a third-party replication product. Its name is its specification, so two products have two prices."""
     for name, product in analysis_of(design).bought_products().items():
         title = msg("{product}, in total", product=product)
-        yield BomItem(spelled_kind("replication-product", name), PartGroup.LICENCES, title, 1, (name,))
+        protected_vms = sum(vm.replicated for vm in design.vms)
+        kind = spelled_kind("replication-product", name)
+        yield BomItem(kind, PartGroup.LICENCES, title, 1, (name,), protected_vms=protected_vms)
 
 
 def _others(design: Design) -> Iterator[BomItem]:
@@ -298,5 +313,5 @@ def _others(design: Design) -> Iterator[BomItem]:
     if witness and title and (count := sum(cluster.witness is not None for cluster in each_cluster(design))):
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in used_witness_paths(design)):
-        yield BomItem("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
+        yield BomItem(WITNESS_LINK, PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
     yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

@@ -2,9 +2,11 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Hashable, Iterable
+from math import ceil
 from typing import Generic, TypeVar
 
 from designer.analysis.by_architecture import analysis_of
+from designer.analysis.lookups import needed_gib
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.array import Array
@@ -17,10 +19,10 @@ from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
-from designer.replica.clusters import each_cluster
 from designer.replica.own_disks import mirrored_gib, own_disks_gib
 from designer.topology.carriers import carriers_of
 
+_GIB_PER_TIB = 1024
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
 
 
@@ -78,13 +80,21 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
         lambda array: (
             array.family,
             array.model,
-            array.usable_gib,
+            array.usable_gib is None,
+            ordered_gib(design, array),
             array.storage_processors,
             array.preset,
             array.cost,
             holds_only_survivors(design, array),
         ),
     )
+
+
+def ordered_gib(design: Design, array: Array) -> int:
+    """Return the capacity that a price is for: the entered one, or else that of its volumes in whole TiB."""
+    if array.usable_gib is not None:
+        return array.usable_gib
+    return ceil(needed_gib(design, array) / _GIB_PER_TIB) * _GIB_PER_TIB
 
 
 def holds_only_survivors(design: Design, array: Array) -> bool:
@@ -181,12 +191,6 @@ def mediator_host(design: Design) -> Message | None:
     if mediator.site is None:
         return msg("cloud service")
     return msg("1 server or VM {where}", where=at_site_text(design.name_of(mediator.site)))
-
-
-def needed_gib(design: Design, array: Array) -> int:
-    """Return the total size of the LUN copies on the array, with the volumes of replicas and their history."""
-    luns = (lun for cluster in each_cluster(design) for lun in cluster.luns)
-    return sum(copy.size_gib for lun in luns for copy in lun.copies if copy.array == array.id)
 
 
 def _lots(parts: Iterable[_Part], alike: Callable[[_Part], Hashable]) -> tuple[Lot[_Part], ...]:

@@ -1,10 +1,10 @@
 """The kinds of parts in a project, each with its price and its quantity in every design."""
 
-from designer.analysis.bom.costs import billed_parts, is_to_check, unit_price
-from designer.analysis.bom.kind_texts import former_text
-from designer.analysis.bom.parts import BomItem, PartGroup
 from designer.base.record import record
 from designer.base.texts import Message
+from designer.costs.bill import billed_parts, is_to_check, listed_kind, unit_price
+from designer.costs.kind_texts import former_text
+from designer.costs.parts import BomItem, PartGroup
 from designer.model.prices import Price, StoredPrice
 from designer.model.project import Project
 
@@ -52,7 +52,8 @@ def price_rows(project: Project) -> tuple[PriceRow, ...]:
 
 def _row(project: Project, uses: list[tuple[str, BomItem]]) -> PriceRow:
     _, first = uses[0]
-    former = any(is_to_check(part, project.prices) for _, part in uses) and project.prices.carried_from(first.kind)
+    has_mark = any(is_to_check(part, project.prices) for _, part in uses)
+    former = project.prices.carried_from(listed_kind(first, project.prices)) if has_mark else None
     return PriceRow(
         first.kind,
         first.title,

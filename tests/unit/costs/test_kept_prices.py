@@ -2,9 +2,10 @@
 
 import pytest
 
-from designer.analysis.bom.kind_texts import former_text
 from designer.assessment.assess import assess
 from designer.comparison.recommend import recommendation_of
+from designer.costs.kind_texts import former_text
+from designer.costs.quotations import with_kept_quotations
 from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.variants import RemoveDesign
 from designer.model.era import Era
@@ -16,7 +17,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
-from designer.requirements.prices import with_kept_prices
 from designer.requirements.revision import revise
 from tests.support.designs import changed_all
 from tests.support.prices import enter, row, totals
@@ -25,7 +25,7 @@ GIB = 1024
 
 
 def edited(project, collection, at=0, **changes):
-    return with_kept_prices(project, project.with_design(changed_all(project.designs[at], collection, **changes)))
+    return with_kept_quotations(project, project.with_design(changed_all(project.designs[at], collection, **changes)))
 
 
 def four_servers(**fields):
@@ -72,12 +72,12 @@ def test_an_array_is_marked_while_its_volumes_have_another_size():
     start = enter(four_servers(), "array", 100.0)
     design = start.designs[0]
 
-    grown = with_kept_prices(
+    grown = with_kept_quotations(
         start, start.with_design(design.evolve(luns=tuple(resized(it, 900) for it in design.luns)))
     )
 
     assert (totals(grown), mark(grown, "array")) == ([200], "To be checked: the price was for 200 GiB.")
-    assert with_kept_prices(grown, grown.with_design(design)) == start
+    assert with_kept_quotations(grown, grown.with_design(design)) == start
 
 
 def test_kinds_that_become_one_in_two_edits_take_the_higher_price():
@@ -100,7 +100,7 @@ def test_a_licence_in_another_unit_keeps_its_total():
 
 def with_second_variant(project):
     other = changed_all(project.designs[0], "nodes", memory_mib=512 * GIB).evolve(id="large", label="Large")
-    return with_kept_prices(project, project.evolve(designs=(*project.designs, other)))
+    return with_kept_quotations(project, project.evolve(designs=(*project.designs, other)))
 
 
 def test_a_new_variant_takes_prices_that_go_with_it():

@@ -1,10 +1,10 @@
 """A box with a price is bought, but does not price the cluster."""
 
-from designer.analysis.bom.costs import billed_costs, costs
 from designer.assessment.assess import Assessment, assess
 from designer.comparison.ranking.order import ranked
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
+from designer.costs.bill import billed_costs, costs
 from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

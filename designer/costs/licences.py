@@ -6,48 +6,22 @@ from enum import StrEnum
 from itertools import accumulate
 
 from designer.analysis.figures.memory import memory_figures
+from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS, RIGHTS_CONDITION
 from designer.analysis.rule import eras_before
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.help.role_texts import unknown_guests_text
-from designer.model.array import ReplicationLicence, ReplicationMode
+from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Edition, Node, edition_in
-from designer.model.policy import EnablerProduct
 from designer.model.products import (
     needed_licences,
 )
 from designer.model.reference import limits
 from designer.model.reference.guests import guest_family
-from designer.model.storage.catalogue import PRODUCTS
-from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of
-from designer.storage.lookup import kind_for
-
-LICENCE_LABELS: dict[ReplicationLicence, str] = {
-    ReplicationLicence.MIRRORVIEW_S: "MirrorView/S",
-    ReplicationLicence.MIRRORVIEW_A: "MirrorView/A",
-    ReplicationLicence.SRDF_S: "SRDF/S",
-    ReplicationLicence.SRDF_A: "SRDF/A",
-    ReplicationLicence.SRDF_METRO: "SRDF/Metro",
-}
-ENABLER_LABELS: dict[EnablerProduct, str] = {
-    product.enabler: product.label for product in PRODUCTS if product.enabler is not EnablerProduct.NONE
-}
-
-
-def replication_label(product: StorageProduct, mode: ReplicationMode) -> str:
-    """Return the name of what replicates: the array feature under a Cluster Enabler, otherwise the product."""
-    licence = product.licence(mode) if kind_for(product).needs_enabler else None
-    return product.label if licence is None else LICENCE_LABELS[licence]
-
-
-RIGHTS_CONDITION = msg(
-    "The rights are understood to exempt a standby host only if the Hyper-V role replicates the VMs. Here another "
-    "product does, so the standby hosts probably need licences too."
-)
 
 
 class Metric(StrEnum):

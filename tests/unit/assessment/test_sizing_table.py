@@ -1,6 +1,6 @@
 """Every figure of lines, processors, licences and costs stands beside its reason; what is missing is named."""
 
-from designer.analysis.bom.sizing import line_sizes, purchase_sizes
+from designer.assessment.sizing_table import line_sizes, purchase_sizes
 from designer.model.design import Design
 from tests.support.designs import changed, changed_all, sound, with_settings
 

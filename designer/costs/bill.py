@@ -1,10 +1,10 @@
-"""The cost of a design, from entered prices only."""
+"""The bill of a design: the prices that were typed, without any estimate."""
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.bom.parts import OTHER, BomItem, PartGroup, box_parts, parts_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.costs.parts import OTHER, BomItem, PartGroup, box_parts, parts_of
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
@@ -108,7 +108,7 @@ def marked_as_example(total: Message) -> Message:
 
 
 def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
-    """Return the costs by which designs are compared: those of the bill, once a part of the cluster has a price."""
+    """Return the bill, once a part of the cluster has a price."""
     figure = billed_costs(design, prices)
     return figure if figure and figure.is_of_cluster else None
 
@@ -143,12 +143,19 @@ def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
 
 
 def unit_price(part: BomItem, prices: PriceList) -> Price:
-    return part.own_price if part.own_price.is_entered else prices.price_of(part.kind)
+    return part.own_price if part.own_price.is_entered else prices.price_of(listed_kind(part, prices))
+
+
+def listed_kind(part: BomItem, prices: PriceList) -> str:
+    """Return the kind under which the list has the part's price: its own, or that of an earlier release."""
+    if part.unsized_kind is None or any(item.kind == part.kind for item in prices.items):
+        return part.kind
+    return part.unsized_kind
 
 
 def is_to_check(part: BomItem, prices: PriceList) -> bool:
     """Whether the part's price was entered for another specification, and has not been confirmed since."""
-    return prices.carried_from(part.kind) is not None and unit_price(part, prices).is_entered
+    return prices.carried_from(listed_kind(part, prices)) is not None and unit_price(part, prices).is_entered
 
 
 def marked_to_check(item: Message | str) -> Message:

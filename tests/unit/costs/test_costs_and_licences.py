@@ -2,8 +2,8 @@
 
 import pytest
 
-from designer.analysis.bom.costs import cost_reason, costs
-from designer.analysis.bom.licences import Metric, licence_counts, processor_count
+from designer.costs.bill import cost_reason, costs
+from designer.costs.licences import Metric, licence_counts, processor_count
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era

@@ -1,1 +1,0 @@
-"""The bill of materials: parts, licences, costs and the sizing table."""

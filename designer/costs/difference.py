@@ -1,0 +1,120 @@
+"""How far two totals are apart, and whether that is firm enough to decide.
+
+Parts that both designs have cancel out. Two totals are tied if an estimate that is a third off would change their
+order, or if they differ by less than 3 % of the cost of the remaining parts, which another quotation can change.
+"""
+
+from collections import Counter, defaultdict
+from dataclasses import replace
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.base.units import percent_text
+from designer.costs.bill import marked_as_example, money_text
+from designer.costs.estimates import EstimateKind
+from designer.costs.total import PartCost, Total
+
+ESTIMATE_ERROR = 1 / 3
+TIE_SHARE = 0.03
+_ROUNDING = 1e-9
+"""The share of a total below which a difference comes from floating-point arithmetic."""
+
+
+@record
+class CostDifference:
+    """What ``total`` costs more than ``reference``; negative if it costs less.
+
+    ``added`` are the parts that only it has, and ``omitted`` those that only the reference has.
+    """
+
+    total: Total
+    reference: Total
+    added: tuple[PartCost, ...]
+    omitted: tuple[PartCost, ...]
+
+    @property
+    def amount(self) -> float:
+        amount = _sum(self.added) - _sum(self.omitted)
+        return 0.0 if abs(amount) <= self._rounding else amount
+
+    @property
+    def percent(self) -> float:
+        """The amount in per cent of the reference; 0 if the reference is free."""
+        return 100 * self.amount / self.reference.amount if self.reference.amount else 0.0
+
+    @property
+    def estimated_kinds(self) -> tuple[EstimateKind, ...]:
+        """The kinds of the estimates that the amount rests on, the most influential first."""
+        by_kind = self._estimated_amounts()
+        return tuple(sorted(by_kind, key=lambda kind: -abs(by_kind[kind])))
+
+    @property
+    def deciding_kinds(self) -> tuple[EstimateKind, ...]:
+        """Those of the estimated kinds that would change the order if they were a third off."""
+        by_kind = self._estimated_amounts()
+        margin = abs(self.amount) + self._rounding
+        return tuple(kind for kind in self.estimated_kinds if abs(by_kind[kind]) * ESTIMATE_ERROR > margin)
+
+    @property
+    def is_tie(self) -> bool:
+        differing_cost = max(_sum(self.added), _sum(self.omitted))
+        is_small = abs(self.amount) + self._rounding < TIE_SHARE * differing_cost
+        return not self.amount or is_small or bool(self.deciding_kinds)
+
+    @property
+    def percent_text(self) -> Message:
+        """``about 7 % more``. It gives no amount, so a client may read it whatever is estimated."""
+        percent = round(abs(self.percent))
+        if not self.amount:
+            return msg("the same")
+        if not percent:
+            return msg("under 1\u00a0% more") if self.amount > 0 else msg("under 1\u00a0% less")
+        if self.amount > 0:
+            return msg("about {percent} more", percent=percent_text(percent))
+        return msg("about {percent} less", percent=percent_text(percent))
+
+    @property
+    def text(self) -> Message:
+        """``40,000 EUR more`` if typed prices give the amount, or else ``about 7 % more by our estimate``."""
+        if self.estimated_kinds:
+            return msg("{difference} by our estimate", difference=self.percent_text)
+        if not self.amount:
+            return self.percent_text
+        amount = money_text(abs(self.amount), self.total.currency)
+        text = msg("{amount} more", amount=amount) if self.amount > 0 else msg("{amount} less", amount=amount)
+        return marked_as_example(text) if self.total.is_example else text
+
+    @property
+    def _rounding(self) -> float:
+        return _ROUNDING * max(self.total.amount, self.reference.amount)
+
+    def _estimated_amounts(self) -> dict[EstimateKind, float]:
+        """Return how much of the amount each kind of estimate makes up."""
+        by_kind = defaultdict[EstimateKind, float](float)
+        for costs, sign in ((self.added, 1), (self.omitted, -1)):
+            for cost in costs:
+                if cost.estimate is not None:
+                    by_kind[cost.estimate.kind] += sign * cost.amount
+        return by_kind
+
+
+def cost_difference(total: Total, reference: Total) -> CostDifference:
+    return CostDifference(total, reference, _surplus(total, reference), _surplus(reference, total))
+
+
+def _surplus(total: Total, other: Total) -> tuple[PartCost, ...]:
+    """Return the parts of a total beyond those that the other has at the same price."""
+    unmatched = Counter[tuple[str, float]]()
+    for cost in other.parts:
+        unmatched[cost.part.kind, cost.unit_amount] += cost.part.count
+    surplus = []
+    for cost in total.parts:
+        shared_count = min(cost.part.count, unmatched[cost.part.kind, cost.unit_amount])
+        unmatched[cost.part.kind, cost.unit_amount] -= shared_count
+        if shared_count < cost.part.count:
+            surplus.append(replace(cost, part=replace(cost.part, count=cost.part.count - shared_count)))
+    return tuple(surplus)
+
+
+def _sum(costs: tuple[PartCost, ...]) -> float:
+    return sum(cost.amount for cost in costs)
