@@ -22,7 +22,6 @@ from designer.assessment.effects import FailureKind, SingleEffects, lan_cut, sin
 from designer.assessment.failure_classes import FailureClass, failure_classes
 from designer.assessment.hardware import Hardware, hardware_of
 from designer.assessment.likelihood import Likelihood
-from designer.assessment.purchase import Purchase, purchase_of
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.sequences import site_then_node
 from designer.assessment.settings import ChangedSetting, changed_settings
@@ -71,7 +70,7 @@ class Assessment:
             return Assessment(design, self.reliability, prices)
         carried = copy(self)
         carried.design, carried.prices, carried._derived = design, prices, dict(self._derived)  # noqa: SLF001 - a copy
-        for priced in ("cost", "total", "purchase"):
+        for priced in ("cost", "total"):
             vars(carried).pop(priced, None)
         vars(carried).update(with_names(vars(carried), names))
         return carried
@@ -252,10 +251,6 @@ class Assessment:
     def total(self) -> Total:
         """The cost by which variants are ranked: typed prices, and estimates for the rest."""
         return total_of(self.design, self.prices)
-
-    @cached_property
-    def purchase(self) -> Purchase:
-        return purchase_of(self.design, self.prices)
 
 
 def assess(design: Design, project: Project) -> Assessment:

@@ -1,6 +1,6 @@
 """The targets in words: all of a design on one line, and each as a name and as a claim."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.available_bandwidth import link_limit_mbit
@@ -8,7 +8,7 @@ from designer.assessment.outcome_words import joined
 from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
-from designer.base.texts import Decimal, Message, msg, msg_in
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import US_PER_MS, exact_duration_text, percent_text, rate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
@@ -24,6 +24,8 @@ _AFTER_BOTH = SiteText(msg("after a failed component or a lost site"), msg("afte
 _ON_SITE = SiteText(msg("restart on site"), msg("restart in the rack"))
 _NODE_ON_SITE = SiteText(msg("a failed node's VMs restart on site"), msg("a failed node's VMs restart in their rack"))
 _NAMES = {
+    "automatic-recovery": msg_in("target for", "automatic recovery"),
+    "recovery": msg_in("target for", "recovery"),
     "rto": msg_in("target for", "RTO"),
     "rpo": msg_in("target for", "RPO"),
     "blackout": msg_in("target for", "migration blackout"),
@@ -80,8 +82,42 @@ def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Messa
 
 
 def target_name(check: TargetCheck) -> Message:
-    """Name a target other than those for recovery, after "the target for"."""
+    """Name a target other than restart on site, after "the target for"."""
     return _NAMES[check.id]
+
+
+def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
+    """Name targets as the object of "misses": ``the targets for RTO and RPO after a lost site (Gold)``."""
+    phrases = []
+    for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
+        phrase = msg("{items}", items=target_names(design, of_case))
+        if case is not None:
+            phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
+        if tiers := tuple(tier_text(tier) for tier in dict.fromkeys(_tiers_of(of_case))):
+            phrase = msg("{value} ({origin})", value=phrase, origin=tiers)
+        phrases.append(phrase)
+    count = max(len(phrases), len(target_names(design, checks)))
+    return msg_n("the target for {targets}", "the targets for {targets}", count, targets=tuple(phrases))
+
+
+def target_names(design: Design, checks: Sequence[TargetCheck]) -> tuple[Message, ...]:
+    """Name each kind of target once. A variant that does not recover at all needs no word on how."""
+    names = {}
+    for check in checks:
+        names[check.id] = worded_for(_ON_SITE, design) if check.id == "restart-on-site" else target_name(check)
+    if "recovery" in names:
+        for implied in ("automatic-recovery", "rto", "rpo"):
+            names.pop(implied, None)
+    return tuple(dict.fromkeys(names.values()))
+
+
+def _case_to_name(check: TargetCheck) -> FailureCase | None:
+    """Restart on site says itself which failure it is for."""
+    return None if check.id == "restart-on-site" else check.case
+
+
+def _tiers_of(checks: Sequence[TargetCheck]) -> list[str]:
+    return [check.tier for check in checks if check.tier is not None]
 
 
 def missed_target_name(check: TargetCheck) -> Message:

@@ -1,4 +1,4 @@
-"""Recommend the variant that ranks first, with the deciding reason, what it gives up, and the risks that remain."""
+"""Recommend the variant that ranks first, with the reason, its neighbours by cost, and the risks that remain."""
 
 from collections.abc import Collection, Sequence
 from enum import StrEnum
@@ -6,26 +6,25 @@ from typing import Protocol
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence, with_open_errors
+from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk
 from designer.base.record import record
-from designer.base.texts import Message, sentences
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.common_targets import on_common_targets
+from designer.comparison.ranking.conditions import conditions_of
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import (
-    has_better_outcomes,
+    are_tied,
+    better_outcomes,
     missed_counts,
     missed_only_by,
-    missing_prices,
     ranked,
-    standing,
 )
+from designer.comparison.ranking.steps import Step, step_down, step_up
 from designer.model.project import Project
-
-_CLOSE_PRICE_RATIO = 1.05
-"""Up to this ratio, a difference is within what another quotation changes. It is an assumption."""
 
 
 class ReasonTopic(StrEnum):
@@ -71,8 +70,8 @@ class Recommendation:
     """The top-ranked design. ``grounds`` holds the deciding reason, and ``price`` what the client gives up.
 
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
-    ``close_call`` holds the ids of the equals that cost about the same, or that missing prices could put first;
-    ``price_request`` names those prices, and ``price_warning`` says why a cost that decides may not hold.
+    ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
+    that. ``price_warning`` says why the costs may not compare. ``conditions`` are the clauses of ``depends_on``.
     """
 
     design: str
@@ -80,10 +79,26 @@ class Recommendation:
     price: tuple[Message, ...]
     dismissed: tuple[ReasonTopic, ...] = ()
     takeover: FailoverAdvice | None = None
-    close_call: tuple[str, ...] = ()
+    tied_with: tuple[str, ...] = ()
     risks: tuple[Risk, ...] = ()
     price_request: Message | None = None
     price_warning: Message | None = None
+    step_down: Step | None = None
+    step_up: Step | None = None
+    conditions: tuple[Message, ...] = ()
+
+    @property
+    def close_call(self) -> tuple[str, ...]:
+        """The released name of ``tied_with``."""
+        return self.tied_with
+
+    @property
+    def steps(self) -> tuple[Step, ...]:
+        return tuple(step for step in (self.step_down, self.step_up) if step is not None)
+
+    @property
+    def depends_on(self) -> Message | None:
+        return msg("It depends on {conditions}.", conditions=self.conditions) if self.conditions else None
 
     @property
     def reasons(self) -> tuple[Message, ...]:
@@ -133,16 +148,21 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         return None
     first, *rivals = order = on_common_targets(as_stated)
     topic, deciding = wording.deciding_sentence(order)
+    tied = [rival for rival in rivals if are_tied(first, rival)]
+    others = [rival for rival in rivals if not are_tied(first, rival)]
     return Recommendation(
         design=first.design.id,
         grounds=(_reason(order, topic, with_open_errors(deciding, as_stated)),),
-        price=wording.trade_offs(as_stated[0], as_stated[1:]),
+        price=_trade_offs(as_stated[0]),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
-        close_call=tuple(rival.design.id for rival in rivals if _is_close(first, rival)),
+        tied_with=tuple(rival.design.id for rival in tied),
         risks=as_stated[0].risks,
-        price_request=wording.price_request(first, rivals),
+        price_request=wording.settling_text(first, tied),
         price_warning=wording.price_warning(first, rivals),
+        step_down=step_down(first, others),
+        step_up=step_up(first, others),
+        conditions=conditions_of(first, others),
     )
 
 
@@ -160,7 +180,7 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
     return ArchitectsChoice(
         design=chosen.design.id,
         reason=project.recommendation_reason,
-        paragraph=sentences(status_sentence(chosen), *wording.trade_offs(chosen, (first,))),
+        paragraph=sentences(status_sentence(chosen), *_trade_offs(chosen)),
         better=() if chosen.idle_count > first.idle_count else wording.advantages(chosen, first),
         worse=wording.advantages(first, chosen),
     )
@@ -172,7 +192,7 @@ def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) ->
     if len(order) == 1:
         return Reason(question, text)
     first, rival, *_ = order
-    is_ahead = question is ReasonTopic.SERVERS and has_better_outcomes(rival, first)
+    is_ahead = question is ReasonTopic.SERVERS and bool(better_outcomes(rival, first))
     if topic is OverviewTopic.TARGETS and (checks := missed_only_by(rival, first)):
         kind = next((kind for kind, effect in rival.singles.by_kind if effect == checks[0].effect), None)
         question = ReasonTopic.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, ReasonTopic.PROMISES)
@@ -189,7 +209,6 @@ def _fails_over(variant: Assessment) -> bool:
     return variant.meets_targets and all(effect.is_automatic for effect in variant.singles.of(FailureKind.SITE))
 
 
-def _is_close(first: Assessment, rival: Assessment) -> bool:
-    mine, theirs = first.purchase, rival.purchase
-    costs_the_same = mine.is_comparable(theirs) and mine.total + mine.saving(theirs) <= _CLOSE_PRICE_RATIO * mine.total
-    return (standing(first) == standing(rival) and costs_the_same) or bool(missing_prices(first, rival))
+def _trade_offs(variant: Assessment) -> tuple[Message, ...]:
+    """Say what the client accepts with the variant."""
+    return drawbacks(variant) if variant.design.vms else ()

@@ -57,7 +57,7 @@ class CostDifference:
 
     @property
     def is_tie(self) -> bool:
-        differing_cost = max(_sum(self.added), _sum(self.omitted))
+        differing_cost = _sum(self.added) + _sum(self.omitted)
         is_small = abs(self.amount) + self._rounding < TIE_SHARE * differing_cost
         return not self.amount or is_small or bool(self.deciding_kinds)
 

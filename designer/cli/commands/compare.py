@@ -18,6 +18,7 @@ from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, Ranking, compare, rank
 from designer.comparison.criterion import Criterion, CriterionValue, Value, with_its_unit
+from designer.comparison.ranking.steps import Step
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.model.project import Project
@@ -115,6 +116,10 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
             "price_request": recommended.price_request and console.text(recommended.price_request),
             "price_warning": recommended.price_warning and console.text(recommended.price_warning),
             "close_call": list(recommended.close_call),
+            "tied_with": list(recommended.tied_with),
+            "step_down": _step(recommended.step_down, console),
+            "step_up": _step(recommended.step_up, console),
+            "depends_on": recommended.depends_on and console.text(recommended.depends_on),
             "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
         "suggestion": None
@@ -133,6 +138,10 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
             "worse": [console.text(text) for text in choice.worse],
         },
     }
+
+
+def _step(step: Step | None, console: Console) -> dict[str, str] | None:
+    return None if step is None else {"design": step.design, "text": console.text(step.text)}
 
 
 def _key_row(row: KeyRow, ids: list[str], console: Console) -> dict[str, object]:
@@ -204,8 +213,10 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
         console.section(msg("No variant has a primary site and VMs yet."))
         return
     title = msg("{label} ranks first:", label=project.design(recommendation.design).label)
-    reason = sentences(recommendation.deciding, recommendation.price_warning, recommendation.price_request)
-    _print_section(title, reason, (), console)
+    caveats = recommendation.price_request, recommendation.price_warning, recommendation.depends_on
+    _print_section(title, sentences(recommendation.deciding, *caveats), (), console)
+    for step in recommendation.steps:
+        _print_section(step.title, step.text, (), console)
     if recommendation.gives_up:
         _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
     if improvement := comparison.suggestion or recommendation.takeover:

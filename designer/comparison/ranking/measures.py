@@ -1,22 +1,26 @@
-"""The figures by which variants rank. Each belongs to one row of the overview, and less is better."""
+"""The outcomes that decide between variants whose costs are tied, and that a dearer variant can buy.
+
+Each is a figure in one row of the overview, and less is better. Only a difference that a client would notice counts:
+another kind of outcome, fewer VMs that stay off, lost data, or a time that differs by more than a quarter and by more
+than a minute. A restart after 2.1 minutes is therefore no better than one after 2.4.
+"""
 
 from collections.abc import Callable, Sequence
 from enum import StrEnum
 from math import floor, inf
-from operator import attrgetter
+from operator import attrgetter, lt
 
-from designer.analysis.availability.outages import Minutes
-from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
-from designer.base.units import duration_text, memory_text, microseconds, percent_text, rounded_s
-from designer.comparison.ties import tied
+from designer.base.units import duration_text, microseconds, rounded_s
 from designer.model.site import SiteRole
 from designer.storage.racks import SiteText, worded_for
+
+_NOTICEABLE_S, _NOTICEABLE_SHARE = 60, 0.25
 
 
 class OverviewTopic(StrEnum):
@@ -40,21 +44,26 @@ class OverviewTopic(StrEnum):
 class Measure:
     """``claim`` says, without a subject, how a variant with this ``figure`` is ahead; ``shown`` formats the figure.
 
-    An estimate has ``bounds``, and is ahead only by more than its error.
+    ``is_better`` tells whether one figure is noticeably better than another. An estimate has an ``error`` too, and is
+    ahead only by more than that.
     """
 
     topic: OverviewTopic
     figure: Callable[[Assessment], float]
     claim: Callable[[Assessment], Message | SiteText]
     shown: Callable[[float], Message] | None = None
-    bounds: Callable[[Assessment], tuple[float, float]] | None = None
-
-    def sort_keys(self, variants: Sequence[Assessment]) -> list[float]:
-        return tied([*map(self.bounds, variants)]) if self.bounds else [*map(self.figure, variants)]
+    is_better: Callable[[float, float], bool] = lt
+    error: Callable[[Assessment], float] | None = None
 
     def is_ahead(self, variant: Assessment, rival: Assessment) -> bool:
-        mine, theirs = self.sort_keys((variant, rival))
-        return mine < theirs
+        mine, theirs = self.figure(variant), self.figure(rival)
+        if self.error is not None and theirs - mine <= self.error(variant) + self.error(rival):
+            return False
+        return self.is_better(mine, theirs)
+
+    def leaders(self, variants: Sequence[Assessment]) -> list[Assessment]:
+        """Return the variants that no other is ahead of."""
+        return [variant for variant in variants if not any(self.is_ahead(rival, variant) for rival in variants)]
 
     def advantage(self, variant: Assessment, rival: Assessment) -> Message:
         claim = worded_for(self.claim(variant), variant.design, rival.design)
@@ -62,6 +71,17 @@ class Measure:
             return claim
         mine, theirs = self.shown(self.figure(variant)), self.shown(self.figure(rival))
         return msg("{claim} ({mine} against {theirs})", claim=claim, mine=mine, theirs=theirs)
+
+
+def is_noticeably_shorter(time_s: float, other_s: float) -> bool:
+    if other_s == inf:
+        return time_s < inf
+    return other_s - time_s > max(_NOTICEABLE_S, _NOTICEABLE_SHARE * other_s)
+
+
+def _loses_noticeably_less(rpo_s: float, other_s: float) -> bool:
+    """To lose no data at all is another kind of outcome."""
+    return rpo_s == 0 < other_s or is_noticeably_shorter(rpo_s, other_s)
 
 
 def time_text(time_s: float) -> Message:
@@ -77,10 +97,8 @@ def downtime_s(variant: Assessment) -> float:
     return 0.0 if variant.downtime is None else rounded_s(60 * variant.downtime.total)
 
 
-def _downtime_bounds_s(variant: Assessment) -> tuple[float, float]:
-    """The bounds include the rounded figure, so that downtimes that read the same are tied."""
-    minutes, shown = variant.downtime or Minutes(), downtime_s(variant)
-    return min(shown, 60 * (minutes.total - minutes.error)), max(shown, 60 * (minutes.total + minutes.error))
+def _downtime_error_s(variant: Assessment) -> float:
+    return 0.0 if variant.downtime is None else 60 * variant.downtime.error
 
 
 def memory_fit(variant: Assessment) -> Fit:
@@ -89,19 +107,6 @@ def memory_fit(variant: Assessment) -> Fit:
 
 def has_third_site(variant: Assessment) -> bool:
     return variant.design.site_with_role(SiteRole.THIRD) is not None
-
-
-def licence_measure(variants: Sequence[Assessment]) -> Measure:
-    """Count licensed cores, or licences of versions before 2016; physical cores where the variants mix the two."""
-    by_core = {bool(variant.hardware.licensed_cores) for variant in variants if variant.design.nodes}
-    figure, claim = (
-        ("cores", msg("uses fewer cores"))
-        if len(by_core) > 1
-        else ("licensed_cores", msg("needs licences for fewer cores"))
-        if True in by_core
-        else ("licences", msg("needs fewer licences"))
-    )
-    return Measure(OverviewTopic.HARDWARE, attrgetter(f"hardware.{figure}"), lambda _: claim, _number)
 
 
 def _number(value: float) -> Message:
@@ -124,19 +129,16 @@ class _FailureRow:
         )
 
     def in_kind(self) -> tuple[Measure, ...]:
-        recovery, loss = attrgetter("recovery"), attrgetter("rpo_s")
-        return self.off(), self._measure(recovery, _recovery_claim), self._measure(loss, _loss_claim)
+        recovery = self._measure(attrgetter("recovery"), _recovery_claim)
+        loss = self._measure(attrgetter("rpo_s"), _loss_claim, is_better=_loses_noticeably_less)
+        return self.off(), recovery, loss
 
-    def in_degree(self) -> tuple[Measure, ...]:
-        return (
-            self._measure(
-                lambda worst: rounded_s(worst.rto_s),
-                lambda when, _: msg("recovers sooner {when}", when=when),
-                time_text,
-            ),
-            self._measure(
-                attrgetter("gravest.stopped_count"), lambda when, _: msg("stops fewer VMs {when}", when=when), _number
-            ),
+    def recovery_time(self) -> Measure:
+        return self._measure(
+            lambda worst: rounded_s(worst.rto_s),
+            lambda when, _: msg("recovers sooner {when}", when=when),
+            time_text,
+            is_noticeably_shorter,
         )
 
     def pause(self) -> Measure:
@@ -144,6 +146,7 @@ class _FailureRow:
             lambda worst: rounded_s(worst.io_pause_s),
             lambda when, _: msg("pauses I/O less {when}", when=when),
             time_text,
+            is_noticeably_shorter,
         )
 
     def _measure(
@@ -151,13 +154,15 @@ class _FailureRow:
         read: Callable[[WorstCase], float],
         claim: Callable[[Message, float], Message | SiteText],
         shown: Callable[[float], Message] | None = None,
+        is_better: Callable[[float, float], bool] = lt,
     ) -> Measure:
         def figure(variant: Assessment) -> float:
             return 0 if (worst := self.worst(variant)) is None else read(worst)
 
-        return Measure(
-            self.topic, figure, lambda variant: claim(worded_for(self.when, variant.design), figure(variant)), shown
-        )
+        def claim_of(variant: Assessment) -> Message | SiteText:
+            return claim(worded_for(self.when, variant.design), figure(variant))
+
+        return Measure(self.topic, figure, claim_of, shown, is_better)
 
 
 def _recovery_claim(when: Message, recovery: float) -> Message | SiteText:
@@ -200,14 +205,7 @@ _SITE_THEN_NODE = _FailureRow(
     SiteText(msg("when a site and then a node fail"), msg("when a rack and then a node fail")),
 )
 
-MEMORY = Measure(
-    OverviewTopic.HARDWARE,
-    attrgetter("hardware.memory_mib"),
-    lambda _: msg("needs less memory"),
-    lambda mib: memory_text(int(mib)),
-)
 SERVERS = Measure(OverviewTopic.HARDWARE, attrgetter("hardware.nodes"), lambda _: msg("has fewer servers"), _number)
-OFF_AFTER_SITE_AND_NODE = _SITE_THEN_NODE.off()
 OUTCOMES: tuple[Measure, ...] = (
     *_NODE.in_kind(),
     *_SITE.in_kind(),
@@ -220,19 +218,18 @@ OUTCOMES: tuple[Measure, ...] = (
         ),
     ),
     *_LINK.in_kind(),
-    OFF_AFTER_SITE_AND_NODE,
+    _SITE_THEN_NODE.off(),
     Measure(
-        OverviewTopic.DOWNTIME, downtime_s, lambda _: msg("has less annual downtime"), time_text, _downtime_bounds_s
+        OverviewTopic.DOWNTIME,
+        downtime_s,
+        lambda _: msg("has less annual downtime"),
+        time_text,
+        is_noticeably_shorter,
+        _downtime_error_s,
     ),
-    *_NODE.in_degree(),
-    *_SITE.in_degree(),
-    *_LINK.in_degree(),
+    _NODE.recovery_time(),
+    _SITE.recovery_time(),
+    _LINK.recovery_time(),
     _LINK.pause(),
-    Measure(
-        OverviewTopic.HEADROOM,
-        lambda variant: -free_percent(variant),
-        lambda variant: after_growth(variant.design, msg("has more memory headroom")),
-        lambda used: percent_text(-used),
-    ),
 )
 """In order of importance: differences in kind come before those of degree. Times are compared as they are shown."""

@@ -1,19 +1,22 @@
-"""The rule: the cheapest variant that meets the targets (docs/compare.md)."""
+"""The rule: the least costly variant that meets the targets ranks first (docs/compare.md#the-ranking).
+
+1. The ``standing`` comes first: missed targets, and then open errors.
+2. Among variants of equal standing, one that another clearly undercuts drops out. Those that remain are tied on cost.
+3. Among those, a noticeably better outcome wins, then fewer servers, then the lower total, then the project's order.
+"""
 
 from collections import Counter
-from collections.abc import Sequence
-from functools import cmp_to_key, partial
+from collections.abc import Iterable, Sequence
+from functools import cmp_to_key
 
 from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
-from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
 from designer.comparison.ranking.common_targets import on_common_targets
-from designer.comparison.ranking.measures import MEMORY, OUTCOMES, SERVERS, Measure, OverviewTopic, licence_measure
-from designer.costs.parts import OWN_DISKS, PartGroup
+from designer.comparison.ranking.measures import OUTCOMES, SERVERS, Measure, OverviewTopic
+from designer.costs.difference import CostDifference, cost_difference
 from designer.model.policy import FailureCase
-from designer.replica.own_disks import own_disks_gib
 from designer.resilience.evaluation.matrix import events_of
 
 _GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", None)
@@ -28,17 +31,44 @@ def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
     return tuple(originals[id(variant)] for variant in _in_order(held))
 
 
-def _in_order(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
-    """Sort as if nothing had a price. A variant then gives way to any equal that prices show to be cheaper."""
-    measures = (licence_measure(variants), MEMORY, *OUTCOMES, SERVERS)
-    waiting = sorted(sorted(variants, key=cmp_to_key(partial(_compare, measures, variants))), key=standing)
-    order = []
+def _in_order(variants: Sequence[Assessment]) -> list[Assessment]:
+    waiting, order = list(variants), []
     while waiting:
-        first = next(
-            at for at, variant in enumerate(waiting) if not any(_undercuts(v, variant, variants) for v in waiting)
-        )
-        order.append(waiting.pop(first))
-    return tuple(order)
+        best = _best_of(waiting)
+        order.append(best)
+        waiting = [variant for variant in waiting if variant is not best]
+    return order
+
+
+def _best_of(variants: Sequence[Assessment]) -> Assessment:
+    best_standing = min(map(standing, variants))
+    equals = [variant for variant in variants if standing(variant) == best_standing]
+    tied = [variant for variant in equals if not any(is_clearly_cheaper(rival, variant) for rival in equals)]
+    return min(leaders(tied, (*OUTCOMES, SERVERS)), key=cmp_to_key(_by_total))
+
+
+def leaders(variants: Sequence[Assessment], measures: Iterable[Measure]) -> list[Assessment]:
+    """Keep the best by each measure in turn. Later figures, such as the downtime, are computed only if needed."""
+    remaining = list(variants)
+    for measure in measures:
+        if len(remaining) > 1:
+            remaining = measure.leaders(remaining)
+    return remaining
+
+
+def difference_of(variant: Assessment, reference: Assessment) -> CostDifference:
+    """Return what the variant costs more than the reference."""
+    return cost_difference(variant.total, reference.total)
+
+
+def is_clearly_cheaper(variant: Assessment, rival: Assessment) -> bool:
+    difference = difference_of(variant, rival)
+    return difference.amount < 0 and not difference.is_tie
+
+
+def are_tied(variant: Assessment, rival: Assessment) -> bool:
+    """Whether neither targets, errors nor cost decide between them. They must be on common targets."""
+    return standing(variant) == standing(rival) and difference_of(variant, rival).is_tie
 
 
 def can_be_ranked(variant: Assessment) -> bool:
@@ -81,54 +111,23 @@ def missed_only_by(rival: Assessment, variant: Assessment) -> list[TargetCheck]:
     return sorted((check for check in rival.missed_targets if check.key not in also_missed), key=_gravity)
 
 
-def has_better_outcomes(variant: Assessment, rival: Assessment) -> bool:
-    return _compare(OUTCOMES, (), variant, rival) < 0
-
-
-def deciding_measure(first: Assessment, rival: Assessment, variants: Sequence[Assessment]) -> Measure | None:
-    """Return what decides between two equals whose prices do not; None if nothing does."""
-    hardware = () if first.purchase.is_comparable(rival.purchase) else (licence_measure(variants), MEMORY)
-    return next((measure for measure in (*hardware, *OUTCOMES, SERVERS) if measure.is_ahead(first, rival)), None)
-
-
-def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
-    """Return the parts whose prices could put an equal rival first.
-
-    Fewer licences on no more servers and memory are taken to cost no more, and so are a host's own disks against the
-    shared storage that replaces them.
-    """
-    mine, theirs = first.purchase, rival.purchase
-    if standing(first) != standing(rival) or mine.is_comparable(theirs) or mine.is_cheaper(theirs):
-        return set()
-    is_smaller = licence_measure((first, rival)).is_ahead(first, rival) and not any(
-        measure.is_ahead(rival, first) for measure in (MEMORY, SERVERS)
-    )
-    surplus = [part for part in mine.surplus(theirs) if not (is_smaller and _goes_with_servers(part))]
-    if len(own_disks_gib(rival.design)) < len(own_disks_gib(first.design)):
-        surplus = [part for part in surplus if not part.kind.startswith(OWN_DISKS)]
-    return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.saving(theirs) < 0 else set()
-
-
-def deciding_unchecked(first: Assessment, rival: Assessment) -> set[PartGroup]:
-    """Return the groups whose prices to be checked could put an equal rival first. Such a price could be anything."""
-    mine, theirs = _to_check(first) - _to_check(rival), _to_check(rival) - _to_check(first)
-    could_turn = mine or rival.purchase.total - theirs.total() <= first.purchase.total
-    return {group for group, _ in mine + theirs} if could_turn and standing(first) == standing(rival) else set()
-
-
-def row_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[tuple[float, ...]]:
-    """Return each variant's sort key for one row of outcomes."""
-    keys = [measure.sort_keys(variants) for measure in OUTCOMES if measure.topic is topic]
-    return [tuple(by_variant[at] for by_variant in keys) for at in range(len(variants))]
+def deciding_measure(variant: Assessment, rival: Assessment) -> Measure | None:
+    """Return the first measure by which a variant is ahead of one that it is tied with; None if there is none."""
+    return next((measure for measure in (*OUTCOMES, SERVERS) if measure.is_ahead(variant, rival)), None)
 
 
 def better_outcomes(variant: Assessment, rival: Assessment) -> tuple[Measure, ...]:
     """Return the measure by which a variant wins each row of outcomes, the most important first."""
     deciding: dict[OverviewTopic, Measure] = {}
     for measure in OUTCOMES:
-        if measure.figure(variant) != measure.figure(rival):
+        if measure.is_ahead(variant, rival) or measure.is_ahead(rival, variant):
             deciding.setdefault(measure.topic, measure)
     return tuple(measure for measure in deciding.values() if measure.is_ahead(variant, rival))
+
+
+def _by_total(variant: Assessment, rival: Assessment) -> int:
+    amount = difference_of(variant, rival).amount
+    return (amount > 0) - (amount < 0)
 
 
 def _misses(variant: Assessment, target_id: str) -> bool:
@@ -139,34 +138,3 @@ def _gravity(check: TargetCheck) -> int:
     if check.id in {"bandwidth", AVAILABLE_BANDWIDTH}:  # the recovery from a lost site rests on the link
         return _GRAVEST_FIRST.index(FailureCase.SITE)
     return _GRAVEST_FIRST.index(check.id if check.id in _GRAVEST_FIRST else check.case)
-
-
-def _to_check(variant: Assessment) -> Counter[tuple[PartGroup, str]]:
-    """Total the amounts that are to be checked by kind of part; a price of 0 counts as 1."""
-    amounts = Counter[tuple[PartGroup, str]]()
-    for item in variant.cost.parts if variant.cost else ():
-        if item.is_to_check:
-            amounts[item.part.group, item.part.kind] += round(item.amount) or item.part.count
-    return amounts
-
-
-def _goes_with_servers(part: UnpricedPart) -> bool:
-    return part.group is PartGroup.SERVERS or part.product.startswith("Windows")
-
-
-def _undercuts(variant: Assessment, rival: Assessment, among: Sequence[Assessment]) -> bool:
-    mine, theirs = variant.purchase, rival.purchase
-    if variant is rival or standing(variant) != standing(rival):
-        return False
-    if mine.is_comparable(theirs) and not mine.saving(theirs):
-        return _compare((*OUTCOMES, SERVERS), among, variant, rival) < 0
-    return mine.is_cheaper(theirs)
-
-
-def _compare(measures: Sequence[Measure], among: Sequence[Assessment], variant: Assessment, rival: Assessment) -> int:
-    """Compare lexicographically. Later figures, such as the annual downtime, are computed only if they are needed."""
-    for measure in measures:
-        mine, theirs, *_ = measure.sort_keys((variant, rival, *(among if measure.bounds else ())))
-        if mine != theirs:
-            return -1 if mine < theirs else 1
-    return 0

@@ -1,57 +1,34 @@
-"""The ranking in sentences: why a variant is first, what it gives up, and which prices could change that."""
+"""The ranking in sentences: why a variant is first, how firm that is, and what would settle a tie."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from itertools import groupby, islice
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_sentence
-from designer.assessment.drawbacks import drawbacks
-from designer.assessment.outcome_words import joined
 from designer.assessment.shortages import PART_BY_TARGET
 from designer.assessment.target_texts import target_claim, target_name
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import (
-    MEMORY,
-    OFF_AFTER_SITE_AND_NODE,
-    OUTCOMES,
-    SERVERS,
     OverviewTopic,
-    has_third_site,
-    licence_measure,
 )
 from designer.comparison.ranking.order import (
+    are_tied,
     better_outcomes,
     deciding_measure,
-    deciding_unchecked,
+    difference_of,
+    is_clearly_cheaper,
     is_ruled_out,
     is_too_far,
     lacks_local_node,
     missed_counts,
     missed_only_by,
-    missing_prices,
     standing,
 )
-from designer.costs.bill import marked_as_example, money_text
-from designer.costs.parts import FABRIC, MEDIATOR, PartGroup
-from designer.storage.racks import SiteText, worded_for
+from designer.costs.estimates import KIND_NAMES, EstimateKind
 
-_MOST_SENTENCES = 2
-_FAILURES = {OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK, OverviewTopic.SITE_THEN_NODE}
-_PRICED = {
-    PartGroup.SERVERS: msg_in("prices of", "servers"),
-    PartGroup.ARRAYS: msg_in("prices of", "arrays"),
-    PartGroup.SWITCHES: msg_in("prices of", "switches"),
-    PartGroup.LINKS: msg_in("prices of", "links"),
-}
-_OTHER_PARTS = {
-    FABRIC: msg_in("prices of", "storage fabrics"),
-    MEDIATOR: msg_in("prices of", "mediator"),
-    "witness": msg_in("prices of", "witness"),
-    "witness-link": msg_in("prices of", "links to the third site"),
-}
+_MOST_SETTLING_KINDS = 2
 
 
 def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
@@ -90,120 +67,92 @@ def _deciding(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
         return _by_strictest_targets(order)
     if missed_counts(first) < missed_counts(rival):
         return OverviewTopic.TARGETS, _by_targets(first, rivals)
-    topic, claim = _claim_among_equals(first, rival, order)
-    equals = tuple(variant.design.label for variant in order if standing(variant)[:-2] == standing(first)[:-2])
-    is_pair = equals == (label, rival.design.label)
-    tie = msg("No variant meets every target; {labels} miss the same number", labels=equals)
-    if first.meets_targets:
-        tie = (
-            msg("{labels} both meet every target", labels=equals)
-            if is_pair
-            else msg("{labels} all meet every target", labels=equals)
-        )
-    if (
-        topic in {OverviewTopic.COST, OverviewTopic.HARDWARE}
-        and better_outcomes(first, rival)
-        and not better_outcomes(rival, first)
-        and not any(measure.is_ahead(rival, first) for measure in OUTCOMES if measure.topic in _FAILURES)
-    ):
-        claim = msg("{claim} and does no worse in any failure", claim=claim)
-    if not is_pair:
-        names: dict[str, Message | str] = {"tie": tie, "label": label, "rival": rival.design.label, "claim": claim}
-        return topic, msg("{tie}, but {label} is ahead of {rival}: it {claim}.", **names)
-    if standing(first) == standing(rival) and topic not in {OverviewTopic.COST, OverviewTopic.HARDWARE}:
-        is_priced = first.purchase.is_comparable(rival.purchase)
-        tie = (
-            msg("{tie} at the same cost", tie=tie)
-            if is_priced
-            else msg("{tie} with the same Windows licences and memory", tie=tie)
-        )
-    return topic, msg("{tie}, but {label} {claim}.", tie=tie, label=label, claim=claim)
+    return _among_equals(first, rivals)
 
 
-def trade_offs(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:
-    """Say where the variant falls short, and as far as there is room, where it is behind its rivals."""
-    if not variant.design.vms:
-        return ()
-    own = drawbacks(variant)
-    rivals = [rival for rival in rivals if is_ruled_out(rival) <= is_ruled_out(variant)]
-    clauses = list(_losses(variant, [rival for rival in rivals if rival.idle_count <= variant.idle_count]))
-    groups = [clauses[:1]] if own else [clauses[:1], clauses[1:3]]
-    relative = (msg("{title}.", title=capitalised(text)) for group in groups if (text := joined(*group)))
-    return (*own, *relative)[:_MOST_SENTENCES]
+def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
+    """Word the lead over variants that miss as many targets, or none."""
+    label, rival = first.design.label, rivals[0]
+    if standing(first) < standing(rival):
+        topic, claim = _lead(first, rival)
+        sentence = msg("{equal}, but {label} {claim}.", equal=_equal_text(first, [rival]), label=label, claim=claim)
+        return topic, sentence
+    if tied := [variant for variant in rivals if are_tied(first, variant)]:
+        return _tie(first, tied)
+    equals = [variant for variant in rivals if standing(variant) == standing(first)]
+    if not first.meets_targets:
+        sentence = msg("{equal}, and {label} is the least costly", equal=_equal_text(first, equals), label=label)
+    elif any(variant.meets_targets and difference_of(variant, first).amount < 0 for variant in rivals):
+        sentence = msg("{label} meets every target with the fewest errors and at the least cost", label=label)
+    else:
+        sentence = msg("{label} is the least costly variant that meets every target", label=label)
+    if any(difference_of(variant, first).estimated_kinds for variant in equals):
+        return OverviewTopic.COST, msg("{claim}, even if any one estimate is a third off.", claim=sentence)
+    return OverviewTopic.COST, msg("{title}.", title=sentence)
 
 
-def _losses(variant: Assessment, rivals: Sequence[Assessment]) -> Iterator[Message]:
-    """Yield lower-case clauses, gravest first: VMs that stay off, the next variant's best row, and what costs more."""
-    safest = min(rivals, key=OFF_AFTER_SITE_AND_NODE.figure, default=variant)
-    # Beside a stretched cluster, what the other architectures give up is the failover itself.
-    is_like_for_like = variant.design.is_stretched or not any(rival.design.is_stretched for rival in rivals)
-    if OFF_AFTER_SITE_AND_NODE.is_ahead(safest, variant) and is_like_for_like and not variant.design.is_single_site:
-        yield _left_off(variant, safest)
-    if has_third_site(variant) and not all(map(has_third_site, rivals)):
-        yield msg("it needs a third site")
-    claims = [
-        (rival, measure.advantage(rival, variant))
-        for rival in rivals[:1]
-        for measure in better_outcomes(rival, variant)
-        if measure is not OFF_AFTER_SITE_AND_NODE
-    ][:1]
-    savings = (
-        (rival, claim) for rival in rivals if standing(rival) <= standing(variant) for claim in _savings(rival, variant)
-    )
-    for label, own in groupby((*claims, *islice(savings, 1)), key=lambda pair: pair[0].design.label):
-        yield msg("in favour of {label}: it {claim}", label=label, claim=tuple(claim for _, claim in own))
+def _equal_text(first: Assessment, others: Sequence[Assessment]) -> Message:
+    labels = tuple(variant.design.label for variant in (first, *others))
+    if not first.meets_targets:
+        return msg("No variant meets every target; {labels} miss the same number", labels=labels)
+    if len(others) == 1:
+        return msg("{labels} both meet every target", labels=labels)
+    return msg("{labels} all meet every target", labels=labels)
 
 
-def _left_off(variant: Assessment, rival: Assessment) -> Message:
-    mine, theirs = (int(OFF_AFTER_SITE_AND_NODE.figure(of)) for of in (variant, rival))
-    condition = SiteText(msg("if a site and then a node fail"), msg("if a rack and then a node fail"))
-    others = (
-        msg("only {count} in {rival}", count=theirs, rival=rival.design.label)
-        if theirs
-        else msg("none in {rival}", rival=rival.design.label)
-    )
-    return msg_n(
-        "{condition}, {n} VM stays off ({others})",
-        "{condition}, {n} VMs stay off ({others})",
-        mine,
-        condition=worded_for(condition, variant.design),
-        others=others,
+def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
+    tie = msg("{equal} and are tied on cost", equal=_equal_text(first, tied))
+    leads = [(rival, measure) for rival in tied if (measure := deciding_measure(first, rival))]
+    if not leads:
+        return OverviewTopic.COST, msg("{tie}; they recover about equally well.", tie=tie)
+    rival, measure = leads[0]
+    label, claim = first.design.label, measure.advantage(first, rival)
+    if len(tied) == 1:
+        return measure.topic, msg("{tie}; {label} comes first because it {claim}.", tie=tie, label=label, claim=claim)
+    return measure.topic, msg(
+        "{tie}; {label} is ahead of {rival} because it {claim}.",
+        tie=tie,
+        label=label,
+        rival=rival.design.label,
+        claim=claim,
     )
 
 
-def price_request(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
-    """Name the prices that could put the nearest such rival first; None if there are none."""
-    rival = next((rival for rival in rivals if missing_prices(first, rival)), None)
-    if rival is None:
+def settling_text(first: Assessment, tied: Sequence[Assessment]) -> Message | None:
+    """Say how close the tied variants are, and which quotations would settle it; None if they have the same parts."""
+    differences = [(rival, difference_of(rival, first)) for rival in tied]
+    differences = [(rival, difference) for rival, difference in differences if difference.added or difference.omitted]
+    if not differences:
         return None
-    parts = missing_prices(first, rival)
-    names = [name for group, name in _PRICED.items() if any(part.group is group for part in parts)]
-    others = sorted({part.kind.partition("/")[0] for part in parts if part.group is PartGroup.OTHER})
-    names += [_OTHER_PARTS[kind] for kind in others]
-    products = sorted({part.product for part in parts if part.product})
-    names += [msg_in("prices of", "{product} licences", product=product) for product in products]
-    return msg(
-        "{labels} may cost less; that depends on the prices of the {parts}.",
-        labels=rival.design.label,
-        parts=tuple(names),
+    costs = tuple(
+        msg("{label} costs {difference}", label=rival.design.label, difference=difference.text)
+        for rival, difference in differences
     )
+    kinds: list[EstimateKind] = []
+    for _, difference in differences:
+        kinds += (difference.deciding_kinds or difference.estimated_kinds)[:_MOST_SETTLING_KINDS]
+    if not kinds:
+        return msg("{costs}; a final offer would settle the tie.", costs=costs)
+    parts = tuple(KIND_NAMES[kind] for kind in dict.fromkeys(kinds))
+    return msg("{costs}; quotations for the {parts} would settle the tie.", costs=costs, parts=parts)
 
 
 def price_warning(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
-    """Say why the cost by which the first is ahead of its equals may not hold; None if it does."""
+    """Say why the totals may not compare the variants fairly; None if they do."""
+    if not rivals:
+        return None
+    totals = [variant.total for variant in (first, *rivals)]
+    currencies = {total.currency for total in totals if total.typed_amount} - {""}
+    if len(currencies) > 1 or len({total.years for total in totals}) > 1:
+        return msg("The variants' costs are counted in different currencies or periods, so they do not compare.")
+    if any(total.mixes_currencies for total in totals):
+        return msg("The estimates are in euros, and the prices are not; enter a server's price to convert them.")
     is_undersized = any(check.id in PART_BY_TARGET for check in first.missed_targets)
     if is_undersized and any(standing(rival) == standing(first) for rival in rivals):
         return msg(
             "{label} is too small for the workload; resizing could change the ranking.", label=first.design.label
         )
-    groups = {group for rival in rivals for group in deciding_unchecked(first, rival)}
-    names = _PRICED | {PartGroup.LICENCES: msg_in("prices of", "licences"), PartGroup.OTHER: _OTHER_PARTS["witness"]}
-    parts = tuple(name for group, name in names.items() if group in groups)
-    return (
-        msg("The prices of the {parts} are to be checked, and could change the ranking.", parts=parts)
-        if parts
-        else None
-    )
+    return None
 
 
 def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
@@ -214,7 +163,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
     claims = (
         *(_target_claim(variant, check) for check in missed_only_by(rival, variant)[:1]),
         *(_lacks_errors(variant, rival),) * (len(variant.errors) < len(rival.errors)),
-        *_savings(variant, rival),
+        *_saving(variant, rival),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
     )
     names = {"label": variant.design.label, "rival": rival.design.label}
@@ -247,7 +196,7 @@ def _by_strictest_targets(order: Sequence[Assessment]) -> tuple[OverviewTopic, M
     topic, claim = (
         (OverviewTopic.TARGETS, _target_claim(first, missed_only_by(rival, first)[0]))
         if missed_counts(first) < missed_counts(rival)
-        else _claim_among_equals(first, rival, order)
+        else _lead(first, rival)
     )
     return topic, msg(
         "By the strictest of the variants' targets, {label} is ahead of {rival}: it {claim}.",
@@ -265,22 +214,17 @@ def _target_claim(variant: Assessment, missed: TargetCheck) -> Message:
     return target_claim(variant.design, own or replace(missed, effect=None))
 
 
-def _claim_among_equals(
-    first: Assessment, rival: Assessment, order: Sequence[Assessment]
-) -> tuple[OverviewTopic, Message]:
+def _lead(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]:
+    """Say, without a subject, why a variant is ahead of one that misses as many targets."""
     if lacks_local_node(first) < lacks_local_node(rival):
         return OverviewTopic.NODE, msg("has a second local node for the VMs of a failed one")
     if len(first.errors) < len(rival.errors):
         return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
-    if first.purchase.is_cheaper(rival.purchase):
-        return OverviewTopic.COST, _costs_less(first, rival)
-    measure = deciding_measure(first, rival, order)
-    if measure is None:
-        return OverviewTopic.TARGETS, msg("stands first in the project")
-    claims = [measure.advantage(first, rival)]
-    if measure is MEMORY and SERVERS.is_ahead(first, rival):
-        claims.append(SERVERS.advantage(first, rival))
-    return measure.topic, msg("{items}", items=tuple(claims))
+    if saving := _saving(first, rival):
+        return OverviewTopic.COST, saving[0]
+    if measure := deciding_measure(first, rival):
+        return measure.topic, measure.advantage(first, rival)
+    return OverviewTopic.COST, msg("is tied with it on cost and outcomes")
 
 
 def _lacks_errors(variant: Assessment, rival: Assessment) -> Message:
@@ -288,36 +232,8 @@ def _lacks_errors(variant: Assessment, rival: Assessment) -> Message:
     return msg_n("does not have the error {titles}", "does not have the errors {titles}", len(titles), titles=titles)
 
 
-def _savings(variant: Assessment, rival: Assessment) -> Iterator[Message]:
-    """Yield how the variant is cheaper, by its price if that is known; then whether it has fewer servers."""
-    measures = [SERVERS]
-    if variant.purchase.is_cheaper(rival.purchase):
-        yield _costs_less(variant, rival)
-    elif not (rival.purchase.is_cheaper(variant.purchase) or rival.purchase.is_comparable(variant.purchase)):
-        measures[:0] = licence_measure((variant, rival)), MEMORY
-    yield from (measure.advantage(variant, rival) for measure in measures if measure.is_ahead(variant, rival))
-
-
-def _costs_less(variant: Assessment, rival: Assessment) -> Message:
-    mine, theirs = variant.purchase, rival.purchase
-    if not mine.saving(theirs):
-        return _needs_less(variant, rival)
-    amount = money_text(mine.saving(theirs), mine.currency)
-    claim = (
-        msg("costs {amount} less", amount=amount)
-        if mine.is_comparable(theirs)
-        else msg("costs at least {amount} less", amount=amount)
-    )
-    return marked_as_example(claim) if variant.prices.is_example else claim
-
-
-def _needs_less(variant: Assessment, rival: Assessment) -> Message:
-    """Say what a variant saves that has only some of the rival's unpriced parts."""
-    for measure in (licence_measure((variant, rival)), MEMORY, SERVERS):
-        if measure.is_ahead(variant, rival):
-            return measure.advantage(variant, rival)
-    return (
-        msg("needs no third site")
-        if has_third_site(rival) and not has_third_site(variant)
-        else msg("needs fewer parts")
-    )
+def _saving(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
+    """A tie is no saving."""
+    if not is_clearly_cheaper(variant, rival):
+        return ()
+    return (msg("costs {difference}", difference=difference_of(variant, rival).text),)

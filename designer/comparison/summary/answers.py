@@ -14,7 +14,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
-from designer.assessment.target_texts import missed_target_name, result_sentence
+from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, tier_text
 from designer.base.grouping import multimap
 from designer.base.record import record
@@ -23,7 +23,8 @@ from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
-from designer.costs.bill import cost_reason, money_text, unchecked_prices
+from designer.costs.bill import cost_reason, money_text
+from designer.costs.difference import cost_difference
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing
@@ -142,9 +143,10 @@ def targets(variant: Assessment) -> OverviewAnswer:
     reason = sentences(*map(result_sentence, missed or checks))
     if not missed:
         tone = Judgement.DOUBTFUL if variant.errors else Judgement.GOOD
-        return OverviewAnswer(label, sentences(reason, open_errors_text((variant,))), joined(*variant.errors), tone)
-    by_name = multimap((_missed_name(variant, check), check.tier) for check in missed)
-    note = joined(*(_with_tiers(name, tiers) for name, tiers in by_name.items()))
+        note = joined(*variant.errors) or _votes_note(variant.design)
+        return OverviewAnswer(label, sentences(reason, open_errors_text((variant,))), note, tone)
+    by_failure = multimap((_failure_name(variant, check), check) for check in missed)
+    note = joined(*(_missed_note(variant.design, failure, checks) for failure, checks in by_failure.items()))
     event = next((check.effect.event for check in missed if check.effect is not None), "")
     return OverviewAnswer(label, reason, note, Judgement.BAD, event)
 
@@ -157,19 +159,25 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
     return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
 
 
-def cost(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
-    """A total that omits what the others include would look cheap, so it is not shown."""
-    figure = variant.cost
-    reason = cost_reason(variant.design, figure)
-    if figure is None:
-        return OverviewAnswer(msg("Not priced"), reason)
-    purchases = [other.purchase for other in variants if other.cost is not None]
-    if variant.purchase.lacks_prices_of(purchases):
-        return OverviewAnswer(msg("Not fully priced"), reason)
-    total, period = money_text(figure.total, figure.currency), msg_n("over {n} year", "over {n} years", figure.years)
-    to_check = unchecked_prices(figure) and msg("to be checked")
-    note = joined(period, msg("example prices") if figure.is_example else None, to_check)
-    return OverviewAnswer(total if figure.is_complete else msg("at least {share}", share=total), reason, note)
+def cost(variant: Assessment, reference: Assessment) -> OverviewAnswer:
+    """Give an amount only if nothing in it is estimated; otherwise the share against the reference variant."""
+    total, bill = variant.total, variant.cost
+    reason = cost_reason(variant.design, bill)
+    example = msg("example prices") if total.is_example and total.typed_amount else None
+    typed = money_text(total.typed_amount, total.currency)
+    if not total.is_estimated:
+        period = msg_n("over {n} year", "over {n} years", total.years)
+        return OverviewAnswer(typed, reason, joined(period, example))
+    text = msg("the reference") if variant is reference else cost_difference(total, reference.total).percent_text
+    method = msg_n(
+        "Parts without a price are estimated, and the variants are compared over {n} year.",
+        "Parts without a price are estimated, and the variants are compared over {n} years.",
+        total.years,
+    )
+    if bill is None or not total.typed_amount:
+        return OverviewAnswer(text, method, msg("estimated"))
+    note = msg("{amount} priced, the rest estimated", amount=typed)
+    return OverviewAnswer(text, sentences(method, reason), joined(note, example))
 
 
 def site_then_node(variant: Assessment) -> OverviewAnswer:
@@ -259,20 +267,31 @@ def errors(variant: Assessment) -> OverviewAnswer:
     return OverviewAnswer(msg_n("{n} error", "{n} errors", len(titles)), reason, joined(*titles), Judgement.BAD)
 
 
-def _missed_name(variant: Assessment, check: TargetCheck) -> Message:
-    """Name the case, or the class of the failure if no row of the overview shows it."""
+def _failure_name(variant: Assessment, check: TargetCheck) -> Message | None:
+    """Name the case of a recovery target, or the class of the failure if no row of the overview shows it."""
     design = variant.design
-    if check.case is None or check.effect is None:
-        return missed_target_name(check)
+    if check.case is None or check.effect is None or check.id == "restart-on-site":
+        return None
     shown = variant.singles.of(FailureKind.NODE, FailureKind.SITE, FailureKind.LINK)
     if any(effect.event == check.effect.event for effect in shown):
         return worded_for(_CASES[check.case], design)
     return msg("if {cause}", cause=happening(design, [parse_target(check.effect.event, design)]))
 
 
-def _with_tiers(text: Message, tiers: Sequence[str | None]) -> Message:
-    names = tuple(tier_text(name) for name in dict.fromkeys(tiers) if name is not None)
-    return msg("{first}, {second}", first=names, second=text) if names else text
+def _missed_note(design: Design, failure: Message | None, checks: Sequence[TargetCheck]) -> Message:
+    """``Gold: RTO and RPO if a site is lost``. A target that nobody stated comes with what is lacking."""
+    shortages = [missed_target_name(check) for check in checks if check.gap is not None]
+    stated = target_names(design, [check for check in checks if check.gap is None])
+    note = msg("{items}", items=(*stated, *shortages))
+    if failure is not None:
+        note = msg("{targets} {after}", targets=note, after=failure)
+    tiers = dict.fromkeys(check.tier for check in checks if check.tier is not None)
+    return msg("{field}: {reason}", field=tuple(map(tier_text, tiers)), reason=note) if tiers else note
+
+
+def _votes_note(design: Design) -> Message | None:
+    names = tuple(node.name for node in design.nodes if not node.votes)
+    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
 
 
 def _off_text(count: int) -> Message:

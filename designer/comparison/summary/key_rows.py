@@ -9,14 +9,15 @@ from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement
+from designer.assessment.site_link import LinkNeed, SiteSwitch
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rounded_s, two_digits
 from designer.comparison.by_architecture import flattering_topics, hardware_scope, moot_topics
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
-from designer.comparison.ranking.measures import MEMORY, OverviewTopic, licence_measure
-from designer.comparison.ranking.order import row_keys, standing
+from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic, is_noticeably_shorter
+from designer.comparison.ranking.order import is_clearly_cheaper, leaders, standing
 from designer.comparison.summary import answers
 from designer.comparison.summary.answers import OverviewAnswer
 from designer.model.design import Design
@@ -51,15 +52,23 @@ class KeyRow:
 def key_rows(comparison: Comparison | Ranking, *, with_suggestion: bool = False) -> tuple[KeyRow, ...]:
     """Summarise a comparison; ``with_suggestion`` adds a last column for its suggestion, if it has one.
 
-    The cost is left out until a price is entered, and the errors unless they decide between variants. The planned site
-    switch and the link are shown where the architectures, or the products between two clusters, differ.
+    An estimated cost is given against the variant that ranks first. The errors are left out unless they decide between
+    variants. The planned site switch and the link are shown where the architectures, or the products between two
+    clusters, differ.
     """
     suggested = (comparison.suggestion.assessment,) if with_suggestion and comparison.suggestion else ()
-    return _rows((*comparison.assessments, *suggested))
+    return _rows((*comparison.assessments, *suggested), reference=cost_reference(comparison))
+
+
+def cost_reference(comparison: Comparison | Ranking) -> Assessment | None:
+    """Return the variant against which estimated costs are given: the one that ranks first, or else the first."""
+    variants, recommendation = comparison.assessments, comparison.recommendation
+    recommended = [variant for variant in variants if recommendation and variant.design.id == recommendation.design]
+    return next(iter(recommended or variants), None)
 
 
 def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ...]:
-    """Return the rows before any failure is evaluated: only hardware and cost have answers."""
+    """Return the rows before any failure is evaluated: only hardware and typed costs have answers."""
     pending = set(OverviewTopic) - {OverviewTopic.HARDWARE, OverviewTopic.COST}
     return _rows([Assessment(design, prices=prices) for design in designs], pending)
 
@@ -113,13 +122,19 @@ def differences_note(designs: Sequence[Design], *, with_values: int = 3) -> Mess
     )
 
 
-def _rows(variants: Sequence[Assessment], pending: Collection[OverviewTopic] = ()) -> tuple[KeyRow, ...]:
+def _rows(
+    variants: Sequence[Assessment], pending: Collection[OverviewTopic] = (), reference: Assessment | None = None
+) -> tuple[KeyRow, ...]:
+    """Without a ``reference``, the ranking is not known yet, and an estimated cost must wait for it."""
     designs = [variant.design for variant in variants]
+    is_estimated = any(variant.total.is_estimated for variant in variants)
+    if is_estimated and reference is None:
+        pending = {*pending, OverviewTopic.COST}
     omitted = dict.fromkeys(moot_topics(designs), True) | {
-        OverviewTopic.COST: all(variant.cost is None for variant in variants),
+        OverviewTopic.COST: len(variants) < 2 and all(variant.cost is None for variant in variants),
         OverviewTopic.WARNINGS: OverviewTopic.TARGETS in pending or not _errors_decide(variants),
     }
-    rows = _row_table(variants)
+    rows = _row_table(variants, reference)
     return tuple(
         KeyRow(
             topic,
@@ -149,12 +164,12 @@ def _with_best(
     topic: OverviewTopic, variants: Sequence[Assessment], cells: Sequence[OverviewAnswer]
 ) -> tuple[OverviewAnswer, ...]:
     """Mark the best cells, unless all are equal or even the best is bad."""
-    keys = _sort_keys(topic, variants)
-    ranked = [key for key, variant in zip(keys, variants, strict=True) if _can_be_best(topic, variant)]
-    best = min(ranked) if len(set(ranked)) > 1 else None
+    contenders = [variant for variant in variants if _can_be_best(topic, variant)]
+    best = _best_in_row(topic, contenders)
+    best_ids = set(map(id, best)) if len(best) < len(contenders) else set()
     return tuple(
-        replace(cell, is_best=key == best and _can_be_best(topic, variant) and cell.tone is not Judgement.BAD)
-        for cell, key, variant in zip(cells, keys, variants, strict=True)
+        replace(cell, is_best=id(variant) in best_ids and cell.tone is not Judgement.BAD)
+        for cell, variant in zip(cells, variants, strict=True)
     )
 
 
@@ -162,25 +177,33 @@ def _can_be_best(topic: OverviewTopic, variant: Assessment) -> bool:
     """Failures flatter a variant whose VMs do not run, or whose data stays at one site."""
     if topic in flattering_topics(variant.design):
         return False
-    return bool(variant.design.vms) and (
-        topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} or not variant.idle_count
-    )
+    return bool(variant.design.vms) and (topic is OverviewTopic.COST or not variant.idle_count)
 
 
-def _sort_keys(topic: OverviewTopic, variants: Sequence[Assessment]) -> Sequence[tuple[float, ...]]:
-    if topic is OverviewTopic.HARDWARE:
-        return [(licence_measure(variants).figure(variant), MEMORY.figure(variant)) for variant in variants]
-    if topic is OverviewTopic.COST:
-        is_known = all(variant.purchase.is_comparable(variants[0].purchase) for variant in variants)
-        return [(variant.purchase.total * is_known,) for variant in variants]
-    if topic is OverviewTopic.SITE_SWITCH:
-        times = (None if variant.site_switch is None else variant.site_switch.downtime_s for variant in variants)
-        return [(inf if time_s is None else rounded_s(time_s),) for time_s in times]
-    if topic is OverviewTopic.LINK_NEED:
-        return [
-            (inf if variant.link_need is None else two_digits(variant.link_need.mbit).value,) for variant in variants
-        ]
-    return row_keys(topic, variants)
+def _best_in_row(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[Assessment]:
+    """As in the ranking, a difference that a client would not notice makes no variant the better one."""
+    is_ahead = {
+        OverviewTopic.COST: is_clearly_cheaper,
+        OverviewTopic.SITE_SWITCH: _switches_sooner,
+        OverviewTopic.LINK_NEED: _needs_less_bandwidth,
+    }.get(topic)
+    if is_ahead is None:
+        return leaders(variants, [measure for measure in OUTCOMES if measure.topic is topic])
+    return [variant for variant in variants if not any(is_ahead(rival, variant) for rival in variants)]
+
+
+def _switches_sooner(variant: Assessment, rival: Assessment) -> bool:
+    def downtime_s(switch: SiteSwitch | None) -> float:
+        return inf if switch is None or switch.downtime_s is None else rounded_s(switch.downtime_s)
+
+    return is_noticeably_shorter(downtime_s(variant.site_switch), downtime_s(rival.site_switch))
+
+
+def _needs_less_bandwidth(variant: Assessment, rival: Assessment) -> bool:
+    def shown_mbit(need: LinkNeed | None) -> float:
+        return inf if need is None else two_digits(need.mbit).value
+
+    return shown_mbit(variant.link_need) < shown_mbit(rival.link_need)
 
 
 def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:
@@ -190,7 +213,7 @@ def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:
 
 
 def _row_table(
-    variants: Sequence[Assessment],
+    variants: Sequence[Assessment], reference: Assessment | None
 ) -> dict[OverviewTopic, tuple[Message | SiteText, Message | SiteText, Callable[[Assessment], OverviewAnswer]]]:
     """Return the title, the scope and the cell of each row."""
     worst = msg("worst case")
@@ -201,7 +224,11 @@ def _row_table(
             hardware_scope([variant.design for variant in variants]),
             partial(answers.hardware, variants=variants),
         ),
-        OverviewTopic.COST: (msg("Cost"), msg("as entered"), partial(answers.cost, variants=variants)),
+        OverviewTopic.COST: (
+            msg("Cost"),
+            msg("purchase and running"),
+            lambda variant: answers.cost(variant, reference or variant),
+        ),
         OverviewTopic.NODE: (msg("A node fails"), worst, partial(_failure, FailureKind.NODE)),
         OverviewTopic.SITE: (
             SiteText(msg("A site is lost"), msg("A rack is lost")),

@@ -14,13 +14,14 @@ from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import lost_data_note
 from designer.assessment.risks import main_risks
+from designer.assessment.target_texts import target_names
 from designer.assessment.targets import rto_text
 from designer.base.record import record
 from designer.base.texts import Message, Translator, capitalised, msg, msg_in, msg_n, sentences
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
-from designer.comparison.summary.key_rows import differences_note
+from designer.comparison.summary.key_rows import cost_reference, differences_note
 from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
 from designer.model.design import Design
 from designer.model.era import facts
@@ -139,10 +140,20 @@ class _Page:
             Paragraph(sentences(msg("{name}", name=need), backup) if backup else need),
             Paragraph("", Look.LEAD, label=self._headline()),
             Paragraph(sentences(writer_of(design).site_loss(self._chosen, with_figures=lacks_figures), *case)),
+            *self._steps(is_brief=is_brief),
             *self._variants,
             *_risks(self._chosen, self.brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
+
+    def _steps(self, *, is_brief: bool) -> Iterator[Paragraph]:
+        """The steps lead from the variant that ranks first, so they are left out where the architect chose another."""
+        evidence = self._evidence
+        recommendation = evidence.compared.recommendation if evidence.is_comparison else None
+        if recommendation is None or _first(evidence) is not self._chosen:
+            return
+        for step in recommendation.steps:
+            yield Paragraph(step.brief if is_brief else step.text, label=msg("{title}.", title=step.title))
 
     def _approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
@@ -186,8 +197,8 @@ class _Page:
         elif _first(evidence) is chosen:
             is_told = chosen.design.replica is not None and chosen.meets_targets  # by the opening sentence
             yield recommendation.deciding
+            yield from filter(None, (recommendation.price_request, recommendation.depends_on))
             yield from recommendation.gives_up if not is_brief else () if is_told else drawbacks(chosen)
-            yield from filter(None, (recommendation.price_request,) * repeats_options)
         else:
             yield from (msg("{name}", name=reason),) * bool(reason)
             yield from drawbacks(chosen)
@@ -204,19 +215,23 @@ def _variants(evidence: Evidence, *, names_errors: bool) -> Iterator[Block]:
     others = ranked([variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)])
     variants = (chosen, *(variant for variant in others if variant is not chosen))[:_VARIANTS]
     cost = next((variant.cost for variant in variants if variant.cost), None)
+    reference = cost_reference(evidence.compared) if evidence.is_comparison else None
+    is_estimated = any(variant.total.is_estimated for variant in variants)
+    cost_title = msg_n("Cost, {n} year", "Cost, {n} years", chosen.total.years)
     columns = (
         Column(msg("Variant")),
         *(map(Column, (PURCHASE, EACH_YEAR)) if _cost_parts(chosen, variants) else ()),
-        Column(msg("Servers") if cost is None else msg_n("Cost, {n} year", "Cost, {n} years", cost.years)),
+        Column(cost_title if _has_cost_column(variants) else msg("Servers")),
         Column(msg("A server fails")),
         Column(worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), chosen.design)),
         Column(msg("Targets")),
     )
-    rows = [_variant_row(variant, variants) for variant in variants]
+    rows = [_variant_row(variant, variants, reference or chosen) for variant in variants]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     is_safe = not any(effect.rpo_s or effect.planned_off_count for effect in chosen.singles.of())
     note = sentences(
         writer_of(chosen.design).phrases(chosen.design).times_note,
+        msg("Percentages are by our estimate.") if is_estimated and len(variants) > 1 else None,
         msg("{title}.", title=msg("Example prices")) if cost is not None and cost.is_example else None,
         None if cost is None else uncounted_cost_text([variant.design for variant in variants]),
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
@@ -243,25 +258,43 @@ def _support_note(design: Design, date: str) -> Message | None:
     return msg("Support for {version} ended in {year}.", version=facts(era).label, year=str(year))
 
 
-def _variant_row(variant: Assessment, variants: Sequence[Assessment]) -> tuple[Cell, ...]:
-    is_priced = any(other.cost for other in variants)
-    purchase = answers.cost(variant, variants).text if is_priced else msg("{value}", value=variant.hardware.nodes)
+def _has_cost_column(variants: Sequence[Assessment]) -> bool:
+    """A single variant has nothing to be compared with, so it needs a typed price."""
+    return len(variants) > 1 or variants[0].cost is not None
+
+
+def _variant_row(variant: Assessment, variants: Sequence[Assessment], reference: Assessment) -> tuple[Cell, ...]:
     tone = Tone.CAUTION if variant.errors else Tone.PLAIN
     return (
         Cell(variant.design.label, strong=True),
         *map(Cell, _cost_parts(variant, variants)),
-        Cell(purchase),
+        Cell(_cost_text(variant, variants, reference)),
         _outcome(variant.singles.worst_case(FailureKind.NODE), with_count=True),
         _outcome(variant.singles.worst_case(FailureKind.SITE), with_count=False),
-        Cell(targets_label(variant), tone if variant.meets_targets else Tone.BAD),
+        Cell(_targets_text(variant), tone if variant.meets_targets else Tone.BAD),
     )
 
 
+def _cost_text(variant: Assessment, variants: Sequence[Assessment], reference: Assessment) -> Message:
+    if not _has_cost_column(variants):
+        return msg("{value}", value=variant.hardware.nodes)
+    total = variant.total
+    if total.is_estimated and variant.cost is not None and variant is reference:
+        return msg("{amount} priced so far", amount=money_text(total.typed_amount, total.currency))
+    return answers.cost(variant, reference).text
+
+
+def _targets_text(variant: Assessment) -> Message:
+    if variant.idle_count or not variant.missed_targets:
+        return targets_label(variant)
+    return msg("Missed: {targets}", targets=target_names(variant.design, variant.missed_targets))
+
+
 def _cost_parts(variant: Assessment, variants: Sequence[Assessment]) -> tuple[Text, ...]:
-    """The purchase and the yearly cost, wherever the total is shown; nothing if all totals are purchase alone."""
-    if not any(other.cost and other.cost.yearly for other in variants):
+    """The purchase and the yearly cost, wherever the total is an amount; nothing if all totals are purchase alone."""
+    if not any(other.cost and other.cost.yearly and not other.total.is_estimated for other in variants):
         return ()
-    if variant.cost is None or variant.purchase.lacks_prices_of(other.purchase for other in variants if other.cost):
+    if variant.cost is None or variant.total.is_estimated:
         return "–", "–"
     return money_text(variant.cost.purchase, ""), money_text(variant.cost.yearly, "")
 

@@ -1,4 +1,4 @@
-"""The recommendation card: the variant that ranks first, why, what it gives up, and a change that would do better."""
+"""The recommendation card: the variant that ranks first, why, the steps down and up, and a better change."""
 
 from collections.abc import Callable
 from functools import partial
@@ -128,13 +128,19 @@ class RecommendationCard(QWidget):
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
             link.setVisible(not self._is_presenting)
         self._add(recommendation.deciding)
+        if recommendation.price_request is not None:
+            self._add(recommendation.price_request)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
+        for step in recommendation.steps:
+            self._add_head(step.title)
+            self._add(step.text)
+        if recommendation.depends_on is not None:
+            self._add_head(msg("What it depends on"))
+            self._add(recommendation.depends_on)
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))
-        if recommendation.price_request is not None:
-            self._add(recommendation.price_request, Role.PENDING)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
         self._add_head(msg("The architect's choice"))

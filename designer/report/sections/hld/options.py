@@ -1,15 +1,13 @@
 """The options: Compare's overview, the course of the deciding failure, and the variants' diagrams side by side."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from math import ceil
 from textwrap import shorten
 
-from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
-from designer.costs.bill import money_text
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.film.joint.chart import joint_chart
@@ -145,29 +143,13 @@ def _remarks(evidence: Evidence) -> Iterator[Paragraph]:
         yield _headed(msg("What this choice gives up"), sentences(*choice.worse))
     if comparison.suggestion is not None:
         yield _headed(msg("A small change meets every target"), comparison.suggestion.sentence)
-    if comparison.recommendation is not None and comparison.recommendation.price_request is not None:
-        yield Paragraph(comparison.recommendation.price_request)
-    yield from map(Paragraph, _deciding_cost(evidence.chosen.assessment, comparison.assessments))
-
-
-def _deciding_cost(chosen: Assessment, variants: Sequence[Assessment]) -> Iterator[Message]:
-    """Name an item that alone exceeds the saving against the next sound variant, whose bill is not printed."""
-    if (own := chosen.cost) is None:
+    if (recommendation := comparison.recommendation) is None:
         return
-    sound = (it for it in variants if it.meets_targets and it.purchase.is_comparable(chosen.purchase))
-    dearer = [(it.cost, it.design.label) for it in sound if it.cost and it.cost.total > own.total]
-    amounts = {line.what: line.amount for line in own.lines}
-    for cost, label in sorted(dearer, key=lambda it: it[0].total)[:1]:
-        line = max(cost.lines, key=lambda line: line.amount - amounts.get(line.what, 0))
-        if line.amount - (mine := amounts.get(line.what, 0)) > cost.total - own.total + 1:
-            yield msg(
-                "The saving rests on one item, {what}: {theirs} in “{rival}” against {mine}. "
-                "Apart from it, “{rival}” costs less.",
-                what=line.what,
-                theirs=money_text(line.amount, cost.currency),
-                rival=label,
-                mine=money_text(mine, cost.currency),
-            )
+    if recommendation.price_request is not None:
+        yield _headed(msg("A tie"), recommendation.price_request)
+    if choice is None:  # the steps lead from the variant that ranks first
+        for step in recommendation.steps:
+            yield _headed(step.title, step.text)
 
 
 def _headed(title: Message, text: Message) -> Paragraph:

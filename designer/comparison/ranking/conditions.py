@@ -1,0 +1,66 @@
+"""What a recommendation depends on: things that the client must provide, and targets that nobody has stated."""
+
+from collections.abc import Sequence
+
+from designer.assessment.assess import Assessment
+from designer.assessment.target_texts import the_targets_text
+from designer.assessment.targets import TargetCheck
+from designer.base.texts import Message, msg, msg_n
+from designer.comparison.automatic_failover import voting_sites
+from designer.comparison.ranking.measures import has_third_site
+from designer.comparison.ranking.order import difference_of, is_ruled_out, missed_only_by
+from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import witness_place
+from designer.requirements import table
+from designer.requirements.fact import ClientFact, FactOrigin
+
+_FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
+    ("restart-on-site", FailureCase.COMPONENT): table.RESTART_ON_SITE,
+    ("automatic-recovery", FailureCase.COMPONENT): table.AUTOMATIC_RECOVERY,
+    ("automatic-recovery", FailureCase.SITE): table.AUTOMATIC_SITE_RECOVERY,
+    ("recovery", FailureCase.SITE): table.COVERS_SITE_LOSS,
+    ("headroom", None): table.HEADROOM,
+    ("vcpu-ratio", None): table.VCPU_RATIO,
+}
+"""The targets that a project has without anybody stating them."""
+
+
+def conditions_of(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:
+    """Return clauses that follow "It depends on". ``rivals`` are the other variants."""
+    conditions = (_outside_help(first), _removed_votes(first.design), _deciding_defaults(first, rivals))
+    return tuple(condition for condition in conditions if condition is not None)
+
+
+def _outside_help(variant: Assessment) -> Message | None:
+    place = witness_place(variant.design)
+    if place is WitnessPlace.THIRD:
+        return msg("a witness at a third site")
+    if has_third_site(variant):
+        return msg("a third site")
+    if place is WitnessPlace.CLOUD and len(voting_sites(variant.design)) > 1:
+        return msg("a cloud witness that both sites can reach")
+    return None
+
+
+def _removed_votes(design: Design) -> Message | None:
+    names = tuple(node.name for node in design.nodes if not node.votes)
+    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
+
+
+def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
+    """Name the default targets that alone keep a cheaper variant from ranking first. The nearest in cost counts."""
+    for rival in sorted(rivals, key=lambda variant: -variant.total.amount):
+        is_otherwise_sound = not rival.idle_count and not is_ruled_out(rival) and len(rival.errors) <= len(first.errors)
+        if difference_of(rival, first).amount >= 0 or not is_otherwise_sound:
+            continue
+        missed = missed_only_by(rival, first)
+        if missed and all(_is_default(first.design, check) for check in missed):
+            return msg("{targets} (only a default)", targets=the_targets_text(rival.design, missed))
+    return None
+
+
+def _is_default(design: Design, check: TargetCheck) -> bool:
+    fact = None if check.tier else _FACT_BY_TARGET.get((check.id, check.case))
+    return fact is not None and fact.origin(design) is FactOrigin.DEFAULT

@@ -1,0 +1,95 @@
+"""The neighbours of the recommended variant by cost: what paying less would lose, and what paying more would buy."""
+
+from collections.abc import Sequence
+
+from designer.assessment.assess import Assessment
+from designer.assessment.drawbacks import drawbacks
+from designer.assessment.target_texts import the_targets_text
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.comparison.ranking.order import (
+    better_outcomes,
+    difference_of,
+    is_ruled_out,
+    is_too_far,
+    lacks_local_node,
+    missed_only_by,
+    standing,
+)
+
+_MOST_GAINS = 2
+
+
+@record
+class Step:
+    """Another variant beside the recommended one. ``brief`` is the start of ``text``, for where room is short."""
+
+    design: str
+    title: Message
+    brief: Message
+    detail: Message | None = None
+
+    @property
+    def text(self) -> Message:
+        return sentences(self.brief, self.detail)
+
+
+def step_down(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
+    """Describe the next cheaper variant and the target that it misses. The rivals must not be tied with the first."""
+    cheaper = [rival for rival in rivals if difference_of(rival, first).amount < 0]
+    if not cheaper:
+        return None
+    working = [rival for rival in cheaper if not rival.idle_count and not is_ruled_out(rival)]
+    rival = max(working or cheaper, key=lambda variant: variant.total.amount)
+    brief = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=_shortfall(rival, first))
+    own_drawbacks = [sentence for sentence in drawbacks(rival) if sentence not in drawbacks(first)]
+    consequence = own_drawbacks[0] if own_drawbacks and not rival.idle_count and not is_ruled_out(rival) else None
+    return Step(rival.design.id, msg("One step down: {label}", label=rival.design.label), brief, consequence)
+
+
+def step_up(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
+    """Describe the next dearer variant and what it buys. One that misses more is taken only if there is no other."""
+    dearer = [rival for rival in rivals if difference_of(rival, first).amount > 0]
+    if not dearer:
+        return None
+    as_sound = [rival for rival in dearer if standing(rival) == standing(first)]
+    rival = min(as_sound or dearer, key=lambda variant: variant.total.amount)
+    title, cost = msg("One step up: {label}", label=rival.design.label), _cost_clause(rival, first)
+    if not as_sound:
+        return Step(rival.design.id, title, msg("It {cost}, yet {loss}.", cost=cost, loss=_shortfall(rival, first)))
+    gains = [measure.advantage(rival, first) for measure in better_outcomes(rival, first)[:_MOST_GAINS]]
+    if not gains:
+        return Step(rival.design.id, title, msg("It {cost}, and does not recover noticeably better.", cost=cost))
+    brief = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gains[0])
+    detail = msg("It also {gain}.", gain=gains[1]) if len(gains) > 1 else None
+    return Step(rival.design.id, title, brief, detail)
+
+
+def _cost_clause(rival: Assessment, first: Assessment) -> Message:
+    """Name the servers too, where they help to explain the difference."""
+    difference = difference_of(rival, first)
+    cost = msg("costs {difference}", difference=difference.text)
+    more_servers = rival.hardware.nodes - first.hardware.nodes
+    if more_servers * difference.amount <= 0:
+        return cost
+    count = abs(more_servers)
+    servers = msg("one server") if count == 1 else msg_n("{n} server", "{n} servers", count)
+    if more_servers > 0:
+        return msg("has {servers} more and {cost}", servers=servers, cost=cost)
+    return msg("has {servers} fewer and {cost}", servers=servers, cost=cost)
+
+
+def _shortfall(rival: Assessment, first: Assessment) -> Message:
+    """Say, without a subject, why a variant stands behind the first whatever it costs."""
+    if rival.idle_count > first.idle_count:
+        return msg("has VMs that cannot run")
+    if is_too_far(rival) and not is_too_far(first):
+        return msg("cannot replicate synchronously between these sites")
+    if missed := missed_only_by(rival, first):
+        return msg("misses {targets}", targets=the_targets_text(rival.design, missed))
+    if lacks_local_node(rival) and not lacks_local_node(first):
+        return msg("has no second local node for the VMs of a failed one")
+    titles = tuple(msg("“{title}”", title=title) for title in rival.errors if title not in first.errors)
+    if titles:
+        return msg_n("has the error {titles}", "has the errors {titles}", len(titles), titles=titles)
+    return msg("needs more bandwidth than can be had")
