@@ -21,7 +21,8 @@ from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.reshape import reshape, shape_of, with_quorum
+from designer.planning.reshape import Shape, reshape, shape_of, with_quorum
+from designer.planning.sizing.votes import with_votes
 from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.replica.clusters import each_cluster
 from designer.replica.sizing import replica_load
@@ -164,7 +165,8 @@ def _changes(design: Design, failure: FailureClass, cause: Cause) -> Iterator[tu
 def _second_servers(design: Design) -> Iterator[tuple[Message, Design]]:
     present = shape_of(design)
     if min(present.primary, present.secondary) == 1:
-        grown = reshape(design, replace(present, primary=max(present.primary, 2), secondary=max(present.secondary, 2)))
+        shape = Shape(max(present.primary, 2), max(present.secondary, 2), present.witness)
+        grown = with_votes(reshape(design, shape))
         texts = SiteText(msg("Give each site at least two servers."), msg("Give each rack at least two servers."))
         has_more_copies = any(new.copies > old.copies for old, new in zip(design.pools, grown.pools, strict=False))
         yield sentences(worded_for(texts, design), msg("Keep four copies.") if has_more_copies else None), grown

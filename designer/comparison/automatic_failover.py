@@ -8,6 +8,8 @@ from dataclasses import field, replace
 from functools import lru_cache
 
 from designer.analysis.renaming import HOLDS_NAMES
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import lan_cut
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -18,6 +20,7 @@ from designer.planning.reshape import Shape, shape_of, with_quorum, witness_plac
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import row
+from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.verdict import Verdict
 
 _MOST_REMOVED_VOTES = 4
@@ -90,11 +93,46 @@ def failover_advice(design: Design) -> FailoverAdvice | None:
     return None
 
 
+def vote_trade_off(variant: Assessment) -> Message | None:
+    """Say what a stretched cluster gives up because some nodes have no vote; None if it gives up nothing."""
+    return variant.derived(_vote_trade_off)
+
+
 def voting_sites(design: Design) -> tuple[str, ...]:
     """Return the sites over which the production cluster's nodes are spread, the primary first."""
     cluster = each_cluster(design)[0]
     sites = (cluster.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
     return tuple(site.id for site in sites if site is not None and cluster.nodes_in(site.id))
+
+
+def _vote_trade_off(variant: Assessment) -> Message | None:
+    """Compare a cut of the LAN with the same cut while every node has a vote."""
+    design = variant.design
+    silent = [node.id for node in design.nodes if not node.votes]
+    if not silent or len(voting_sites(design)) < 2:
+        return None
+    all_voting = design.evolve(nodes=tuple(node.evolve(votes=1) for node in design.nodes))
+    cut, usual_cut = variant.lan_cut, lan_cut(all_voting)
+    if cut is None or usual_cut is None:
+        return None
+    nodes = named(design, silent)
+    if cut.is_race and not usual_cut.is_race:
+        return msg_n(
+            "Because {nodes} has no vote, the sites race for the witness if only the LAN between them fails, and the "
+            "VMs at the losing site are interrupted.",
+            "Because {nodes} have no vote, the sites race for the witness if only the LAN between them fails, and the "
+            "VMs at the losing site are interrupted.",
+            len(silent),
+            nodes=nodes,
+        )
+    if cut.stopped_count > usual_cut.stopped_count:
+        return msg_n(
+            "Because {nodes} has no vote, a failure of the LAN between the sites interrupts more VMs.",
+            "Because {nodes} have no vote, a failure of the LAN between the sites interrupts more VMs.",
+            len(silent),
+            nodes=nodes,
+        )
+    return None
 
 
 def _without_failover(design: Design, sites: tuple[str, ...]) -> Verdict | None:

@@ -1,6 +1,6 @@
 """Find a variant that would meet every target after a small change, and would then rank first."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -17,6 +17,7 @@ from designer.base.units import duration_text, memory_text, microseconds
 from designer.comparison.automatic_failover import failover_advice, voting_sites
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.order import ranked
+from designer.costs.difference import cost_difference
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.model.design import Design
@@ -25,6 +26,7 @@ from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
 from designer.planning.sizing.nodes import with_set_size
+from designer.planning.sizing.votes import with_fewest_votes_set
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
@@ -59,30 +61,47 @@ class _Draft:
 
 
 def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
-    """Try a witness, votes, a mediator, memory and a shorter replication interval; None if nothing helps.
+    """Try a witness, votes, a mediator, memory and a shorter replication interval.
 
-    Where a variant meets every target already, only the interval is tried, which costs nothing.
+    None if nothing helps, or if no mended variant would rank before those that meet every target already.
     """
-    meeting = [variant for variant in variants if variant.meets_targets]
     taken = {variant.design.id for variant in variants}
-    cures = []
-    for variant in variants:
-        is_running = bool(variant.design.vms) and not variant.idle_count
-        if is_running and not variant.meets_targets:
-            cure = variant.derived(_Cure, _free_drafts if meeting else _drafts).offer(taken, variant)
-            cures += [cure] if cure else []
+    offers = [variant.derived(_Cure).offer(taken, variant) for variant in worth_mending(variants)]
+    cures = [cure for cure in offers if cure is not None]
     if not cures:
         return None
+    meeting = [variant for variant in variants if variant.meets_targets]
     first = ranked([*meeting, *(cure.assessment for cure in cures)])[0]
     return next((cure for cure in cures if cure.assessment is first), None)
+
+
+def worth_mending(variants: Sequence[Assessment]) -> list[Assessment]:
+    """Return the variants that miss a target, and could rank first if they did not.
+
+    No change makes a variant cheaper, so one that clearly costs more than a flawless rival stays behind it.
+    """
+    missing = [variant for variant in variants if _runs(variant) and not variant.meets_targets]
+    flawless = [variant for variant in variants if variant.meets_targets and not variant.errors]
+    if not missing or not flawless:
+        return missing
+    first = ranked(flawless)[0]
+    hopeful = []
+    for variant in missing:
+        difference = cost_difference(variant.total, first.total)
+        if difference.amount < 0 or difference.is_tie:
+            hopeful.append(variant)
+    return hopeful
+
+
+def _runs(variant: Assessment) -> bool:
+    return bool(variant.design.vms) and not variant.idle_count
 
 
 class _Cure:
     """The smallest cure of one variant, sought once for any rivals, names, prices and drawing."""
 
-    def __init__(self, variant: Assessment, drafts: Callable[[Assessment], list[_Draft]]) -> None:
-        self._drafts = drafts
-        cures = ((place, cure) for place, draft in enumerate(drafts(variant)) if (cure := _tried(variant, draft)))
+    def __init__(self, variant: Assessment) -> None:
+        cures = ((place, cure) for place, draft in enumerate(_drafts(variant)) if (cure := _tried(variant, draft)))
         self._place, cure = next(cures, (0, None))
         self._latest = variant.design, cure
 
@@ -90,7 +109,7 @@ class _Cure:
         base, known = self._latest
         if known is None:
             return None
-        cure = known if base is variant.design else _described(variant, self._drafts(variant)[self._place])
+        cure = known if base is variant.design else _described(variant, _drafts(variant)[self._place])
         design_id = free_id(cure.based_on, taken)
         design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
         cure = replace(cure, assessment=known.assessment.carried_over(design, variant.prices))
@@ -106,10 +125,10 @@ def _drafts(variant: Assessment) -> list[_Draft]:
         for sized in _with_memory(voted)
         if sized.changes
     )
-    return sorted((*_free_drafts(variant), *drafts), key=lambda draft: len(draft.changes))
+    return sorted((*_interval_drafts(variant), *drafts), key=lambda draft: len(draft.changes))
 
 
-def _free_drafts(variant: Assessment) -> list[_Draft]:
+def _interval_drafts(variant: Assessment) -> list[_Draft]:
     """Return the variant at each shorter replication interval, the longest first, if it misses an RPO."""
     if not any(check.id == "rpo" for check in variant.missed_targets):
         return []
@@ -144,7 +163,7 @@ def _described(variant: Assessment, draft: _Draft) -> Suggestion:
     base, changes = variant.design, tuple(description for _, description in draft.changes)
     label = msg("{label} with {change}", label=base.label, change=draft.changes[0][0])
     sentence = msg("{label} would meet every target with {changes}.", label=base.label, changes=changes)
-    design = draft.design.evolve(
+    design = with_fewest_votes_set(draft.design).evolve(
         id=free_id(base.id, {base.id}), label=shortened(str(label), _LONGEST_LABEL), description=""
     )
     return Suggestion(base.id, label, changes, sentence, Assessment(design, variant.reliability, variant.prices))

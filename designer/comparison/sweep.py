@@ -81,7 +81,7 @@ def evaluate_shape(
     design: Design, shape: Shape, typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
 ) -> SweepPoint:
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
-    reshaped = variant_of(design, shape)
+    reshaped = variant_of(design, shape, exact_votes=True)
     project = Project(designs=(design.evolve(id=reshaped.id),), prices=prices)
     prices = with_kept_quotations(project, project.with_design(reshaped)).prices
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))

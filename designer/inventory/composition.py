@@ -30,6 +30,7 @@ from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.sizing.votes import with_kept_votes
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import CAMPUS_PRODUCT
 from designer.planning.structure.storage_change import with_storage
@@ -70,6 +71,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
     design = design.evolve(layout=arrange(design), cluster=cluster)
     if copies is not None:
         design = _on_pool(design, copies, options)
+    design = with_kept_votes(design)  # the cluster is described as it is
     assumptions = (
         *estate.assumptions,
         *mapping.assumptions,

@@ -45,7 +45,7 @@ def advised(blueprint: Blueprint) -> Blueprint:
 def todays_blueprint() -> Blueprint:
     """Return the cluster that the New cluster dialog opens on."""
     storage = usual_choice(OFFERED[0], 2, 2)
-    usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era)
+    usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era, automatic_votes=True)
     network = layout_for(storage.product, usual.era)
     return advised(replace(usual, storage=storage, spread=True, distance_km=20, mix=GENERAL, network=network))
 

@@ -51,6 +51,7 @@ from designer.planning.network.traffic import default_networks
 from designer.planning.sizing.distance import automatic_rtt_us
 from designer.planning.sizing.links import replication_carriers, with_set_rate
 from designer.planning.sizing.nodes import with_set_size
+from designer.planning.sizing.votes import with_kept_votes
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
@@ -127,6 +128,8 @@ class Blueprint:
     """Whether ``link_mbit`` is also the rate of the routes that carry the replication."""
     automatic_csvs: bool = False
     """Whether sizing chooses the number of a pool's CSVs. Arrays always get ``storage.volumes``."""
+    automatic_votes: bool = False
+    """Whether the votes suit the targets. Otherwise every node that ``no_votes`` does not name has one."""
 
     @property
     def label(self) -> str:
@@ -164,7 +167,8 @@ def build(blueprint: Blueprint) -> Design:
         design = with_network(design.evolve(san=san), blueprint.network or NetworkLayout.CONVERGED)
     if blueprint.automatic_csvs and any(design.luns_on(pool.id) for pool in design.pools):
         design = design.evolve(cluster=design.cluster.evolve(automatic_csvs=True))
-    design = generate(_with_set_rates(design, blueprint))
+    design = _with_set_rates(design, blueprint)
+    design = generate(design if blueprint.automatic_votes else with_kept_votes(design))
     design = design.evolve(layout=arrange(design))
     return unconfigured(design) if blueprint.unconfigured else design
 

@@ -33,7 +33,7 @@ from designer.planning.sizing.distance import site_distance_km, with_link_distan
 from designer.planning.sizing.links import with_sized_links
 from designer.planning.sizing.nodes import with_sized_nodes
 from designer.planning.sizing.placement import confinable_vms, with_balanced_vms
-from designer.planning.sizing.votes import with_votes
+from designer.planning.sizing.votes import with_kept_votes, with_votes
 from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.local_vms import local_vms
 
@@ -99,7 +99,8 @@ def with_known_set_values(design: Design, basis: Design | None = None) -> Design
             return as_set(element, ValueKind.MEMORY, ValueKind.CPU)
         return element
 
-    return with_each(with_stated_distance(design, distance_km), decided).evolve(records_set_values=True)
+    design = with_each(with_stated_distance(design, distance_km), decided)
+    return with_kept_votes(design).evolve(records_set_values=True)
 
 
 def _with_second_copies(design: Design) -> Design:

@@ -37,6 +37,7 @@ from designer.planning.blueprint import (
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_following_network
+from designer.planning.sizing.votes import with_fewest_votes_set
 from designer.planning.storage_choice import (
     StorageChoice,
     host_paths,
@@ -57,6 +58,8 @@ class Shape:
 
     ``primary`` and ``secondary`` are the node counts. ``silent_primary`` and ``silent_secondary`` count the nodes
     without a vote, which are the last of their site. ``storage`` is a product id; empty keeps the design's.
+
+    A shape that removes no vote leaves the votes automatic, unless it is taken exactly (``variant_of``).
     """
 
     primary: int
@@ -70,6 +73,10 @@ class Shape:
     def label(self) -> str:
         """``2+1``."""
         return f"{self.primary}+{self.secondary}"
+
+    @property
+    def removes_votes(self) -> bool:
+        return bool(self.silent_primary or self.silent_secondary)
 
 
 def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequence[str] = ()) -> tuple[Shape, ...]:
@@ -142,6 +149,8 @@ def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -
         )
     else:
         design = _with_nodes(_on_product(design, product, words) if product and shape.storage else design, shape)
+    if shape.removes_votes:
+        design = with_fewest_votes_set(design)
     label = label_of(shape.primary, shape.secondary, product, words)
     return design.evolve(id=design_id_of(shape.primary, shape.secondary), label=label)
 
@@ -161,13 +170,17 @@ def product_after(design: Design, shape: Shape) -> StorageProduct | None:
 
 
 def witness_after(design: Design, shape: Shape) -> WitnessPlace:
-    """Return the design's witness, unless it is the usual one and the shape is another kind of design."""
+    """Return the design's witness, unless it is the usual one and the shape calls for another.
+
+    Another kind of design does, and so does a cluster that needs a witness where the design needs none.
+    """
     present, product, era = shape_of(design), product_after(design, shape), oldest_era(design)
     before = Blueprint(present.primary, present.secondary, era=era, storage=storage_choice_of(design))
     after = Blueprint(shape.primary, shape.secondary, era=era, storage=StorageChoice(product) if product else None)
     is_usual = present.witness in {usual_witness_of(before), WitnessPlace.SECONDARY}
     fits = present.witness in witnesses_for(era, product) or not shape.storage
-    stays = fits and ((before.is_stretched and after.is_stretched) or not is_usual)
+    suits_both = before.is_stretched and after.is_stretched and present.witness is not WitnessPlace.NONE
+    stays = fits and (suits_both or not is_usual)
     return present.witness if stays else usual_witness_of(after)
 
 
@@ -176,7 +189,7 @@ def _restructured(design: Design, shape: Shape, product: StorageProduct, words: 
     design = _on_product(design, product, words) if design.is_single_site and shape.secondary else with_roles(design)
     present = shape_of(design)
     design = _with_nodes(design, Shape(shape.primary, shape.secondary or present.secondary, present.witness))
-    design = with_quorum(_on_product(design, product, words), shape, words)
+    design = _with_witness_and_votes(_on_product(design, product, words), shape, words)
     if is_unstretched(design):
         design = with_following_network(design, with_own_disks(design))
     return design.evolve(layout=arrange(design))
@@ -206,7 +219,11 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
 
 
 def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
-    """Return the design with the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
+    """Return the design with exactly the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
+    return with_fewest_votes_set(_with_witness_and_votes(design, shape, words))
+
+
+def _with_witness_and_votes(design: Design, shape: Shape, words: DefaultNames) -> Design:
     silent = dict(zip(_main_sites(design), (shape.silent_primary, shape.silent_secondary), strict=False))
     voting = {
         node.id: node

@@ -14,17 +14,26 @@ from designer.planning.generate import generate, with_known_set_values
 from designer.planning.layout_update import updated_layout
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape, shape_of, with_witness_at, witness_after
+from designer.planning.sizing.votes import with_all_votes_set, with_fewest_votes_set
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.structure.storage_change import with_storage
 
 
-def variant_of(design: Design, shape: Shape, *, words: DefaultNames = ENGLISH_NAMES) -> Design:
-    """Return the design in another shape, generated for it."""
+def variant_of(
+    design: Design, shape: Shape, *, words: DefaultNames = ENGLISH_NAMES, exact_votes: bool = False
+) -> Design:
+    """Return the design in another shape, generated for it.
+
+    Its votes are automatic, unless the shape removes some or ``exact_votes`` asks for the shape's in any case.
+    """
     variant = keeping_owned(with_known_set_values(design), lambda planned: reshape(planned, shape, words))
     variant = variant.evolve(description="")
     if shape.storage:
         variant = _with_defaults_of(design, variant, product_named(shape.storage))
-    variant = generate(variant)
+    if exact_votes or shape.removes_votes:
+        variant = with_fewest_votes_set(generate(with_all_votes_set(variant)))
+    else:
+        variant = generate(variant)
     return variant.evolve(layout=arrange(variant, design.layout))
 
 

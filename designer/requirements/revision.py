@@ -11,6 +11,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.sizing.distance import site_distance_km, with_link_distances
+from designer.planning.sizing.votes import automatic_votes, with_votes
 from designer.requirements.commands import AddOnOtherVersion, SwapSites
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
@@ -43,10 +44,10 @@ class RevisedProject:
 def revise(
     project: Project, command: Command, shown: str = "", continued: RevisedProject | None = None
 ) -> RevisedProject:
-    """Apply the command, share the facts that it changes, and keep the prices. Raises ``EditRefused``.
+    """Apply the command, share the facts that it changes, update the automatic votes and keep the prices.
 
-    Where the variants differ, what is new follows the one ``shown``. A command that goes on with the revision
-    ``continued``, as while a number is typed, reaches the variants that agreed before that one.
+    Raises ``EditRefused``. Where the variants differ, what is new follows the one ``shown``. A command that goes on
+    with the revision ``continued``, as while a number is typed, reaches the variants that agreed before that one.
     """
     recorded = with_sized_array_prices(with_recorded_set_values(project))
     before, start = (continued.before, continued.alone) if continued else (recorded, recorded)
@@ -62,6 +63,7 @@ def revise(
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))
     shared = without_stale_scenarios(alone, sharing.project) if reached else alone
     shared = without_unseen_surroundings(without_deleted_ids(shared))
+    alone, shared = _with_following_votes(start, alone), _with_following_votes(start, shared)
     return RevisedProject(before, alone, with_kept_quotations(before, shared), reached, tuple(sharing.titles.values()))
 
 
@@ -72,6 +74,23 @@ def _swapped(before: Project, after: Project, design_id: str) -> RevisedProject:
     # The choice to keep it to one variant needs a variant in which something changed.
     facts = (msg("Primary site"),) if reached and alone != before else ()
     return RevisedProject(before, alone, with_kept_quotations(before, after), reached, facts)
+
+
+def _with_following_votes(before: Project, after: Project) -> Project:
+    """Votes cost nothing, so the automatic ones follow an edit at once, where sizes wait for Resize."""
+    old = {design.id: design for design in before.designs}
+    for design in after.designs:
+        earlier = old.get(design.id)
+        if design is earlier or (voting := with_votes(design)) is design:
+            continue
+        # A script can store any automatic vote. An edit that has no bearing on the votes leaves it alone.
+        if earlier is None or _votes_of(earlier) != _votes_of(design):
+            after = after.with_design(voting)
+    return after
+
+
+def _votes_of(design: Design) -> tuple[object, ...]:
+    return [node.votes for node in design.nodes], automatic_votes(design)
 
 
 def _brings_facts(command: Command) -> bool:

@@ -73,6 +73,10 @@ class StorageKind:
             situation, FailoverRequest.UNPLANNED, policy, alone_by_itself=design.cluster.enabler.takeover_link_down
         )
 
+    def outlasts_site(self, design: Design, lun: LunPair, down: Down, policy: FailoverPolicy) -> bool:
+        """Whether the healthy volume is writable without an administrator after a site's loss, given quorum."""
+        return False
+
     def reverses_automatically(self, design: Design, lun: LunPair) -> bool:
         """Whether the cluster itself reverses replication when the disk moves to the other site."""
         return False

@@ -225,6 +225,7 @@ class NewClusterDialog(PreviewDialog):
                 wording=self._context.wording,
                 storage=storage,
                 automatic_csvs=storage is not None and not self.storage.volumes.value(),
+                automatic_votes=True,
                 network=self.network.chosen,
                 san=self.storage.button.setup.san,
                 spread=self.spread.isChecked(),

@@ -48,7 +48,7 @@ class AddShape(BaseCommand):
     def apply(self, project: Project) -> Project:
         """Refuse a design that cannot be reshaped and invalid node counts."""
         try:
-            design = variant_of(project.design(self.design_id), self.shape)
+            design = variant_of(project.design(self.design_id), self.shape, exact_votes=True)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
         return AddDerivedDesign(design, self.label_text.strip() or self.shape.label).apply(project)

@@ -42,4 +42,4 @@ class TargetPlan:
         if blueprint.witness not in witnesses_for(self.era, product):
             message = msg("{os} has no cloud witness; use a file share.", os=facts(self.era).label)
             raise DesignerError("sizing-witness", message)
-        return advised(replace(blueprint, network=target.network, san=target.san))
+        return advised(replace(blueprint, network=target.network, san=target.san, automatic_votes=True))

@@ -64,6 +64,10 @@ class ActiveActive(Replicated):
         )
         return replace(decision, row="D16", why=why)
 
+    def outlasts_site(self, design: Design, lun: LunPair, down: Down, policy: FailoverPolicy) -> bool:
+        ruling = arbitrate(design, down, lun, lun.writable_array)
+        return ruling.continues and ruling.winner not in down.arrays
+
     def after_failover(
         self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool
     ) -> PairStatus:

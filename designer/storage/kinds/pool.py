@@ -2,6 +2,7 @@
 
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.policy import FailoverPolicy
 from designer.storage.kind import StorageKind
 from designer.storage.pair import PairStatus
 from designer.storage.pool_repair import is_pool_unprotected
@@ -22,6 +23,10 @@ class CampusPool(StorageKind):
 
     def is_csv(self, lun: LunPair) -> bool:
         return True
+
+    def outlasts_site(self, design: Design, lun: LunPair, down: Down, policy: FailoverPolicy) -> bool:
+        """The pool needs half of its nodes' drives."""
+        return 2 * len(down.nodes) <= len(design.nodes)
 
     def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:
         return is_pool_unprotected(design, down)

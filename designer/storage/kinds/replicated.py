@@ -4,7 +4,8 @@ from dataclasses import replace
 
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
-from designer.storage.failover_table import UNTRUSTED_STATES, CopyAge
+from designer.model.policy import FailoverPolicy
+from designer.storage.failover_table import UNTRUSTED_STATES, CopyAge, RoleAction, Situation
 from designer.storage.kind import StorageKind
 from designer.storage.pair import (
     COPY_AGES,
@@ -44,6 +45,14 @@ class Replicated(StorageKind):
         elif state is PairState.PARTITIONED:
             state = PairState.SUSPENDED
         return PairStatus(lun.id, state, writable, COPY_AGES.get(state, CopyAge.OLD))
+
+    def outlasts_site(self, design: Design, lun: LunPair, down: Down, policy: FailoverPolicy) -> bool:
+        """Ask the decision table about a replica that was current until its source was lost."""
+        pair = healthy_pair(lun, lun.r1.array)
+        situation = Situation(
+            writable_here=False, target_is_r1=False, state=pair.state, replicating=False, copy=pair.copy
+        )
+        return self.decide_failover(design, lun, situation, policy).action is RoleAction.TAKE_OVER
 
     def after_failover(
         self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool

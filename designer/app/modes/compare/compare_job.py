@@ -1,6 +1,6 @@
 """The background jobs that compare variants. They import no widgets, so that they can run in a worker process."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
@@ -8,7 +8,7 @@ from designer.comparison.compare import Ranking, rank, tabulate
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
-from designer.comparison.suggestion import suggestion_for
+from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import key_caveats, key_rows, rows_before_downtime
 from designer.model.project import Project
 
@@ -38,8 +38,16 @@ def for_ranking(variant: Assessment) -> None:
         _for_first_place(variant)
 
 
-def for_suggestion(variant: Assessment) -> None:
-    """Needed only if no variant meets its targets."""
+def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:
+    """Return the ids of the variants that miss a target and can still come first, mended or as they are."""
+    has_winner = any(variant.meets_targets for variant in variants)
+    candidates = worth_mending(variants) if has_winner else variants
+    return frozenset(variant.design.id for variant in candidates)
+
+
+def for_suggestion(candidates: Container[str], variant: Assessment) -> None:
+    if variant.design.id not in candidates:
+        return
     _for_first_place(variant)
     if can_be_ranked(variant):
         key_rows(Ranking((variant,), None, suggestion_for((variant,))), with_suggestion=True)

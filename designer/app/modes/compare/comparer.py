@@ -69,8 +69,9 @@ class Comparer(QObject):
             (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
             self.rows_known.emit(rows)
             yield from self._prepare(due, compare_job.for_ranking, 0.2, workers)
-            if not any(variant.meets_targets for variant in self._assessed(designs)):
-                yield from self._prepare(designs, compare_job.for_suggestion, 0.6, workers)
+            (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
+            if candidates:
+                yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.6, workers)
         (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
         self.ranked.emit(ranking)
         if due:
