@@ -10,11 +10,11 @@ from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.common_targets import on_common_targets
-from designer.comparison.ranking.conditions import conditions_of
+from designer.comparison.ranking.conditions import conditions_text
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import (
     are_tied,
@@ -71,7 +71,7 @@ class Recommendation:
 
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
-    that. ``price_warning`` says why the costs may not compare. ``conditions`` are the clauses of ``depends_on``.
+    that. ``price_warning`` says why the costs may not compare.
     """
 
     design: str
@@ -85,7 +85,7 @@ class Recommendation:
     price_warning: Message | None = None
     step_down: Step | None = None
     step_up: Step | None = None
-    conditions: tuple[Message, ...] = ()
+    depends_on: Message | None = None
 
     @property
     def close_call(self) -> tuple[str, ...]:
@@ -95,10 +95,6 @@ class Recommendation:
     @property
     def steps(self) -> tuple[Step, ...]:
         return tuple(step for step in (self.step_down, self.step_up) if step is not None)
-
-    @property
-    def depends_on(self) -> Message | None:
-        return msg("It depends on {conditions}.", conditions=self.conditions) if self.conditions else None
 
     @property
     def reasons(self) -> tuple[Message, ...]:
@@ -162,7 +158,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         price_warning=wording.price_warning(first, rivals),
         step_down=step_down(first, others),
         step_up=step_up(first, others),
-        conditions=conditions_of(first, others),
+        depends_on=conditions_text(first, others),
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import the_targets_text
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import voting_sites
 from designer.comparison.ranking.measures import has_third_site
 from designer.comparison.ranking.order import difference_of, is_ruled_out, missed_only_by
@@ -27,10 +27,17 @@ _FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
 """The targets that a project has without anybody stating them."""
 
 
-def conditions_of(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:
-    """Return clauses that follow "It depends on". ``rivals`` are the other variants."""
-    conditions = (_outside_help(first), _removed_votes(first.design), _deciding_defaults(first, rivals))
-    return tuple(condition for condition in conditions if condition is not None)
+def conditions_text(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
+    """Say what the first place depends on; None if it is nothing but the stated targets and the costs."""
+    needs = tuple(filter(None, (_outside_help(first), removed_votes_text(first.design))))
+    depends = msg("{label} depends on {needs}.", label=first.design.label, needs=needs) if needs else None
+    defaults = _deciding_defaults(first, rivals)
+    return sentences(depends, defaults) if depends or defaults else None
+
+
+def removed_votes_text(design: Design) -> Message | None:
+    names = tuple(node.name for node in design.nodes if not node.votes)
+    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
 
 
 def _outside_help(variant: Assessment) -> Message | None:
@@ -44,11 +51,6 @@ def _outside_help(variant: Assessment) -> Message | None:
     return None
 
 
-def _removed_votes(design: Design) -> Message | None:
-    names = tuple(node.name for node in design.nodes if not node.votes)
-    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
-
-
 def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
     """Name the default targets that alone keep a cheaper variant from ranking first. The nearest in cost counts."""
     for rival in sorted(rivals, key=lambda variant: -variant.total.amount):
@@ -57,7 +59,8 @@ def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Messa
             continue
         missed = missed_only_by(rival, first)
         if missed and all(_is_default(first.design, check) for check in missed):
-            return msg("{targets} (only a default)", targets=the_targets_text(rival.design, missed))
+            targets = the_targets_text(rival.design, missed)
+            return msg("Only a default rules out {label}: {targets}.", label=rival.design.label, targets=targets)
     return None
 
 

@@ -11,6 +11,7 @@ from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.measures import (
+    SERVERS,
     OverviewTopic,
 )
 from designer.comparison.ranking.order import (
@@ -164,6 +165,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
         *(_target_claim(variant, check) for check in missed_only_by(rival, variant)[:1]),
         *(_lacks_errors(variant, rival),) * (len(variant.errors) < len(rival.errors)),
         *_saving(variant, rival),
+        *(measure.advantage(variant, rival) for measure in (SERVERS,) if measure.is_ahead(variant, rival)),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
     )
     names = {"label": variant.design.label, "rival": rival.design.label}

@@ -22,6 +22,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
+from designer.comparison.ranking.conditions import removed_votes_text
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
 from designer.costs.bill import cost_reason, money_text
 from designer.costs.difference import cost_difference
@@ -143,7 +144,7 @@ def targets(variant: Assessment) -> OverviewAnswer:
     reason = sentences(*map(result_sentence, missed or checks))
     if not missed:
         tone = Judgement.DOUBTFUL if variant.errors else Judgement.GOOD
-        note = joined(*variant.errors) or _votes_note(variant.design)
+        note = joined(*variant.errors) or removed_votes_text(variant.design)
         return OverviewAnswer(label, sentences(reason, open_errors_text((variant,))), note, tone)
     by_failure = multimap((_failure_name(variant, check), check) for check in missed)
     note = joined(*(_missed_note(variant.design, failure, checks) for failure, checks in by_failure.items()))
@@ -159,7 +160,7 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
     return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
 
 
-def cost(variant: Assessment, reference: Assessment) -> OverviewAnswer:
+def cost(variant: Assessment, reference: Assessment | None) -> OverviewAnswer:
     """Give an amount only if nothing in it is estimated; otherwise the share against the reference variant."""
     total, bill = variant.total, variant.cost
     reason = cost_reason(variant.design, bill)
@@ -168,7 +169,10 @@ def cost(variant: Assessment, reference: Assessment) -> OverviewAnswer:
     if not total.is_estimated:
         period = msg_n("over {n} year", "over {n} years", total.years)
         return OverviewAnswer(typed, reason, joined(period, example))
-    text = msg("the reference") if variant is reference else cost_difference(total, reference.total).percent_text
+    if reference is None or reference is variant:
+        text = msg("the reference")
+    else:
+        text = cost_difference(total, reference.total).percent_text
     method = msg_n(
         "Parts without a price are estimated, and the variants are compared over {n} year.",
         "Parts without a price are estimated, and the variants are compared over {n} years.",
@@ -287,11 +291,6 @@ def _missed_note(design: Design, failure: Message | None, checks: Sequence[Targe
         note = msg("{targets} {after}", targets=note, after=failure)
     tiers = dict.fromkeys(check.tier for check in checks if check.tier is not None)
     return msg("{field}: {reason}", field=tuple(map(tier_text, tiers)), reason=note) if tiers else note
-
-
-def _votes_note(design: Design) -> Message | None:
-    names = tuple(node.name for node in design.nodes if not node.votes)
-    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
 
 
 def _off_text(count: int) -> Message:

@@ -227,7 +227,7 @@ def _row_table(
         OverviewTopic.COST: (
             msg("Cost"),
             msg("purchase and running"),
-            lambda variant: answers.cost(variant, reference or variant),
+            partial(answers.cost, reference=reference),
         ),
         OverviewTopic.NODE: (msg("A node fails"), worst, partial(_failure, FailureKind.NODE)),
         OverviewTopic.SITE: (
