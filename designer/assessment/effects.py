@@ -33,7 +33,16 @@ from designer.model.tiers import tier_groups
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition
-from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
+from designer.resilience.cluster.fault_syntax import (
+    Instant,
+    Loss,
+    LossKind,
+    describe,
+    failing,
+    format_target,
+    parse_target,
+    subjects,
+)
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, affected
 from designer.resilience.evaluation.single_failures import (
     does_harm,
@@ -187,6 +196,14 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         migrated_count=sum(vm.disconnected and not vm.paused for vm in recovered),
         moved_count=sum(is_at_other_site(design, vm) for vm in recovered if not (vm.paused or vm.disconnected)),
     )
+
+
+def single_kind(design: Design, effect: Effect) -> FailureKind | None:
+    """Return what has failed; None unless it is a single failure."""
+    if effect.case is None:
+        return None
+    ((loss,),) = parse_target(effect.event, design)
+    return _single_losses(design).get(loss)
 
 
 def recovery_point_s(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> float:

@@ -88,7 +88,10 @@ _DATA_LOSS_NOTES = {
 
 @record
 class Impact:
-    """A failure's effect in words: a capitalised label, its rating, and lower-case qualifiers, gravest first."""
+    """A failure's effect in words: a capitalised label and lower-case qualifiers, gravest first.
+
+    ``tone`` rates the outcome alone. The colour to show is that of ``failure_rating``, which also knows the targets.
+    """
 
     label: Message
     tone: Judgement

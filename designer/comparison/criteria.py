@@ -14,7 +14,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
     "node-loss": (
         msg("Single-node failure (worst case)"),
         "",
-        lambda variant: metrics.worst_outcome(variant.singles.of(FailureKind.NODE)),
+        lambda variant: metrics.worst_outcome(variant.design, variant.singles.of(FailureKind.NODE)),
     ),
     "site-loss": (
         SiteText(msg("Site failure (worst case)"), msg("Rack failure (worst case)")),
@@ -24,7 +24,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
     "lan-cut": (
         SiteText(msg("Inter-site LAN failure"), msg("Inter-rack LAN failure")),
         "",
-        lambda variant: metrics.worst_outcome(() if variant.lan_cut is None else (variant.lan_cut,)),
+        lambda variant: metrics.worst_outcome(variant.design, () if variant.lan_cut is None else (variant.lan_cut,)),
     ),
     "votes-left-after-site-loss": (
         SiteText(msg("Votes left after site failure"), msg("Votes left after rack failure")),

@@ -12,6 +12,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_rating import rate_worst
 from designer.assessment.hardware import hardware_of
 from designer.assessment.memory_left import Fit, fullest, shortage, squeezed
 from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
@@ -36,22 +37,21 @@ from designer.resilience.evaluation.name_lists import named
 NOT_APPLICABLE = CriterionValue(None, msg("This event does not apply to the design."))
 
 
-def worst_outcome(effects: Sequence[Effect]) -> CriterionValue:
+def worst_outcome(design: Design, effects: Sequence[Effect]) -> CriterionValue:
     """Return the worst outcome code, in words and rated."""
     effect = max(effects, key=lambda effect: (RANK[effect.outcome], effect.is_race, effect.gravity), default=None)
     if effect is None:
         return NOT_APPLICABLE
+    tone = rate_worst(design, effects).tone
     if effect.is_race:
-        race = OUTCOME_WORDS[Outcome.R]
-        tone = Judgement.BAD if effect.impact.tone is Judgement.BAD else race.tone
-        return CriterionValue(Outcome.R.value, effect.explanation, told=race.label, judged=tone)
-    return CriterionValue(effect.outcome.value, effect.explanation, told=effect.impact.label, judged=effect.impact.tone)
+        return CriterionValue(Outcome.R.value, effect.explanation, told=OUTCOME_WORDS[Outcome.R].label, judged=tone)
+    return CriterionValue(effect.outcome.value, effect.explanation, told=effect.impact.label, judged=tone)
 
 
 def site_outcome(variant: Assessment) -> CriterionValue:
     """Add the change that would make failover automatic to the worst outcome of a site's loss."""
     sites = variant.singles.of(FailureKind.SITE)
-    cell = worst_outcome(sites)
+    cell = worst_outcome(variant.design, sites)
     advice = None if all(effect.is_automatic for effect in sites) else failover_advice(variant.design)
     return cell if advice is None else replace(cell, reason=sentences(cell.reason, advice.sentence))
 

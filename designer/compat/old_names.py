@@ -701,7 +701,10 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "comparison_section": "compat.report_options:comparison_section",
         "recommendation_reasons": "compat.report_options:recommendation_reasons",
     },
-    "report.sections.failures": {"outcome_codes": "compat.retired:outcome_codes"},
+    "report.sections.failures": {
+        "outcome_cell": "compat.outcome_tables:outcome_cell",
+        "outcome_codes": "compat.retired:outcome_codes",
+    },
     "report.sections.variants": {
         "one_scale": "common_scale",
         "variants_section": "compat.report_options:variants_section",

@@ -4,6 +4,7 @@ from dataclasses import replace
 from math import inf
 
 from designer.assessment.effects import Evaluation, evaluation_of
+from designer.assessment.failure_rating import rate_verdict
 from designer.assessment.outcome_words import impact_of
 from designer.assessment.survivors import survivors_of
 from designer.assessment.targets import exceeds_rto
@@ -58,8 +59,8 @@ def outcome_cell(row: Row | None, design: Design | None = None) -> CriterionValu
     )
     if design is None:
         return cell
-    impact = impact_of(design, row.verdict)
-    return replace(cell, told=impact.label, judged=impact.tone)
+    rating = rate_verdict(design, row.event, row.verdict)
+    return replace(cell, told=impact_of(design, row.verdict).label, judged=rating.tone)
 
 
 def recovery_time(row: Row | None) -> CriterionValue:

@@ -173,7 +173,7 @@ class VoteTable(QWidget):
                 FactCell(self._context.text(loss_row.title)),
                 FactCell(number(verdict.quorum.gathered), right=True, bold=True),
                 FactCell(number(verdict.quorum.need), Role.DIM, right=True),
-                verdict_cell(self._context, design, verdict, event),
+                verdict_cell(self._context, design, event, verdict, key=event),
             ),
             event,
         )

@@ -5,7 +5,15 @@ from types import MappingProxyType
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell
-from designer.assessment.outcome_words import Judgement, impact_of, left_out_note, outcome_impact, planned_off_count
+from designer.assessment.failure_rating import rate_verdict
+from designer.assessment.outcome_words import (
+    Judgement,
+    impact_of,
+    joined,
+    left_out_note,
+    outcome_impact,
+    planned_off_count,
+)
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.comparison.criterion import CriterionValue
@@ -21,7 +29,9 @@ TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
 )
 
 
-def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, key: str) -> FactCell:
+def verdict_cell(
+    context: AppContext, design: Design, event: str, verdict: Verdict | None, *, key: str = ""
+) -> FactCell:
     """Return the cell for an event in a design; a dash if the event does not apply.
 
     The tooltip gives all qualifiers, the reason, the RTO, the data loss and the VMs that do not start.
@@ -29,9 +39,11 @@ def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, k
     if verdict is None:
         hint = context.text(msg("This event does not apply to this variant."))
         return FactCell("–", Role.FAINT, hint=hint, key=key)
-    impact = impact_of(design, verdict)
-    hint = "\n".join(context.text(line) for line in (impact.text, verdict.reason, *hint_facts(design, verdict)))
-    role, note = TONE_ROLES[impact.tone], context.text(impact.notes[0] if impact.notes else "")
+    impact, rating = impact_of(design, verdict), rate_verdict(design, event, verdict)
+    lines = (joined(impact.text, rating.remark), verdict.reason, *hint_facts(design, verdict))
+    hint = "\n".join(context.text(line) for line in lines if line is not None)
+    role = TONE_ROLES[rating.tone]
+    note = context.text(joined(*impact.notes[:1], rating.remark) or "")
     return FactCell(context.text(impact.label), role, hint=hint, background=role, key=key, wraps=True, note=note)
 
 

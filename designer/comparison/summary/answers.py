@@ -12,10 +12,11 @@ from designer.assessment.conclusion import open_errors_text, status_sentence, ta
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
+from designer.assessment.failure_rating import rate_worst
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
-from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, tier_text
+from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
 from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -98,7 +99,8 @@ def failure_answer(
         msg("misses the RTO") if is_late else None,
     )
     lost = loss if worst.rpo_s or worst.lossiest.is_loss_assumed else None
-    return OverviewAnswer(text, effect.explanation, note, _tone(design, kind, worst), effect.event, loss=lost)
+    tone = rate_worst(design, worst.effects).tone
+    return OverviewAnswer(text, effect.explanation, note, tone, effect.event, loss=lost)
 
 
 def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:
@@ -115,19 +117,6 @@ def _loss_note(design: Design, worst: WorstCase) -> Message | None:
     if lossiest.is_loss_assumed:
         return ASSUMED_LOSS
     return contender_of(design).data_note(worst)
-
-
-def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
-    effect = worst.gravest
-    if any(exceeds_rto(design, each) or exceeds_rpo(design, each) for each in worst.effects):
-        return Judgement.BAD
-    leaves_site = kind is FailureKind.NODE and effect.changes_site and design.cluster.targets.restart_on_site
-    lacks_second_path = kind is FailureKind.LINK and effect.recovery is not Recovery.UNAFFECTED and effect.stopped_count
-    return (
-        Judgement.DOUBTFUL
-        if effect.impact.tone is Judgement.GOOD and (worst.rpo_s or leaves_site or lacks_second_path)
-        else effect.impact.tone
-    )
 
 
 def unassessed(variant: Assessment) -> OverviewAnswer:

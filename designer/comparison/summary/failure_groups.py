@@ -3,6 +3,7 @@
 from collections.abc import Hashable, Iterable, Sequence
 
 from designer.assessment.effects import effect_of
+from designer.assessment.failure_rating import rate_failure
 from designer.assessment.outcome_words import impact_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
@@ -33,7 +34,7 @@ _OTHER, _DOUBLE, _SEQUENCE = range(len(_SINGLE_ORDER), len(_SINGLE_ORDER) + 3)
 class FailureGroup:
     """One row of a failure table: ``events`` have the same effect within each design.
 
-    ``rows`` holds the event with the longest outage for each design, and None where none of them applies.
+    ``rows`` holds for each design the worst rated event with the longest outage, and None where none of them applies.
     """
 
     title: Message
@@ -73,7 +74,7 @@ def failure_groups(columns: Sequence[tuple[Design, Sequence[Row]]]) -> tuple[Fai
             _title(group, sum(event.family == group[0].family for event in events.values())),
             tuple(event.expression for event in group),
             tuple(
-                _slowest(design, [table[event.expression] for event in group if event.expression in table])
+                _worst(design, [table[event.expression] for event in group if event.expression in table])
                 for (design, _), table in zip(columns, tables, strict=True)
             ),
         )
@@ -81,11 +82,12 @@ def failure_groups(columns: Sequence[tuple[Design, Sequence[Row]]]) -> tuple[Fai
     )
 
 
-def _slowest(design: Design, rows: Sequence[Row]) -> Row | None:
-    def outage_s(row: Row) -> float:
-        return effect_of(design, parse_target(row.event, design), row.verdict).outage_s
+def _worst(design: Design, rows: Sequence[Row]) -> Row | None:
+    def gravity(row: Row) -> tuple[int, float]:
+        effect = effect_of(design, parse_target(row.event, design), row.verdict)
+        return rate_failure(design, effect).severity, effect.outage_s
 
-    return max(rows, key=outage_s) if len(rows) > 1 else next(iter(rows), None)
+    return max(rows, key=gravity) if len(rows) > 1 else next(iter(rows), None)
 
 
 def _grouped(events: Iterable[_Event]) -> list[list[_Event]]:

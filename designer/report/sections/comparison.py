@@ -1,7 +1,7 @@
 """The detailed comparison of variants: downtime, criteria and failure matrix."""
 
 from designer.analysis.availability.texts import minutes_text
-from designer.assessment.outcome_words import Judgement, outcome_impact, worse_ending
+from designer.assessment.outcome_words import Judgement, outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
@@ -24,7 +24,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import Evidence
-from designer.report.sections.failures import outcome_cell
+from designer.report.sections.failures import failure_cell
 from designer.report.terms import JUDGEMENT
 from designer.resilience.cluster.outcome import Outcome
 
@@ -128,12 +128,7 @@ def failures_table(comparison: Comparison) -> Table:
     rows = tuple(
         (
             Cell(group.title, capital=True),
-            *(
-                outcome_cell(
-                    worse_ending(row.verdict) if row else None, design, with_notes=bool(row and row.verdict.branches)
-                )
-                for design, row in zip(designs, group.rows, strict=True)
-            ),
+            *(failure_cell(design, row, as_worse_ending=True) for design, row in zip(designs, group.rows, strict=True)),
         )
         for group in failure_groups([(column.design, column.rows) for column in comparison.columns])
     )

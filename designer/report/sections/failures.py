@@ -7,7 +7,8 @@ from functools import reduce
 from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effect import Effect
 from designer.assessment.effects import effect_of
-from designer.assessment.outcome_words import impact_of, outcome_impact
+from designer.assessment.failure_rating import rate_failure, rate_verdict
+from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, sentences
@@ -179,7 +180,7 @@ def _row(variant: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leave
     left_off, explanation = effect.not_started, _explanation(variant.design, verdict)
     return (
         Cell(_title(variant.design, group, instants[0][0]), capital=True, strong=True),
-        outcome_cell(verdict, variant.design, with_notes=True),
+        _outcome(variant.design, verdict, effect),
         _outage(variant.design, effect),
         _data_lost(variant.design, row, effect),
         *((msg("{vms}", vms=named(variant.design, left_off)),) if leaves_off else ()),
@@ -194,6 +195,14 @@ def _title(design: Design, group: FailureGroup, loss: Loss) -> Message:
     if loss.kind is not LossKind.ROUTE:
         return group.title
     return msg("{value} ({origin})", value=group.title, origin=named(design, cable_routes(design)[loss.id]))
+
+
+def _outcome(design: Design, verdict: Verdict, effect: Effect) -> Cell:
+    """A missed RTO or RPO is named in its own column; any other reason for the colour is named here."""
+    impact, rating = impact_of(design, verdict), rate_failure(design, effect)
+    if rating.remark is not None and rating.tone is Judgement.DOUBTFUL:
+        impact = evolve(impact, notes=(*impact.notes, rating.remark))
+    return Cell(impact.text, JUDGEMENT[rating.tone])
 
 
 def _outage(design: Design, effect: Effect) -> Cell:
@@ -237,9 +246,11 @@ def _reason(design: Design, verdict: Verdict) -> Message:
     return sentences(reason(design, votes, vms, unprotected=False, pool=verdict.pool), verdict.arbitration)
 
 
-def outcome_cell(verdict: Verdict | None, design: Design | None = None, *, with_notes: bool = False) -> Cell:
-    """The outcome in a few words. Only with the ``design`` does it tell a local restart from a failover."""
-    if verdict is None:
+def failure_cell(design: Design, row: FailureRow | None, *, as_worse_ending: bool = False) -> Cell:
+    """A failure's outcome in a few words. A race is named as such, or ``as_worse_ending`` with that one's notes."""
+    if row is None:
         return Cell("–", Tone.FAINT)
-    impact = outcome_impact(verdict.outcome) if design is None else impact_of(design, verdict)
-    return Cell(impact.text if with_notes else impact.label, JUDGEMENT[impact.tone])
+    text = impact_of(design, row.verdict).label
+    if as_worse_ending and row.verdict.branches:
+        text = impact_of(design, worse_ending(row.verdict)).text
+    return Cell(text, JUDGEMENT[rate_verdict(design, row.event, row.verdict).tone])

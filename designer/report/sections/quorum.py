@@ -9,7 +9,7 @@ from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import failed_sites, merge_failure_rows, merge_identical_rows
-from designer.report.sections.failures import outcome_cell
+from designer.report.sections.failures import failure_cell
 from designer.report.sections.inventory.products import arbitration_paragraphs
 from designer.report.terms import QUORUM_MODE
 from designer.resilience.cluster.votes import (
@@ -136,7 +136,7 @@ def _cells(design: Design, row: FailureRow) -> tuple[Cell | Text, ...]:
         str(quorum.gathered),
         str(quorum.need),
         _survivors(design, quorum),
-        outcome_cell(row.verdict, design),
+        failure_cell(design, row),
     )
 
 

@@ -13,7 +13,6 @@ from designer.app.modes.compare.joint_player import JointPlayer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
-from designer.app.modes.compare.tabs.criteria_panel import CriteriaPanel
 from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
@@ -48,11 +47,7 @@ _CARD_WIDTH, _LOWEST_RESULTS = 336, 200
 _GAP = 8
 _DIFFERENCES_SHARE = 0.4
 """The fraction of the height that the diagrams take."""
-_CRITERION_OF = {
-    OverviewTopic.SITE_SWITCH: "blackout-s",
-    OverviewTopic.TARGETS: "rto-site-s",
-    OverviewTopic.SITE_THEN_NODE: "not-started-after-site-and-node",
-}
+_SINGLE_FAILURES = frozenset({OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK})
 
 
 class ComparePage(QWidget):
@@ -229,7 +224,6 @@ class ComparePage(QWidget):
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
         self.failures.joint_play_requested.connect(self._play_failure)
-        self.criteria = CriteriaPanel(context)
         self.memory = MemoryPanel(context)
         self.year = DowntimePanel(controller, context)
         self.cost = CostPanel(context)
@@ -240,7 +234,6 @@ class ComparePage(QWidget):
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
             {
-                self.criteria: msg("Criteria"),
                 self.memory: msg("Memory"),
                 self.year: msg("Availability"),
                 self.differences: msg("Differences"),
@@ -252,7 +245,10 @@ class ComparePage(QWidget):
     # Details
 
     def _open_details(self, name: str, design_id: str, event: str) -> None:
-        """Open the tab that explains a row of the overview, at the same failure or criterion and variant."""
+        """Open the tab that explains a row of the overview, at the same failure and variant.
+
+        A cell that no tab explains shows its reason in place.
+        """
         topic = OverviewTopic(name)
         if topic is OverviewTopic.WARNINGS:  # findings are listed beside the variant's diagram
             self._open_variant(design_id)
@@ -260,18 +256,22 @@ class ComparePage(QWidget):
         figures = {
             OverviewTopic.HARDWARE: self.cost,
             OverviewTopic.COST: self.cost,
-            OverviewTopic.LINK_NEED: self.cost,
             OverviewTopic.DOWNTIME: self.year,
             OverviewTopic.HEADROOM: self.memory,
         }
-        self.tabs.setCurrentWidget(self.criteria if topic in _CRITERION_OF else figures.get(topic, self.failures))
-        self.criteria.table.choose(_CRITERION_OF.get(topic, ""), design_id)
-        self.failures.choose(event, design_id)
+        if topic in figures:
+            self.tabs.setCurrentWidget(figures[topic])
+        elif topic in _SINGLE_FAILURES or self.failures.lists(event):
+            self.tabs.setCurrentWidget(self.failures)
+            self.failures.choose(event, design_id)
+        else:
+            self.overview.explain_in_place()
+            return
         table = self._shown_table()
         (self.tabs.bar if table is None or self._is_stale else table).setFocus()
 
     def _shown_table(self) -> FactTable | None:
-        panels = (self.overview, self.failures, self.criteria)
+        panels = (self.overview, self.failures)
         return next((panel.table for panel in panels if panel is self.tabs.currentWidget()), None)
 
     def _share_height(self) -> None:
@@ -327,7 +327,6 @@ class ComparePage(QWidget):
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
         self.failures.show_comparison(comparison, outcome.value.failures)
-        self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
         self.cost.show_comparison(comparison)
         designs = [column.design for column in comparison.columns]
@@ -448,7 +447,7 @@ class ComparePage(QWidget):
         self._is_stale = stale
         self._ranking = None if stale else self._ranking
         self.again.hide()
-        tables = (self.overview.table, self.failures.table, self.criteria.table)
+        tables = (self.overview.table, self.failures.table)
         if stale and any(table.hasFocus() for table in tables):
             # A disabled table loses focus to the next widget, so restore it later.
             self._focus_later = next(table for table in tables if table.hasFocus())

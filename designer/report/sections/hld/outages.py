@@ -8,6 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import arbiter_note
+from designer.assessment.failure_rating import rate_worst
 from designer.assessment.risk_texts import what_happens
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -18,6 +19,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import achieved_table, errors_note
 from designer.report.sections.tier_texts import outage_note
+from designer.report.terms import JUDGEMENT
 from designer.storage.failover_table import DataLoss
 
 _LEAST_MINUTES = 0.1
@@ -61,19 +63,21 @@ def _table(design: Design, title: Message, classes: Sequence[FailureClass]) -> T
 def _row(design: Design, failure: FailureClass) -> Row:
     worst = failure.worst
     name = Cell(failure.name, strong=True, capital=True)
-    return name, what_happens(design, failure), _outage(design, worst), _data(design, worst), _recovery(worst)
+    tone = JUDGEMENT[rate_worst(design, worst.effects).tone]
+    recovery = Cell(_recovery(worst), Tone.PLAIN if tone is Tone.GOOD else tone)
+    return name, what_happens(design, failure), _outage(design, worst, tone), _data(design, worst, tone), recovery
 
 
-def _outage(design: Design, worst: WorstCase) -> Cell:
+def _outage(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     if not worst.rto_s:
         return Cell(msg_in("outage", "none"))
     time = rto_text(worst.slowest)
     if any(exceeds_rto(design, effect) for effect in worst.effects):
         return Cell(msg("{value}, target missed", value=time), Tone.BAD)
-    return Cell(time, Tone.BAD if worst.rto_s == inf else Tone.PLAIN)
+    return Cell(time, tone if worst.rto_s == inf else Tone.PLAIN)
 
 
-def _data(design: Design, worst: WorstCase) -> Cell:
+def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     effect = worst.lossiest
     if not effect.rpo_s:
         return Cell(msg_in("data", "kept"))
@@ -89,7 +93,7 @@ def _data(design: Design, worst: WorstCase) -> Cell:
     is_missed = any(exceeds_rpo(design, each) for each in worst.effects)
     if is_missed:
         return Cell(msg("{value}, target missed", value=loss), Tone.BAD)
-    return Cell(loss, Tone.CAUTION if effect.data_loss is DataLoss.INTERVAL else Tone.BAD)
+    return Cell(loss, tone)
 
 
 def _recovery(worst: WorstCase) -> Message | str:

@@ -5,7 +5,7 @@ import re
 import pytest
 from PySide6.QtCore import QDate, QPoint, QPointF, QRect, Qt
 from PySide6.QtGui import QWheelEvent
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
@@ -17,6 +17,7 @@ from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
 from designer.comparison.summary.key_rows import OverviewTopic
+from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.model.project_data.register import Option
@@ -129,15 +130,38 @@ def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
     assert page.failures.table.hasFocus()
     assert page.failures.table.chosen == ("site:site-p", "two-plus-one")
 
-    panels = {"hardware": page.cost, "downtime": page.year, "headroom": page.memory, "site-then-node": page.criteria}
+    panels = {"hardware": page.cost, "downtime": page.year, "headroom": page.memory}
     for topic, panel in panels.items():
         page.tabs.bar.setCurrentIndex(0)
         table.choose(topic, "two-plus-two")
         qtbot.keyClick(table, Qt.Key.Key_Return)
         assert panel.isVisible()
-    assert page.criteria.table.chosen == ("not-started-after-site-and-node", "two-plus-two")
     page.overview.details_requested.emit("warnings", "two-plus-two", "")
     assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
+def test_a_cell_that_no_tab_explains_shows_its_reason_in_place(page):
+    page.overview.table.choose("targets", "two-plus-two")
+
+    page.overview.details_requested.emit("targets", "two-plus-two", "")
+
+    assert page.overview.isVisible()
+    assert QToolTip.text() == page.overview.table.currentIndex().data(Qt.ItemDataRole.ToolTipRole)
+    QToolTip.hideText()
+
+
+def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
+    """An RTO of one second is missed by every restart, although the outcome itself is good."""
+    controller.run(SetFact("two-plus-two", "rto", 1))
+    page.refresh()
+    page.failures.choose("node:p1", "two-plus-two")
+    index = page.failures.table.currentIndex()
+
+    cell = page.failures.table.facts.rows[index.row()].cells[index.column()]
+
+    assert (cell.text, cell.role, cell.note) == ("Restarts on site", Role.FAILED, "misses the RTO")
+    assert next(row for row in page.overview.table.facts.rows if row.key == "node").cells[2].role is Role.FAILED
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
@@ -214,8 +238,8 @@ def test_a_failure_is_played_for_the_variant_of_its_cell(qtbot, page):
     assert asked.args == ["two-plus-one", "site:site-p"]
 
 
-def test_every_criterion_of_the_contract_has_a_row(page):
-    keys = {row.key for row in page.criteria.table.facts.rows}
+def test_the_comparison_keeps_every_criterion_of_the_contract(page):
+    keys = {criterion.id for criterion in page.comparison.criteria}
 
     assert keys >= {
         *("node-loss", "site-loss", "lan-cut", "votes-left-after-site-loss", "memory-after-site-loss"),
@@ -298,9 +322,9 @@ def test_a_promise_is_typed_once_and_each_variant_says_whether_it_keeps_it(qtbot
     page.refresh()
 
     assert {design.cluster.targets.blackout_ms for design in controller.project.designs} == {10_000}
-    rows = {row.key: [cell.letter for cell in row.cells[1:]] for row in page.criteria.table.facts.rows}
-    assert rows["blackout-s"] == ["✓"] * 3
-    assert rows["rto-site-s"] == ["×"] * 3
+    assert [cell.is_met for cell in page.comparison.criterion("blackout-s").cells] == [True] * 3
+    site = next(row for row in page.overview.table.facts.rows if row.key == "site")
+    assert [cell.letter for cell in site.cells[1:4]] == ["×"] * 3
 
 
 def test_a_variant_can_be_left_out_but_not_all(qtbot, page):
@@ -357,9 +381,9 @@ def test_one_variant_alone_has_its_overview(qtbot, controller, context):
     assert overview_row(page, "site") == ["A site is lost", "Manual failover", "Automatic failover"]  # and a suggestion
 
 
-def test_no_criterion_is_cut_as_long_as_its_row_can_grow(page):
-    page.tabs.setCurrentWidget(page.criteria)
-    table = page.criteria.table
+def test_no_failure_is_cut_as_long_as_its_row_can_grow(page):
+    page.tabs.setCurrentWidget(page.failures)
+    table = page.failures.table
     room = table.columnWidth(0) - 20
     for place, row in enumerate(table.facts.rows):
         lines = wrap_text(row.cells[0].text, table.font(), room=room, most=3)
@@ -376,16 +400,9 @@ def test_a_new_computation_leaves_the_keyboard_in_the_table(page, controller):
     assert page.overview.table.hasFocus()
 
 
-def test_long_times_are_told_in_minutes(page):
-    cells = next(row.cells for row in page.criteria.table.facts.rows if row.key == "rto-site-s")
-    seconds = page.comparison.criterion("rto-site-s").cells[0].value
-
-    assert cells[1].text == f"{seconds / 60:.0f}\u00a0min"
-
-
 def test_no_outcome_code_is_shown(page):
     code = re.compile(r"\b([NLXTQOR]u?|Q[XT]u?|M-[XT]u?)\b")
-    tables = (page.overview.table, page.failures.table, page.criteria.table)
+    tables = (page.overview.table, page.failures.table)
     cells = [cell for table in tables for row in table.facts.rows for cell in row.cells]
 
     assert [cell for cell in cells if code.search(f"{cell.letter} {cell.text} {cell.note} {cell.hint}")] == []

@@ -105,7 +105,7 @@ def test_pictures_and_columns_keep_the_order_of_the_project_after_two_duplicatio
 
     labels = [design.label for design in controller.project.designs]
     assert [view.accessibleName() for view in page.pictures.views] == [f"Diagram of variant {name}" for name in labels]
-    for table in (page.failures.table, page.criteria.table, page.year.figures):
+    for table in (page.failures.table, page.year.figures):
         assert [cell.text for cell in table.facts.headings[1:]] == labels
     assert [page.differences.first.itemText(index) for index in range(4)] == labels
 

@@ -14,8 +14,6 @@ from designer.base.texts import Message
 from designer.model.design import Design
 
 _EDGE = 2
-_LEGIBLE_WIDTH = 90
-"""A column of this width holds a rating and the longest word of a figure."""
 
 
 class ComparedTable(FactTable):
@@ -26,11 +24,10 @@ class ComparedTable(FactTable):
     cell_entered = Signal()
     """Enter was pressed, or a cell was double-clicked."""
 
-    def __init__(self, context: AppContext, name: str, title: Message, *, least: int, spare: int = 0) -> None:
-        """The titles get ``least`` pixels, and up to ``spare`` more where the values stay legible."""
+    def __init__(self, context: AppContext, name: str, title: Message, *, least: int) -> None:
+        """The titles get at least ``least`` pixels."""
         super().__init__(context, name, title)
         self._min_title_width = least
-        self._spare_title_width = spare
         self._designs: tuple[Design, ...] = ()
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectItems)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
@@ -65,8 +62,7 @@ class ComparedTable(FactTable):
     def fit(self) -> None:
         """Distribute the width between titles and values."""
         if self.facts.rows:
-            free = self.viewport().width() - self._min_title_width - len(self._designs) * _LEGIBLE_WIDTH
-            self.fit_columns(stretch=0, least=self._min_title_width + max(0, min(self._spare_title_width, free)))
+            self.fit_columns(stretch=0, least=self._min_title_width)
 
     def whole_height(self, room: int) -> int:
         """Return the largest height up to ``room`` at which no row is clipped."""

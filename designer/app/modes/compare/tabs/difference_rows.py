@@ -41,7 +41,7 @@ def consequence_rows(context: AppContext, follows: Consequences, before: Design,
     for line in follows.failures:
         title = text(line.title)
         cells = [
-            verdict_cell(context, design, verdict, "")
+            verdict_cell(context, design, line.event, verdict)
             for design, verdict in zip((before, after), line.verdicts, strict=True)
         ]
         rows.append(

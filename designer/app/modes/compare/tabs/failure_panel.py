@@ -12,13 +12,11 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import push_button
 from designer.app.widgets.verdicts import verdict_cell, verdict_facts
-from designer.assessment.effects import effect_of
-from designer.assessment.targets import exceeds_rto
+from designer.assessment.failure_rating import rate_verdict
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.summary.failure_groups import FailureGroup
 from designer.model.design import Design
-from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import Row
 
 _TITLE_WIDTH = 172
@@ -57,6 +55,9 @@ class FailurePanel(QWidget):
         self.table.show_columns(self._context.text(msg("Failure")), self._designs, [*map(self._row, groups)])
         self._room.fit()
 
+    def lists(self, event: str) -> bool:
+        return any(event in group.events for group in self._groups.values())
+
     def choose(self, event: str, design_id: str) -> None:
         """Select the cell that holds this event for a variant."""
         self.table.choose(next((key for key, group in self._groups.items() if event in group.events), ""), design_id)
@@ -67,8 +68,8 @@ class FailurePanel(QWidget):
             FactCell(title[:1].upper() + title[1:], hint="\n".join((title, *group.events)), key=group.key, wraps=True)
         ]
         for design, row in zip(self._designs, group.rows, strict=True):
-            verdict = None if row is None else row.verdict
-            cells.append(verdict_cell(self._context, design, verdict, f"{group.key}\n{design.id}"))
+            event, verdict = ("", None) if row is None else (row.event, row.verdict)
+            cells.append(verdict_cell(self._context, design, event, verdict, key=f"{group.key}\n{design.id}"))
         return FactRow(tuple(cells), group.key)
 
     def _explain(self, key: str, design: Design | None) -> None:
@@ -85,8 +86,8 @@ class FailurePanel(QWidget):
             self.why.set_text(title, msg("This event does not apply to this variant."), ())
         else:
             facts = verdict_facts(design, row.verdict)
-            if exceeds_rto(design, effect_of(design, parse_target(row.event, design), row.verdict)):
-                facts = (*facts, msg("RTO target missed"))
+            if remark := rate_verdict(design, row.event, row.verdict).remark:
+                facts = (*facts, remark)
             self.why.set_text(msg("{event} in {label}", event=row.title, label=design.label), row.verdict.reason, facts)
 
     def _failure(self, group: FailureGroup, design_id: str) -> Row | None:

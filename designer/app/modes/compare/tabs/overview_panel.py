@@ -92,6 +92,12 @@ class OverviewPanel(QWidget):
         title = self._context.text(msg("Criterion"))
         self.table.show_columns(title, heads.columns, [self._row(row, pending) for row in rows])
 
+    def explain_in_place(self) -> None:
+        """Show the current cell's explanation as a tooltip."""
+        table, index = self.table, self.table.currentIndex()
+        below = table.viewport().mapToGlobal(table.visualRect(index).center())
+        QToolTip.showText(below, index.data(Qt.ItemDataRole.ToolTipRole), table)
+
     def set_presenting(self, *, presenting: bool) -> None:
         for label in (self.targets, self.footnote):
             label.setFont(interface_font(_PRESENTED_POINTS if presenting else _POINTS))
@@ -133,8 +139,7 @@ class OverviewPanel(QWidget):
         table, index = self.table, self.table.currentIndex()
         topic, design_id = table.chosen
         if topic and index.column() == table.heads.suggested_column:
-            below = table.viewport().mapToGlobal(table.visualRect(index).center())
-            QToolTip.showText(below, index.data(Qt.ItemDataRole.ToolTipRole), table)
+            self.explain_in_place()
         elif topic and not table.is_presenting:
             design_id = design_id or table.heads.designs[0].id
             self.details_requested.emit(topic, design_id, self._events.get((topic, design_id), ""))

@@ -1,0 +1,62 @@
+"""Rate a failure of a design. Whoever colours a failure asks here, so that it has one colour everywhere.
+
+The outcome alone does not decide. An automatic failover is good, but it is bad if it takes longer than the RTO, and
+doubtful if one node has failed and the VMs were to restart on site.
+"""
+
+from collections.abc import Iterable
+
+from designer.assessment.effect import Effect, Recovery
+from designer.assessment.effects import FailureKind, effect_of, single_kind
+from designer.assessment.outcome_words import Judgement
+from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.evaluation.verdict import Verdict
+
+_BEST_FIRST = (Judgement.GOOD, Judgement.DOUBTFUL, Judgement.BAD)
+
+
+@record
+class FailureRating:
+    """``remark`` says in lower case why the failure is rated worse than the words of its outcome suggest."""
+
+    tone: Judgement
+    remark: Message | None = None
+
+    @property
+    def severity(self) -> int:
+        """Sort key; higher is worse."""
+        return _BEST_FIRST.index(self.tone)
+
+
+def rate_failure(design: Design, effect: Effect) -> FailureRating:
+    if exceeds_rto(design, effect):
+        return FailureRating(Judgement.BAD, msg("misses the RTO"))
+    if exceeds_rpo(design, effect):
+        return FailureRating(Judgement.BAD, msg("misses the RPO"))
+    if effect.impact.tone is not Judgement.GOOD:
+        return FailureRating(effect.impact.tone)
+    if effect.is_race or effect.rpo_s:
+        return FailureRating(Judgement.DOUBTFUL)
+
+    kind = single_kind(design, effect)
+    if kind is FailureKind.NODE and effect.changes_site and design.cluster.targets.restart_on_site:
+        return FailureRating(Judgement.DOUBTFUL, msg("misses restart on site"))
+    stops_vms = effect.recovery is not Recovery.UNAFFECTED and effect.stopped_count > 0
+    if kind is FailureKind.LINK and stops_vms:
+        return FailureRating(Judgement.DOUBTFUL, msg("no second path"))
+    return FailureRating(Judgement.GOOD)
+
+
+def rate_worst(design: Design, effects: Iterable[Effect]) -> FailureRating:
+    """Rate a cell that stands for several failures."""
+    ratings = [rate_failure(design, effect) for effect in effects]
+    return max(ratings, key=lambda rating: rating.severity)
+
+
+def rate_verdict(design: Design, event: str, verdict: Verdict) -> FailureRating:
+    """Rate a row of the failure matrix."""
+    return rate_failure(design, effect_of(design, parse_target(event, design), verdict))
