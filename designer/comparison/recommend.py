@@ -11,7 +11,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk
 from designer.base.record import record
 from designer.base.texts import Message, sentences
-from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
+from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.conditions import conditions_text
@@ -207,4 +207,7 @@ def _fails_over(variant: Assessment) -> bool:
 
 def _trade_offs(variant: Assessment) -> tuple[Message, ...]:
     """Say what the client accepts with the variant."""
-    return drawbacks(variant) if variant.design.vms else ()
+    if not variant.design.vms:
+        return ()
+    for_votes = vote_trade_off(variant)
+    return drawbacks(variant) if for_votes is None else (*drawbacks(variant), for_votes)

@@ -10,16 +10,17 @@ from hypothesis import strategies as st
 from designer.assessment.assess import Assessment, assess
 from designer.base.texts import sentences_in
 from designer.comparison.compare import compare
-from designer.comparison.ranking.measures import OUTCOMES
-from designer.comparison.ranking.order import ranked, row_keys
+from designer.comparison.ranking.order import ranked, standing
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
 from designer.compat.weights import weigh
+from designer.costs.difference import cost_difference
 from designer.costs.parts import parts_of
+from designer.costs.rates import rates_of
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
-from designer.model.prices import Price, PriceList
+from designer.model.prices import EditedRate, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.model.project_data.priorities import MAX_WEIGHT
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -70,19 +71,12 @@ def met(variant: Assessment):
     return {(check.id, check.case) for check in variant.stated_targets if check.is_met}
 
 
-def figures(variant: Assessment, rival: Assessment):
-    """What the overview shows and what is bought, of which less is better."""
-    hardware = variant.hardware
-    rows = [row_keys(topic, (variant, rival))[0] for topic in dict.fromkeys(measure.topic for measure in OUTCOMES)]
-    return [len(variant.errors), variant.purchase.total, hardware.licences, hardware.memory_mib, hardware.nodes, *rows]
-
-
-def is_no_worse(variant: Assessment, rival: Assessment):
-    has_no_more_parts = variant.purchase.unpriced <= rival.purchase.unpriced or not (
-        variant.prices.items or rival.purchase.unpriced < variant.purchase.unpriced
-    )
-    pairs = zip(figures(variant, rival), figures(rival, variant), strict=True)
-    return met(variant) >= met(rival) and has_no_more_parts and all(mine <= theirs for mine, theirs in pairs)
+def is_beaten(variant: Assessment, rival: Assessment):
+    """Whether the rival is as sound, and cheaper by more than a third of all the parts in which they differ."""
+    difference = cost_difference(variant.total, rival.total)
+    differing = sum(cost.amount for cost in difference.added + difference.omitted)
+    is_as_sound = met(rival) == met(variant) and standing(rival) == standing(variant)
+    return is_as_sound and variant.total.amount - rival.total.amount > differing / 3
 
 
 @pytest.mark.release
@@ -92,7 +86,30 @@ def test_no_variant_ranks_above_one_that_meets_all_its_targets_and_more_and_no_d
     first, *rivals = order = ranked(assessed(project))
 
     assert not any(met(higher) < met(lower) for higher, lower in combinations(order, 2))
-    assert all(is_no_worse(first, rival) or not is_no_worse(rival, first) for rival in rivals)
+    assert not any(is_beaten(first, rival) for rival in rivals)
+
+
+def scaled(prices: PriceList, factor):
+    rates = tuple(
+        EditedRate(rate=rate, amount=amount * factor)
+        for rate, amount in rates_of(prices).items()
+        if rate is not Rate.SUPPORT_PERCENT
+    )
+    items = tuple(item.evolve(price=Price(once=item.price.once * factor)) for item in prices.items)
+    return prices.evolve(items=items, rates=rates)
+
+
+@pytest.mark.slow
+@settings(max_examples=15)
+@given(projects(), st.sampled_from([0.001, 0.37, 24.5, 1000]))
+def test_scaling_all_prices_and_estimates_changes_no_ranking(project, factor):
+    variants = assessed(project)
+    order, tied = [variant.design.id for variant in ranked(variants)], recommendation_of(variants).tied_with
+    rescaled = [variant.carried_over(variant.design, scaled(project.prices, factor)) for variant in variants]
+
+    assert rescaled[0].total.amount == pytest.approx(factor * variants[0].total.amount)
+    assert [variant.design.id for variant in ranked(rescaled)] == order
+    assert recommendation_of(rescaled).tied_with == tied
 
 
 @pytest.mark.slow

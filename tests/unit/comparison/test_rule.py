@@ -1,5 +1,6 @@
 """The cheapest variant that meets the targets ranks first, and one sentence says why."""
 
+import re
 from functools import cache
 
 import pytest
@@ -94,99 +95,105 @@ def test_an_error_that_the_rival_does_not_have_outweighs_the_price():
     assert OverviewTopic.WARNINGS in [row.topic for row in key_rows(found)]
 
 
-def test_parts_in_equal_number_need_no_price():
-    """4 × 30,000 against 6 × 19,500. Both have 192 cores to license, two arrays and the same links."""
+def test_typed_prices_give_the_difference_as_an_amount_although_the_shared_parts_are_estimated():
+    """4 × 30,000 against 6 × 18,000. Both have 192 cores to license, two arrays and the same links."""
     large, small = servers(2, 48, 768), servers(3, 32, 512)
-    found = recommended(large, small, prices=priced((large, 30_000), (small, 19_500)))
+    found = recommended(large, small, prices=priced((large, 30_000), (small, 18_000)))
 
-    assert (
-        plain(found.deciding)
-        == "3+3 and 2+2 both meet every target, but 3+3 costs 3,000 less and does no worse in any failure."
-    )
-    assert plain(*found.gives_up) == "In favour of 2+2: it has fewer servers (4 against 6)."
-    assert (found.close_call, found.price_request) == ((large.id,), None)
+    assert plain(found.deciding) == "3+3 is the least costly variant that meets every target."
+    assert plain(found.step_up.text) == "It costs 12,000 more, and does not recover noticeably better."
+    assert (found.tied_with, found.price_request, found.step_down) == ((), None, None)
 
 
-def test_the_cheaper_variant_wins_although_the_other_has_better_outcomes():
+def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_servers_win():
+    """120,000 against 117,000. A restart that is some seconds sooner is no reason for two more servers."""
     large, small = servers(2, 48, 768), servers(3, 32, 512)
-    found = recommended(small, large, prices=priced((large, 20_000), (small, 19_500)))
+    found = recommended(small, large, prices=priced((large, 30_000), (small, 19_500)))
 
-    assert (found.design, found.close_call) == (large.id, ())
-    assert plain(*found.gives_up).startswith("In favour of 3+3: it ")
-
-
-def test_without_prices_equal_licences_and_memory_leave_it_to_the_outcomes_and_ask_for_a_price():
-    found = recommended(servers(2, 48, 768), servers(3, 32, 512))
-
-    assert plain(found.deciding).startswith(
-        "3+3 and 2+2 both meet every target with the same Windows licences and memory, but 3+3"
+    assert plain(found.deciding) == (
+        "2+2 and 3+3 both meet every target and are tied on cost; "
+        "2+2 comes first because it has fewer servers (4 against 6)."
     )
-    assert plain(found.price_request) == "2+2 may cost less; that depends on the prices of the servers."
+    assert plain(found.price_request) == "3+3 costs 3,000 less; a final offer would settle the tie."
+    assert (found.tied_with, found.close_call, found.steps) == ((small.id,), (small.id,), ())
 
 
-@pytest.mark.parametrize(
-    ("rival", "reason"),
-    [
-        ((2, 64, 512), "needs licences for fewer cores (192 against 256)"),
-        ((2, 48, 1024), "needs less memory (3,072 GiB"),
-    ],
-)
-def test_without_prices_fewer_licences_come_first_and_then_less_memory(rival, reason):
-    assert f"but 3+3 {reason}" in plain(recommended(servers(*rival), servers(3, 32, 512)).deciding)
+def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
+    found = recommended(servers(7, 16, 768), servers(2, 64, 1024))
 
-
-def test_no_price_is_asked_for_where_the_first_needs_less_of_everything():
-    assert recommended(servers(3, 32, 512), servers(2, 32, 256)).price_request is None
-
-
-def test_licences_in_unequal_number_need_a_price():
-    """4 × 30,000 + 128 packs against 6 × 21,000 + 96 packs: 6,000 less, but 32 × 800 more."""
-    large, small = servers(2, 64, 512), servers(3, 32, 512)
-    offers = (large, 30_000), (small, 21_000)
-
-    assert "prices of the Windows Server 2025 Datacenter licences." in plain(
-        recommended(large, small, prices=priced(*offers)).price_request
+    assert plain(found.deciding) == (
+        "2+2 is the least costly variant that meets every target, even if any one estimate is a third off."
     )
-    assert "3+3 costs 19,600 less" in plain(recommended(large, small, prices=priced(*offers, licence=800)).deciding)
+    assert plain(found.step_up.text).startswith("It has 10 servers more and costs about ")
+    assert "by our estimate" in plain(found.step_up.text)
 
 
-def test_an_unpriced_third_variant_does_not_hide_that_one_of_the_others_is_cheaper():
-    lean, cheap, unpriced = servers(2, 32, 512, "lean"), servers(2, 32, 768, "cheap"), servers(2, 48, 512, "unpriced")
+def test_an_estimate_that_could_change_the_order_makes_a_tie_and_is_named():
+    """Over five years the six servers cost 225,360 and the four 179,040, but those need 64 more packs, for 51,200."""
+    found = recommended(servers(3, 32, 512), servers(2, 80, 392))
 
-    assert recommended(lean, cheap, unpriced, prices=priced((lean, 30_000), (cheap, 20_000))).design == "cheap"
+    assert found.tied_with == ("three-plus-three",)
+    assert plain(found.price_request).endswith(
+        "by our estimate; quotations for the Windows Server licences and servers would settle the tie."
+    )
+
+
+def test_a_larger_server_does_not_get_the_price_of_a_smaller_one():
+    small, large = servers(2, 32, 512, "small"), servers(2, 32, 1536, "large")
+
+    assert recommended(large, small, prices=priced((small, 20_000))).design == "small"
+
+
+def test_variants_with_the_same_parts_and_outcomes_are_called_tied():
+    found = recommended(servers(2, 32, 512, "a"), servers(2, 32, 512, "b"))
+
+    assert plain(found.deciding) == (
+        "a and b both meet every target and are tied on cost; they recover about equally well."
+    )
+    assert (found.tied_with, found.price_request) == (("b",), None)
 
 
 def test_a_witness_without_a_price_is_not_free():
     plain_one = with_settings(built(Blueprint(2, 1)), "quorum", automatic_failover_wanted=False)
     witnessed = with_quorum(plain_one, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
-    found = recommended(plain_one, witnessed)
+    found = recommended(witnessed, plain_one)
 
-    assert plain(found.deciding) == "2+1 and W both meet every target, but 2+1 needs no third site."
-    assert found.price_request is None
+    assert (found.design, found.step_up.design) == (plain_one.id, "witnessed")
+    assert plain(found.step_up.brief).endswith("In return, it fails over automatically when a site is lost.")
     assert found.takeover is None  # a variant has it already
 
 
-def test_a_total_without_the_servers_is_not_shown_beside_totals_with_them():
-    known, unknown = servers(2, 48, 768), servers(3, 32, 512)
+def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
+    known, unknown = servers(2, 48, 768), servers(3, 48, 512)
     project = Project(designs=(known, unknown), prices=priced((known, 30_000), licence=800))
     (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
-    assert [plain(cell.text) for cell in cost.answers] == [
-        "at least 196,800",
-        "Not fully priced",
-    ]  # 4 × 30,000 + 96 × 800
-    assert not any(cell.is_best for cell in cost.answers)
+    assert plain(cost.answers[0].text) == "the reference"
+    assert re.fullmatch(r"about \d+ % more", plain(cost.answers[1].text))
+    assert [plain(cell.note) for cell in cost.answers] == [
+        "196,800 priced, the rest estimated",  # 4 × 30,000 + 96 × 800
+        "115,200 priced, the rest estimated",  # 144 × 800
+    ]
+
+
+def test_prices_in_another_currency_that_convert_no_estimate_come_with_a_warning():
+    prices = PriceList(currency="CZK").with_price("other", Price(once=500_000))
+    designs = servers(2, 48, 768), servers(3, 32, 512)
+
+    assert "estimates are in euros" in plain(recommended(*designs, prices=prices).price_warning)
 
 
 @pytest.mark.slow
-def test_vms_that_stay_off_are_given_up_before_a_minute_of_downtime():
+def test_the_step_up_names_the_vms_that_no_longer_stay_off():
     """Twelve VMs of 4 GiB fit on two nodes of 40 GiB, but only nine on one."""
     designs = [servers(nodes, 16, 40) for nodes in (2, 3)]
     for node_id in ("p1", "p2"):
         designs = [changed(design, "nodes", node_id, memory_mib=128 * GIB) for design in designs]
     found = recommended(*designs)
 
-    assert plain(found.gives_up[0]) == "If a site and then a node fail, 3 VMs stay off (none in 3+3)."
+    assert "In return, it leaves fewer VMs off when a site and then a node fail (0 against 3)." in plain(
+        found.step_up.text
+    )
 
 
 def test_a_variant_that_cannot_start_a_vm_ranks_last_however_cheap_it_is():
@@ -203,14 +210,31 @@ def test_a_vm_that_cannot_start_is_worse_than_an_error():
     assert ranked([idle, faulty]) == (faulty, idle)
 
 
-def test_a_variant_with_a_witness_gives_up_the_vms_that_stay_off_and_needs_a_third_site():
-    compromise = built(Blueprint(2, 1))
-    witnessed = with_quorum(compromise, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
+def three_with_a_witness():
+    compromise = with_quorum(built(Blueprint(2, 1)), Shape(2, 1, THIRD, silent_primary=1))
+    return built(Blueprint(1, 1, witness=THIRD)), built(Blueprint(2, 2, witness=THIRD)), compromise
 
-    assert list(map(plain, recommended(compromise, built(Blueprint(2, 2)), witnessed).gives_up)) == [
-        "If a site and then a node fail, 6 VMs stay off (none in 2+2).",
-        "It needs a third site; in favour of 2+1: it keeps all VMs running when a link or switch fails.",
+
+def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on():
+    found = recommended(*three_with_a_witness())
+
+    assert [found.step_down.design, found.design, found.step_up.design] == [
+        "one-plus-one",
+        "two-plus-one",
+        "two-plus-two",
     ]
+    assert plain(found.step_down.brief).startswith("It has one server fewer and costs about ")
+    assert plain(found.step_down.brief).endswith("but misses the target for restart on site.")
+    assert plain(found.depends_on) == (
+        "2+1 depends on a witness at a third site and no vote for P2. "
+        "Only a default rules out 1+1: the target for restart on site."
+    )
+
+
+def test_a_target_that_the_client_has_confirmed_is_no_default():
+    designs = (with_settings(it, "requirements", confirmed=("restart-on-site",)) for it in three_with_a_witness())
+
+    assert "default" not in plain(recommended(*designs).depends_on)
 
 
 def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
@@ -219,7 +243,7 @@ def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     cases = RecoveryTargets(None, None, is_automatic=True), RecoveryTargets(120, None, is_automatic=True)
     found = compare(Project(designs=(design.evolve(cluster=design.cluster.with_recovery_targets(*cases)),)))
 
-    assert plain(key_rows(found)[0].answers[0].note) == "if an array fails"
+    assert plain(key_rows(found)[0].answers[0].note) == "RTO if an array fails"
     assert plain(*found.recommendation.gives_up).startswith("If an array fails, recovery takes longer than the RTO")
 
 
@@ -231,13 +255,13 @@ def test_equal_variants_keep_the_order_of_the_project_however_they_are_shown():
 
 def test_another_choice_is_set_beside_the_first():
     large, small = servers(2, 48, 768), servers(3, 32, 512)
-    prices = priced((large, 30_000), (small, 19_500))
+    prices = priced((large, 30_000), (small, 18_000))
     project = Project(designs=(large, small), prices=prices, recommended=large.id, recommendation_reason="Full racks.")
     comparison = compare(project)
     choice = architects_choice(project, comparison)
 
     assert (choice.design, choice.reason) == (large.id, "Full racks.")
-    assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 3,000 less")
+    assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 12,000 less")
     assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 against 6)."
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
 

@@ -30,16 +30,19 @@ def test_a_slow_recovery_is_not_reported_as_vms_that_stay_off():
 
 
 def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
-    """Three and four servers, each licensed twice for six guests."""
+    """1+1 fails over to the other site for every failed server, and 2+2 needs a fourth one."""
     found = compared("article").recommendation
 
     assert str(found.deciding) == (
-        "2+1 and 2+2 both meet every target, but 2+1 needs fewer licences (6 against 8); "
+        "2+1 is the least costly variant that meets every target, even if any one estimate is a third off; "
         "error in 2+1 and 2+2: “SRDF/CE on MirrorView arrays”."
     )
     assert str(found.gives_up[0]).replace("\u00a0", " ") == (
         "If a site is lost, recovery needs an administrator (about 62 min) and the VMs run with less memory."
     )
+    assert (found.step_down.design, found.step_up.design) == ("one-plus-one", "two-plus-two")
+    assert "misses the target for restart on site" in str(found.step_down.text)
+    assert "one server more" in str(found.step_up.text)
     assert found.takeover.silent == ("P2",)
 
 
@@ -56,7 +59,7 @@ def test_a_site_and_then_a_node_leave_all_six_vms_off_where_no_node_is_left():
 
 def test_a_campus_has_racks():
     found = compared("s2d-campus")
-    said = [found.recommendation.paragraph, *found.recommendation.price]
+    said = [found.recommendation.paragraph, *found.recommendation.price, found.recommendation.step_down.text]
     said += [sentences(risk.cause, risk.consequence) for risk in found.recommendation.risks]
     for row in key_rows(found):
         said += [row.title, row.scope, *(answer.text for answer in row.answers)]

@@ -6,7 +6,7 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
-from designer.comparison.ranking.order import missing_prices, standing
+from designer.comparison.ranking.order import is_clearly_cheaper, standing
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
@@ -94,10 +94,11 @@ def test_one_site_wins_no_row_for_lacking_a_second():
 
 
 def test_what_the_replica_gives_up_is_the_automatic_failover():
-    gives_up = " ".join(map(str, compared(RELAXED).recommendation.gives_up))
+    found = compared(RELAXED).recommendation
 
-    assert "recovery needs an administrator" in gives_up
-    assert "3+3: it fails over automatically when a site is lost" in gives_up
+    assert "recovery needs an administrator" in str(found.gives_up[0])
+    assert "it fails over automatically when a site is lost" in str(found.step_up.text)
+    assert "misses the target for recovery after a lost site" in str(found.step_down.text)
 
 
 def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it():
@@ -130,4 +131,4 @@ def test_an_array_is_not_taken_to_be_cheaper_than_the_own_disks_that_it_replaces
     small, large = compare(Project(designs=tuple(relaxed))).assessments
 
     assert standing(small) == standing(large)
-    assert missing_prices(small, large) == set()
+    assert is_clearly_cheaper(small, large)

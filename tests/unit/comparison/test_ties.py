@@ -1,6 +1,7 @@
 """A difference in annual downtime within the stated error decides no ranking and meets no target."""
 
 from itertools import permutations
+from math import inf
 
 import pytest
 
@@ -10,6 +11,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
 from designer.base.texts import msg
 from designer.comparison.criterion import Criterion, CriterionValue
+from designer.comparison.ranking.measures import is_noticeably_shorter
 from designer.comparison.ranking.order import better_outcomes, ranked
 from designer.comparison.ties import tied
 from designer.planning.blueprint import Blueprint, build
@@ -24,14 +26,22 @@ def down_for(minutes, error):
     return variant
 
 
-@pytest.mark.parametrize(("error", "decides"), [(0.4, True), (0.6, False)])
+@pytest.mark.parametrize(("error", "decides"), [(1.4, True), (1.6, False)])
 def test_less_downtime_ranks_first_only_beyond_both_errors(error, decides):
-    worse, better = down_for(6, error), down_for(5, error)
-    cells = tuple(CriterionValue(minutes, msg("Availability"), error=error) for minutes in (6, 5))
+    worse, better = down_for(8, error), down_for(5, error)
+    cells = tuple(CriterionValue(minutes, msg("Availability"), error=error) for minutes in (8, 5))
 
     assert (ranked((worse, better))[0] is better) is decides
     assert bool(better_outcomes(better, worse)) is decides
     assert Criterion("minutes-per-year", msg("Availability"), "min", "lower", cells).best == ((1,) if decides else ())
+
+
+@pytest.mark.parametrize(
+    ("time_s", "other_s", "is_noticed"),
+    [(126, 144, False), (20, 75, False), (3000, 3600, False), (120, 200, True), (7200, inf, True), (inf, inf, False)],
+)
+def test_a_time_counts_if_it_is_shorter_by_a_quarter_and_by_a_minute(time_s, other_s, is_noticed):
+    assert is_noticeably_shorter(time_s, other_s) is is_noticed
 
 
 def test_ties_are_transitive_in_any_order():

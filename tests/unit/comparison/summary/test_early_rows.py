@@ -30,10 +30,9 @@ def test_an_early_row_is_pending_or_final(target, last):
 
     final, (second,) = shown(key_rows(found.comparison)), map(shown, told)
     first = shown(first_rows(project.designs, project.prices))
-    assert first == {
-        topic: final[topic] if topic in {OverviewTopic.HARDWARE, OverviewTopic.COST} else [] for topic in final
-    }
-    assert list(second.items()) == [(topic, [] if topic in last else cells) for topic, cells in final.items()]
+    assert first == {topic: final[topic] if topic is OverviewTopic.HARDWARE else [] for topic in final}
+    pending = {*last, OverviewTopic.COST}  # an estimated cost is given against the variant that ranks first
+    assert list(second.items()) == [(topic, [] if topic in pending else cells) for topic, cells in final.items()]
 
 
 def test_the_assessments_come_before_the_long_parts_of_the_work():

@@ -87,7 +87,6 @@ def test_the_key_rows_of_the_article():
     assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
     assert answers("article", OverviewTopic.HARDWARE)[1:] == ["4 × 12 cores, 96 GiB", "3 × 12 cores, 64–96 GiB"]
     assert set(OverviewTopic) - {key.topic for key in key_rows(compared("article"))} == {
-        OverviewTopic.COST,
         OverviewTopic.WARNINGS,
         OverviewTopic.SITE_SWITCH,
         OverviewTopic.LINK_NEED,
@@ -98,10 +97,10 @@ def test_the_key_rows_of_the_article():
 def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
     best = {key.topic: [cell.is_best for cell in key.answers] for key in key_rows(compared("article"))}
 
-    assert best[OverviewTopic.HARDWARE] == [True, False, False]
+    assert best[OverviewTopic.COST] == [True, False, False]
     assert best[OverviewTopic.NODE] == [False, True, True]
     assert best[OverviewTopic.SITE] == [False, False, False]
-    assert best[OverviewTopic.HEADROOM] == [False, True, False]
+    assert best[OverviewTopic.SITE_THEN_NODE] == [False, True, False]
 
 
 def test_variants_with_different_targets_are_pointed_out():
