@@ -80,7 +80,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         PUBLISHED,
     ),
     "Node.votes": Meaning(
-        msg("The node's quorum vote (NodeWeight): 1 or 0. On 2008 R2, removing the vote requires hotfix KB2494036."),
+        msg(
+            "The node's quorum vote (NodeWeight): 1 or 0. An automatic vote is 0 only where equal votes at both sites "
+            "make site failover automatic. On 2008 R2, removing the vote requires hotfix KB2494036."
+        ),
         ("S45",),
         PUBLISHED,
     ),

@@ -317,6 +317,18 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
     assert products_of(controller.project.designs[2]) == (STORAGE_REPLICA,)
 
 
+def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need(qtbot, controller, context):
+    controller.adopt(Project(designs=(build(Blueprint(2, 1, vms=2)),)), None)
+    dialog = NewVariantDialog(controller, context, controller.design)
+    qtbot.addWidget(dialog)
+
+    dialog.counts.setText("1+1, 2+2")
+    assert dialog.witness.currentText() == "where the votes need one"
+    dialog.accept()
+
+    assert [design.witness is not None for design in controller.project.designs] == [False, True, True]
+
+
 def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
     controller.adopt(Project(designs=(replicated(),)), None)
     dialog = StorageDialog(controller, context, controller.design)

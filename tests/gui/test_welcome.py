@@ -122,9 +122,12 @@ def test_numbers_become_a_blueprint(qtbot, context):
 
     (blueprint,) = dialog.blueprints()
 
-    assert blueprint == Blueprint(3, 2, witness=blueprint.witness, vms=12, vm_memory_mib=2048, link_sets_routes=True)
+    entered = Blueprint(
+        3, 2, blueprint.witness, vms=12, vm_memory_mib=2048, link_sets_routes=True, automatic_votes=True
+    )
+    assert blueprint == entered
     assert blueprint.witness == "third"
-    assert "votes: 6" in dialog.summary.text(), "five nodes and the share"
+    assert "votes: 5" in dialog.summary.text(), "two nodes at each site and the share"
 
 
 @pytest.mark.slow

@@ -17,7 +17,7 @@ from designer.app.window.workspace import Workspace
 from designer.assets.samples import SAMPLES
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.properties import SetProperty, SetVote
 from designer.editing.layout.bounds import boxes
 from designer.model.design_platform import Platform
 from designer.model.policy import EnablerProduct
@@ -139,9 +139,8 @@ def test_next_steps_adds_the_number_of_vms_beside_its_button(window: MainWindow)
 
 @pytest.mark.slow
 def test_a_fix_says_what_it_costs_and_moves_no_button(window: MainWindow, workspace: Workspace) -> None:
-    take(window, "sites", "nodes", "vms", "storage")
-    drop(window, "node", on(window, "site-p"))
-    take(window, "witness")
+    draw_two_plus_one(window)
+    workspace.controller.run(SetVote(workspace.controller.design_id, "p2", 1))
     before, play = workspace.controller.project, button_of(window, "migration").mapTo(window, QPoint())
 
     take(window, "failover")
@@ -158,6 +157,19 @@ def draw_two_plus_one(window: MainWindow) -> None:
     take(window, "sites", "nodes", "vms", "storage")
     drop(window, "node", on(window, "site-p"))
     take(window, "witness")
+
+
+@pytest.mark.slow
+def test_the_witness_takes_the_vote_of_the_second_node_in_one_undo_step(
+    window: MainWindow, workspace: Workspace
+) -> None:
+    draw_two_plus_one(window)
+    assert [node.name for node in window.canvas.design.nodes if not node.votes] == ["P2"]
+
+    workspace.controller.undo()
+
+    assert window.canvas.design.witness is None
+    assert all(node.votes for node in window.canvas.design.nodes)
 
 
 @pytest.mark.slow
@@ -184,6 +196,7 @@ def test_a_reopened_drawing_is_still_offered_automatic_site_failover(
     window: MainWindow, workspace: Workspace, open_window: Show
 ) -> None:
     draw_two_plus_one(window)
+    workspace.controller.run(SetVote(workspace.controller.design_id, "p2", 1))
 
     guide = open_window(workspace.controller.project).each.guide
     QTest.qWait(1)

@@ -1,8 +1,9 @@
 """The smallest change with which a variant would meet every target, and rank first, is suggested."""
 
 from designer.assessment.assess import Assessment
-from designer.comparison.suggestion import suggestion_for
+from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.model.storage.catalogue import OFFERED
+from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace
 from designer.requirements.commands import SetFact
@@ -29,10 +30,23 @@ def test_the_cheapest_of_the_variants_that_can_be_mended_is_suggested():
     assert changes(found) == ["a file share witness at a third site", "no vote for P2"]
 
 
-def test_nothing_is_suggested_if_a_variant_meets_every_target_or_no_small_change_helps():
+def test_a_cheaper_variant_is_mended_although_another_meets_every_target():
+    found = suggested(*(build(Blueprint(*nodes, witness=THIRD)) for nodes in ((1, 1), (2, 2), (2, 1))))
+
+    assert (found.based_on, changes(found)) == ("two-plus-one", ["no vote for P2"])
+    assert not any(ValueKind.VOTE in node.set_values for node in found.design.nodes)
+
+
+def test_a_clearly_dearer_variant_is_not_tried():
+    smaller, sound, larger = (Assessment(build(Blueprint(*nodes, witness=THIRD))) for nodes in ((2, 1), (2, 2), (4, 3)))
+
+    assert worth_mending([smaller, sound, larger]) == [smaller]
+    assert worth_mending([smaller, larger]) == [smaller, larger]
+
+
+def test_nothing_is_suggested_if_no_small_change_helps():
     sound = build(Blueprint(2, 2, witness=THIRD))
 
-    assert suggested(build(Blueprint(2, 1)), sound) is None
     assert suggested(build(Blueprint(1, 1))) is None
     assert suggested(with_settings(sound, "targets", recovery_s=1)) is None
 

@@ -18,7 +18,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.form import Form, PreviewDialog
 from designer.app.widgets.parts import secondary_button
 from designer.base.errors import DesignerError
-from designer.base.texts import msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.undo.command import Command
@@ -30,7 +30,7 @@ from designer.planning.advice import witnesses_for
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.extent import node_counts
 from designer.planning.platforms import platform_of
-from designer.planning.reshape import shape_of
+from designer.planning.reshape import Shape, shape_of, witness_after, witness_place
 from designer.planning.storage_choice import storage_choice_of
 from designer.report.terms import WITNESS_PLACE
 
@@ -111,12 +111,19 @@ class NewVariantDialog(PreviewDialog):
                 yield ChangeStorage(variant.id, entered, self._context.wording)
         yield from replace(setup, product=platform_of(variant).product).san_steps(variant)
 
+    def _usual_witness_text(self) -> Message:
+        """A cluster with an odd number of static votes has no witness, which one with an even number needs."""
+        design = self._design
+        if design.is_stretched and witness_after(design, Shape(1, 1)) is not witness_place(design):
+            return msg("where the votes need one")
+        return msg("as in {label}", label=design.label)
+
     def _update(self) -> None:
         setup = self.button.setup
         self.options.follow(setup.product)
         self._counts.follow()
         places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(setup.era, setup.product))
-        self._form.fill(self.witness, (("", msg("as in {label}", label=self._design.label)), *places))
+        self._form.fill(self.witness, (("", self._usual_witness_text()), *places))
         project = self._controller.project
         try:
             added = self._controller.revised(self._command()).project.designs[len(project.designs) :]
