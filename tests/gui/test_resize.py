@@ -173,6 +173,7 @@ def test_a_node_is_added_to_all_variants_that_have_its_site(controller, notices)
 def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
     controller.run(SetVote(controller.design_id, "p2", 0))
+    controller.run(SetVote(controller.design_id, "s2", 1))  # or it would follow, to keep the votes equal
 
     controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
 

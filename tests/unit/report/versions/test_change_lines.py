@@ -110,7 +110,9 @@ def test_a_decision_is_one_line_and_a_plain_baseline_has_no_cost(line):
 
 
 def test_all_decisions_fit_a_dozen_lines_and_none_is_dropped():
-    found = lines(priced(edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits)), 10_000))
+    decided = edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits))
+    decided = edited(decided, SetVote(ID, "p2", 1))  # or the added node would lose its vote along with S1
+    found = lines(priced(decided, 10_000))
 
     assert len(found) <= 12
     assert [line for line in DECISIONS if line not in " ".join(found)] == []
