@@ -6,5 +6,6 @@ specification, such as ``switch/48/``, and is the key of the project's price lis
 Two sums are made of those parts. The ``bill`` adds the prices that were typed, and is what a client sees. The ``total``
 adds an estimate for every other part, so every design has one; variants are ranked and proposed by it alone.
 ``difference`` says how far two totals are apart, and whether that is firm. ``quotations`` keeps a price with the
-specification that it was typed for when a design is edited.
+specification that it was typed for when a design is edited, and ``lost_prices`` finds the parts that an edit has thus
+left without a price. ``price_rows`` lists prices and estimates for the table in which they are typed.
 """

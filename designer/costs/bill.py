@@ -1,13 +1,18 @@
-"""The bill of a design: the prices that were typed, without any estimate."""
+"""The bill of a design: the prices that were typed, without any estimate.
+
+A bill is complete when every part that is bought has a price. Otherwise it names what it leaves out.
+"""
 
 from collections.abc import Iterator, Sequence
 
+from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.costs.parts import OTHER, BomItem, PartGroup, box_parts, parts_of
+from designer.costs.parts import FABRIC, MEDIATOR, OTHER, WITNESS_LINK, BomItem, PartGroup, box_parts, parts_of
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
 PURCHASE, EACH_YEAR = msg("Purchase"), msg("Each year")
 GROUP_NAMES = {
@@ -18,6 +23,12 @@ GROUP_NAMES = {
     PartGroup.LICENCES: msg("licences"),
     PartGroup.BOXES: msg("other equipment"),
     PartGroup.OTHER: msg("other costs"),
+}
+_OTHER_NAMES = {
+    FABRIC: msg("storage fabrics"),
+    MEDIATOR: msg("mediator"),
+    "witness": msg("witness"),
+    WITNESS_LINK: msg("links to the witness"),
 }
 
 
@@ -52,7 +63,8 @@ class PricedPart:
 class CostFigure:
     """The total over the cost period, in the entered currency.
 
-    ``unpriced`` lists the elements and licensed products without a price.
+    ``unpriced`` lists the elements and licensed products without a price, and the kinds of other such parts.
+    ``omitted`` names them briefly, for a reader.
     """
 
     currency: str
@@ -61,6 +73,7 @@ class CostFigure:
     unpriced: tuple[str, ...]
     parts: tuple[PricedPart, ...] = ()
     is_example: bool = False
+    omitted: tuple[Message | str, ...] = ()
 
     @property
     def total(self) -> float:
@@ -116,16 +129,19 @@ def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
 def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     """Return the design's costs, or None if no price is entered. A price stored in the design overrides the list."""
     currency, years = cost_terms(design, prices)
-    priced, unpriced = [], list[str]()
+    priced: list[PricedPart] = []
+    unpriced: list[BomItem] = []
     for part in billed_parts(design, prices):
         price = unit_price(part, prices)
         if price.is_entered:
             priced.append(PricedPart(part, price, part.count * price.over(years), is_to_check(part, prices)))
-        elif part.needs_price:
-            unpriced += part.subjects
+        elif _is_always_bought(part):
+            unpriced.append(part)
     if not priced:
         return None
-    return CostFigure(currency, years, tuple(_lines(priced)), tuple(unpriced), tuple(priced), prices.is_example)
+    subjects = tuple(subject for part in unpriced for subject in part.subjects or (part.kind,))
+    omitted = tuple(_omitted(design, unpriced, {item.part.group for item in priced}))
+    return CostFigure(currency, years, tuple(_lines(priced)), subjects, tuple(priced), prices.is_example, omitted)
 
 
 def billed_parts(design: Design, prices: PriceList) -> Iterator[BomItem]:
@@ -174,6 +190,16 @@ def money_text(amount: float, currency: str, digits: int = 0) -> Message:
     return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
 
 
+def price_text(price: Price, currency: str) -> Message:
+    """``21,000 EUR + 900 EUR a year``, without a part that is zero."""
+    once, yearly = money_text(price.once or 0, currency), money_text(price.yearly or 0, currency)
+    if not price.yearly:
+        return once
+    if not price.once:
+        return msg("{amount} a year", amount=yearly)
+    return msg("{once} + {yearly} a year", once=once, yearly=yearly)
+
+
 def cost_reason(design: Design, figure: CostFigure | None) -> Message:
     """Describe the cost breakdown and the parts that it omits."""
     if figure is None:
@@ -190,19 +216,32 @@ def split_text(figure: CostFigure) -> Message | None:
     return msg("Purchase {once}, each year {yearly}.", once=once, yearly=yearly) if figure.yearly else None
 
 
-def omitted_parts(design: Design, prices: PriceList) -> tuple[Message, ...]:
-    """Name the parts that have no price and need none for a complete total. A box without a price is not bought."""
-    optional = (part for part in billed_parts(design, prices) if not part.needs_price and part.kind != OTHER)
-    unpriced = (part for part in optional if not unit_price(part, prices).is_entered)
-    return tuple(dict.fromkeys(part.title for part in unpriced if part.group is not PartGroup.BOXES))
-
-
 def missing_prices(design: Design, figure: CostFigure) -> Message | None:
     """Name the parts that the total omits; None if it is complete."""
     if figure.is_complete:
         return None
-    names = tuple(design.name_of(subject) if subject in design.by_id else subject for subject in figure.unpriced)
+    names = figure.omitted or _names(design, figure.unpriced)
     return msg("The total is incomplete: there is no price for {elements}.", elements=names)
+
+
+def _is_always_bought(part: BomItem) -> bool:
+    """A box, a named cost and the lump sum are bought only once they have a price."""
+    return part.group is not PartGroup.BOXES and part.kind != OTHER and named_cost_place(part.kind) is None
+
+
+def _omitted(design: Design, unpriced: Sequence[BomItem], priced_groups: set[PartGroup]) -> Iterator[Message | str]:
+    """Name a whole group if nothing in it has a price, and otherwise its first few parts without one."""
+    for group, parts in group_by(unpriced, lambda part: part.group).items():
+        if group is PartGroup.OTHER:
+            yield from (_OTHER_NAMES[part.kind.partition("/")[0]] for part in parts)
+        elif group in priced_groups:
+            yield from abbreviated_list(_names(design, [subject for part in parts for subject in part.subjects]))
+        else:
+            yield GROUP_NAMES[group]
+
+
+def _names(design: Design, subjects: Sequence[str]) -> tuple[str, ...]:
+    return tuple(design.name_of(subject) if subject in design.by_id else subject for subject in subjects)
 
 
 def _lines(priced: Sequence[PricedPart]) -> Iterator[CostLine]:

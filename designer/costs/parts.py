@@ -49,9 +49,6 @@ class PartGroup(StrEnum):
     OTHER = "other"
 
 
-OPTIONAL_GROUPS = frozenset({PartGroup.SWITCHES, PartGroup.BOXES, PartGroup.OTHER})
-
-
 @record
 class BomItem:
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
@@ -71,11 +68,6 @@ class BomItem:
     owned: bool = False
     unsized_kind: str | None = None
     protected_vms: int | None = None
-
-    @property
-    def needs_price(self) -> bool:
-        """Whether a total is incomplete without it. Switches, fabrics and the third site often exist already."""
-        return self.group not in OPTIONAL_GROUPS
 
 
 def parts_of(design: Design) -> tuple[BomItem, ...]:

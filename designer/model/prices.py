@@ -1,11 +1,14 @@
 """The project's price list: one price for each kind of part, shared by all variants."""
 
 from enum import StrEnum
+from typing import Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
+from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.record import record
+from designer.base.texts import msg
 
 MOST_PRICE = 1e12
 MOST_YEARS = 50
@@ -80,6 +83,12 @@ class EditedRate(Frozen):
     rate: Rate
     amount: float = Field(ge=0, le=MOST_PRICE)
 
+    @model_validator(mode="after")
+    def _check_percentage(self) -> Self:
+        if self.rate is Rate.SUPPORT_PERCENT and self.amount > 100:
+            raise IntegrityBroken("share-above-one", msg("A share must be between 0 and 100\u00a0%."))
+        return self
+
 
 class PriceList(Frozen):
     """Entered prices, all in one ``currency``, with annual costs counted for ``years``.
@@ -107,6 +116,13 @@ class PriceList(Frozen):
         if price.is_entered:
             items.append(ListedPrice(kind=kind, price=price))
         return self.evolve(items=tuple(sorted(items, key=lambda item: item.kind)))
+
+    def with_rate(self, rate: Rate, amount: float | None) -> "PriceList":
+        """Return a copy with this amount for the rate; None restores the shipped one."""
+        rates = [edited for edited in self.rates if edited.rate is not rate]
+        if amount is not None:
+            rates.append(EditedRate(rate=rate, amount=amount))
+        return self.evolve(rates=tuple(sorted(rates, key=lambda edited: edited.rate)))
 
 
 @record

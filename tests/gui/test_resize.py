@@ -78,7 +78,7 @@ def test_one_button_resizes_all_variants_up_and_down_and_keeps_what_is_set(show_
     cards.cards[0].button.click()
     dialog = cards.findChild(ResizeDialog)
     assert not dialog.findChildren(QCheckBox)
-    assert "servers" in dialog.prices.text()
+    assert dialog.prices.text().endswith("give way to estimates: servers.")
     dialog.accept()
 
     servers = [design.nodes[0] for design in controller.project.designs]

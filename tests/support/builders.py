@@ -45,6 +45,7 @@ from designer.editing.commands.prices import (
     SetCurrency,
     SetNamedCost,
     SetPrices,
+    SetRate,
 )
 from designer.editing.commands.properties import (
     MoveVms,
@@ -97,7 +98,7 @@ from designer.model.layout import Route, Waypoint
 from designer.model.link import SanProtocol
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
-from designer.model.prices import NamedCost, Price, PriceList, StoredPrice
+from designer.model.prices import NamedCost, Price, PriceList, Rate, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, Paper, Template
 from designer.model.project_data.baseline import Baseline
@@ -414,6 +415,7 @@ PROJECT_COMMANDS = (
     "SetPrices",
     "SetNamedCost",
     "MarkExamplePrices",
+    "SetRate",
     "SetCurrency",
     "SetCostPeriod",
     "KeepBaseline",
@@ -602,6 +604,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
                 )
             ),
         ),
+        "SetRate": st.builds(SetRate, st.sampled_from(Rate), st.sampled_from([None, 0.0, 12.5, 900.0])),
         "SetCurrency": st.builds(SetCurrency, words),
         "SetCostPeriod": st.builds(SetCostPeriod, st.integers(0, 51)),
         "KeepBaseline": st.builds(KeepBaseline, words, st.sampled_from(["", "2026-01-31", "soon"])),

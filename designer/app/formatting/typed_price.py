@@ -2,7 +2,7 @@
 
 import re
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, Translator, msg
 from designer.costs.bill import money_text
 from designer.editing.undo.command import refusal
 from designer.inventory.parsing.table import number
@@ -31,6 +31,11 @@ def parse_amount(text: str, currency: str = "") -> float | None:
             msg("“{text}” is not a price. Enter one such as 1,234.50 or 900/month.", text=text.strip()[:40]),
         )
     return round(amount * times, 2) if times else amount
+
+
+def amount_text(amount: float | None, translator: Translator) -> str:
+    """Write an amount so that :func:`parse_amount` reads it back."""
+    return "" if amount is None else translator.number(amount, 0 if amount == round(amount) else 2)
 
 
 def is_recurring(text: str) -> bool:

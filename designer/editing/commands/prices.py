@@ -4,7 +4,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
-from designer.model.prices import NamedCost, Price, PriceList, StoredPrice
+from designer.model.prices import NamedCost, Price, PriceList, Rate, StoredPrice
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import box_kind, named_cost_place
 
@@ -77,7 +77,7 @@ class SetNamedCost(BaseCommand):
 
 @record
 class ConfirmPrices(BaseCommand):
-    """Accept the prices that these kinds of parts kept when they changed."""
+    """Accept the prices of these kinds of parts, which an older file marks to be checked."""
 
     kinds: tuple[str, ...]
 
@@ -89,6 +89,20 @@ class ConfirmPrices(BaseCommand):
         for kind in self.kinds:
             prices = prices.with_price(kind, prices.price_of(kind))
         return _with_prices(project, prices)
+
+
+@record
+class SetRate(BaseCommand):
+    """Set a rate from which parts are estimated; None restores the shipped one."""
+
+    rate: Rate
+    amount: float | None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set a rate for estimates")
+
+    def apply(self, project: Project) -> Project:
+        return _with_prices(project, project.prices.with_rate(self.rate, self.amount))
 
 
 @record

@@ -15,9 +15,10 @@ from designer.model.project_data.register import DocumentDetails
 
 @record
 class LoadTemplate(BaseCommand):
-    """Add what the project lacks. Its own texts, prices and order stay, unless ``replaced`` names them.
+    """Add what the project lacks. Its own texts, prices, rates and order stay, unless ``replaced`` names them.
 
-    The keys are ``company``, ``footer``, ``outlines``, ``text:`` with a chapter, and ``price:`` with a kind.
+    The keys are ``company``, ``footer``, ``outlines``, ``text:`` with a chapter, ``price:`` with a kind, and
+    ``rate:`` with a rate.
     """
 
     template: CompanyTemplate
@@ -44,7 +45,7 @@ class LoadTemplate(BaseCommand):
             entry.evolve(text=_showing(entry.text, images), said=_showing(entry.said, images))
             for entry in self.template.translations
         )
-        return project.evolve(document=after, prices=self._prices(project))
+        return project.evolve(document=after, prices=self._with_rates(self._prices(project)))
 
     def _texts(self, details: DocumentDetails) -> dict[str, ChapterText]:
         """Return the texts as the project would store them, by the template's key. Own chapters match by title."""
@@ -101,6 +102,14 @@ class LoadTemplate(BaseCommand):
             currency=prices.currency or self.template.currency or None,
             is_example=prices.is_example or self.template.has_example_prices,
         )
+
+    def _with_rates(self, prices: PriceList) -> PriceList:
+        """Rates are always in euros, so they suit a project in any currency."""
+        kept = {edited.rate for edited in prices.rates if f"rate:{edited.rate}" not in self.replaced}
+        for edited in self.template.rates:
+            if edited.rate not in kept:
+                prices = prices.with_rate(edited.rate, edited.amount)
+        return prices
 
 
 def _showing(markdown: str, images: dict[str, StoredImage]) -> str:

@@ -5,7 +5,7 @@ from typing import Self
 
 from pydantic import model_validator
 
-from designer.model.prices import ListedPrice, PriceList
+from designer.model.prices import EditedRate, ListedPrice, PriceList
 from designer.model.project_data.authoring import ChapterText, Outline, StoredImage, Template
 from designer.model.project_data.register import DocumentDetails, Translation
 
@@ -13,7 +13,10 @@ IMAGE_NAME = re.compile(r"[\w.-]+")
 
 
 class CompanyTemplate(Template):
-    """The branding, the standard texts and the unit prices. Files of earlier releases hold the branding alone."""
+    """The branding, the standard texts, the unit prices and the rates for estimates.
+
+    The oldest files hold the branding alone.
+    """
 
     chapters: tuple[ChapterText, ...] = ()
     outlines: tuple[Outline, ...] = ()
@@ -22,6 +25,7 @@ class CompanyTemplate(Template):
     prices: tuple[ListedPrice, ...] = ()
     currency: str = ""
     has_example_prices: bool = False
+    rates: tuple[EditedRate, ...] = ()
 
     @model_validator(mode="after")
     def _check_fits_a_project(self) -> Self:

@@ -5,7 +5,9 @@ from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
-from designer.costs.price_rows import price_rows
+from designer.costs.kind_texts import quoted_details
+from designer.costs.lost_prices import quoted_in_other_size
+from designer.costs.price_rows import price_rows, sized_title
 from designer.planning.network.circuit_speeds import needs_fcip
 from designer.planning.network.fabrics import inter_switch_links
 from designer.report.open_points import open_errors, placeholders_in
@@ -44,9 +46,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     project, designs = subject.project, [variant.design for variant in subject.variants]
     for rule, text in open_errors(subject.design, printed_details(project, current_version(subject)).date or today):
         yield OpenItem(text, CheckPlace.PROBLEMS, rule)
-    for row in price_rows(project):
-        if row.to_check and any(row.counts[project.designs.index(design)] for design in designs):
-            yield OpenItem(msg("{title}. {text}", title=row.title, text=row.to_check), CheckPlace.PRICES, row.kind)
+    yield from _price_items(subject)
     for difference in differences(designs):
         text = msg("The variants differ. {difference}", difference=difference.text)
         yield OpenItem(text, CheckPlace.REQUIREMENTS, difference.fact)
@@ -73,3 +73,14 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
             names=names,
         )
         yield OpenItem(text, CheckPlace.VERSIONS)
+
+
+def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
+    project, designs = subject.project, [variant.design for variant in subject.variants]
+    for row in price_rows(project):
+        if row.to_check and any(row.counts[project.designs.index(design)] for design in designs):
+            yield OpenItem(msg("{title}. {text}", title=row.title, text=row.to_check), CheckPlace.PRICES, row.kind)
+    for part, quotation in quoted_in_other_size(subject.design, project.prices):
+        details = quoted_details(quotation.part_kind, part.kind)
+        text = msg("The bill has no amount for it: the price was typed for {details}.", details=details)
+        yield OpenItem(msg("{title}. {text}", title=sized_title(part), text=text), CheckPlace.PRICES, part.kind)

@@ -3,10 +3,12 @@
 from collections.abc import Collection, Iterator
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
-from designer.costs.bill import cost_terms, money_text
-from designer.costs.kind_texts import kind_text
+from designer.base.texts import Message, msg, sentences
+from designer.costs.bill import cost_terms, money_text, price_text
+from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
 from designer.costs.price_rows import price_rows
+from designer.costs.quotations import with_sized_array_prices
+from designer.costs.rate_texts import rate_title, rate_unit
 from designer.editing.commands.templates import LoadTemplate
 from designer.help.field_labels import field_label
 from designer.model.prices import ListedPrice, Price
@@ -20,29 +22,12 @@ from designer.report.outline import listed_title
 from designer.report.profile import Profile
 from designer.report.templates.client_names import ClientNames
 
-_PRODUCTS = {
-    "server": msg("Server"),
-    "array": msg("Array"),
-    "own-disks": msg("Local disks"),
-    "switch": msg("Switch"),
-    "fabric": msg("Storage fabric"),
-    "licence": msg("Licences"),
-    "replication-product": msg("Licences"),
-    "mediator": msg("Mediator"),
-    "witness": msg("Witness"),
-    "replication-link": msg("Replication link"),
-    "network-link": msg("Inter-site network link"),
-    "third-site-link": msg("Network link to the third site"),
-    "inter-switch-link": msg("Inter-switch link for host paths"),
-    "witness-link": msg("Link to the witness"),
-}
-"""The kinds of prices that a template can hold. All others are a client's."""
 _LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
 
 
 @record
 class TemplateEntry:
-    """A text or a price that can be ticked, with a key as in ``LoadTemplate``. With a ``doubt`` it starts unticked."""
+    """Something that can be ticked, with a key as in ``LoadTemplate``. With a ``doubt`` it starts unticked."""
 
     key: str
     title: Message | str
@@ -52,6 +37,7 @@ class TemplateEntry:
 
 def template_entries(project: Project) -> Iterator[TemplateEntry]:
     """Yield all that a template can take from the project, each text followed by its translations."""
+    project = with_sized_array_prices(project)
     details, names = project.document, ClientNames(project)
 
     def entry(key: str, title: Message | str, *texts: str) -> TemplateEntry:
@@ -71,14 +57,19 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
             title = listed_title(project, Profile.HLD, text.chapter)
             yield entry(f"text:{text.chapter}", title, text.title, text.markdown)
     for kind, price in _unit_prices(project).items():
-        product, _, specification = kind.partition("/")
-        title = kind_text(_PRODUCTS[product], kind)
+        specification = kind.partition("/")[2]
+        title = kind_text(kind)
         doubt = names.found_in(specification) or _price_doubt(project, kind)
-        yield TemplateEntry(f"price:{kind}", title, _price_text(price, _currency(project)), doubt)
+        yield TemplateEntry(f"price:{kind}", title, price_text(price, _currency(project)), doubt)
+    for edited in project.prices.rates:
+        title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
+        amount = sentences(money_text(edited.amount, ""), rate_unit(edited.rate))
+        yield TemplateEntry(f"rate:{edited.rate}", title, amount)
 
 
 def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
     """Return the look, the order of chapters and the ticked entries. Nothing else of the project is read."""
+    project = with_sized_array_prices(project)
     details, own = project.document, project.document.template
     chapters = tuple(text for text in details.chapters if f"text:{text.chapter}" in ticked)
     lines = {name: getattr(own, name) for name in ("company", "footer") if name in ticked}
@@ -97,7 +88,8 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
         outlines=tuple(old.evolve(order=held(old.order), omitted=held(old.omitted)) for old in details.outlines),
         images=tuple(image for image in details.images if image.name in words),
         translations=tuple(known for known in details.translations if known.text in texts),
-        prices=tuple(_listed(kind, price) for kind, price in prices.items()),
+        prices=tuple(ListedPrice(kind=kind, price=price) for kind, price in prices.items()),
+        rates=tuple(edited for edited in project.prices.rates if f"rate:{edited.rate}" in ticked),
         currency=_currency(project),
         has_example_prices=bool(prices) and project.prices.is_example,
     )
@@ -105,6 +97,7 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
 
 def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[TemplateEntry]:
     """Yield the template's version of whatever the project has differently."""
+    project = with_sized_array_prices(project)
     own = {entry.key: entry for entry in template_entries(project)}
     kept = LoadTemplate(template).apply(project)
     replaced = LoadTemplate(template, frozenset({*own, "outlines"})).apply(project)
@@ -121,18 +114,18 @@ def _unit_prices(project: Project) -> dict[str, Price]:
     """Files before format 8 store their prices on the elements."""
     prices = {row.kind: row.price for row in price_rows(project) if row.price.is_entered}
     prices |= {item.kind: item.price for item in project.prices.items if item.kind not in prices}
-    return {kind: price for kind, price in prices.items() if kind.partition("/")[0] in _PRODUCTS and price.is_entered}
+    return {kind: price for kind, price in prices.items() if _is_for_any_client(kind) and price.is_entered}
 
 
-def _listed(kind: str, price: Price) -> ListedPrice:
-    """An array without an entered capacity was priced for one client's volumes, so the next project must check it."""
-    return ListedPrice(kind=kind, price=price, carried_from=kind if is_unsized_array(kind) else None)
+def _is_for_any_client(kind: str) -> bool:
+    """An array without a capacity, as older files list it, was priced for one client's volumes."""
+    return kind.partition("/")[0] in PRODUCT_NAMES and not is_unsized_array(kind)
 
 
 def _price_doubt(project: Project, kind: str) -> Message | None:
     if project.prices.is_example:
         return msg("An example price")
-    if project.prices.carried_from(kind) not in {None, kind}:
+    if project.prices.carried_from(kind) is not None:
         return msg("Entered for another part, and not confirmed")
     return msg("Priced for this client's VMs") if kind.startswith("replication-product/") else None
 
@@ -140,10 +133,3 @@ def _price_doubt(project: Project, kind: str) -> Message | None:
 def _currency(project: Project) -> str:
     design = project.main_design()
     return cost_terms(design, project.prices)[0] if design else project.prices.currency or ""
-
-
-def _price_text(price: Price, currency: str) -> Message:
-    once, yearly = (
-        money_text(amount, currency, 2 if amount % 1 else 0) for amount in (price.once or 0, price.yearly or 0)
-    )
-    return msg("{once} + {yearly} a year", once=once, yearly=yearly) if price.yearly else once

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from designer.assessment.assess import Assessment
 from designer.assets.translations import all_default_names
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.costs.bill import money_text
+from designer.costs.bill import costs, money_text
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
@@ -37,7 +37,7 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     if issued is None:
         return tuple(lines)
     assessment = subject.assessment
-    lines += (*_results(issued, assessment), *_cost(issued.cost, printed_cost(assessment)))
+    lines += (*_results(issued, assessment), *_cost(_issued_cost(earlier[-1], issued), printed_cost(assessment)))
     if not lines and current_version(subject) is None:
         return (msg("Texts or other details were revised; the design, its main results and its cost are the same."),)
     return tuple(lines)
@@ -113,6 +113,15 @@ def _results(issued: IssuedDocument, assessment: Assessment) -> Iterator[Message
     old = issued.results_in("en")
     if changed := [result for key, result in printed_results(assessment).items() if old.get(key) != str(result)]:
         yield sentences(msg("These results changed."), *changed)
+
+
+def _issued_cost(baseline: Baseline, issued: IssuedDocument) -> PrintedCost | None:
+    """Earlier releases called a total complete without the switches or the witness. Their absence is no change."""
+    design = next((design for design in baseline.designs if design.id == issued.design), None)
+    bill = None if design is None else costs(design, issued.prices)
+    if issued.cost is None or bill is None or bill.is_complete:
+        return issued.cost
+    return issued.cost.evolve(is_complete=False)
 
 
 def _cost(old: PrintedCost | None, new: PrintedCost | None) -> Iterator[Message]:

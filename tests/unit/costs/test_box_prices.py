@@ -1,10 +1,9 @@
 """A box with a price is bought, but does not price the cluster."""
 
 from designer.assessment.assess import Assessment, assess
-from designer.comparison.ranking.order import ranked
 from designer.comparison.suggestion import suggestion_for
-from designer.comparison.summary import answers
 from designer.costs.bill import billed_costs, costs
+from designer.costs.difference import cost_difference
 from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -19,12 +18,11 @@ WITHOUT = PLAIN.evolve(id="other", label="Other", boxes=(BACKUP.evolve(site="abs
 PROJECT = Project(designs=(WITH, WITHOUT), prices=PriceList(years=3))
 
 
-def test_a_box_alone_is_billed_but_neither_prices_nor_ranks_the_variants():
+def test_a_box_alone_is_billed_but_does_not_price_the_cluster():
     variants = [assess(design, PROJECT) for design in PROJECT.designs]
 
     assert billed_costs(WITH, NO_PRICES).total == 9000
     assert [variant.cost for variant in variants] == [None, None]
-    assert [variant.design for variant in ranked(variants)] == [WITH, WITHOUT]
 
 
 def test_a_box_counts_where_it_is_shown_and_is_never_a_missing_price():
@@ -33,14 +31,13 @@ def test_a_box_counts_where_it_is_shown_and_is_never_a_missing_price():
 
     assert totals(project) == [2 * 10_000 + 8000 + 3 * 500, 2 * 10_000]
     assert {variant.cost.unpriced for variant in variants} == {costs(PLAIN, project.prices).unpriced}
-    assert "20,000" in str(answers.cost(variants[1], variants).text)
-    assert variants[1].purchase.is_cheaper(variants[0].purchase)
+    assert cost_difference(variants[0].total, variants[1].total).amount == 8000 + 3 * 500
 
 
 def test_a_shared_box_is_no_part_of_the_difference_to_an_unpriced_variant():
     dearer = WITH.evolve(cluster=WITH.cluster.evolve(costs=WITH.cluster.costs.evolve(other=500)))
 
-    assert Assessment(WITH).purchase.saving(Assessment(dearer).purchase) == 500
+    assert cost_difference(Assessment(dearer).total, Assessment(WITH).total).amount == 500
 
 
 def test_the_price_table_edits_the_box_in_every_variant_and_keeps_its_row():

@@ -4,12 +4,13 @@ import pytest
 
 from designer.costs.bill import cost_reason, costs
 from designer.costs.licences import Metric, licence_counts, processor_count
+from designer.costs.parts import parts_of
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct
-from designer.model.prices import PriceList
+from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 
@@ -37,8 +38,8 @@ def test_sum_holds_every_price_and_the_years_of_yearly_ones():
 def test_elements_without_a_price_are_named():
     figure = costs(changed(priced(), "nodes", "s1", cost=None))
 
-    assert figure.unpriced == ("s1", "link-lan")
-    assert "S1 and LAN" in str(cost_reason(sound(), figure))
+    assert figure.unpriced == ("s1", "link-lan", "fabric", "witness", "path-p", "path-s")
+    assert "S1, LAN, storage fabrics, witness and links to the witness" in str(cost_reason(sound(), figure))
 
 
 def test_a_price_of_nothing_is_a_price():
@@ -155,7 +156,11 @@ def test_a_node_is_not_licensed_for_guests_that_it_cannot_run():
 
 
 def test_a_total_of_example_prices_says_so():
-    marked = costs(changed_all(priced(), "network_links", cost=0.0), PriceList(is_example=True))
+    prices = PriceList(is_example=True)
+    for part in parts_of(priced()):
+        prices = prices.with_price(part.kind, Price(once=0.0))
+
+    marked = costs(priced(), prices)
 
     assert str(marked.text) == "197,000\u00a0EUR (example prices)"
     assert "example" not in str(costs(priced()).text)

@@ -12,7 +12,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.requirements.revision import revise
-from tests.support.designs import changed_all, with_settings
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.prices import enter, row, totals
 from tests.support.switched import on_iscsi, replicating_over_route_a, switched
 
@@ -26,7 +26,7 @@ def variants() -> Project:
 def complete() -> Project:
     project = variants()
     for needed in price_rows(project):
-        if needed.needs_price:
+        if needed.estimate is not None:
             project = enter(project, needed.kind, 0.0)
     return enter(enter(project, "server", 10_000.0), "licence/Windows", 800.0)
 
@@ -62,6 +62,22 @@ def test_a_total_is_incomplete_without_the_licences():
 
     assert costs(project.designs[0], complete().prices).is_complete
     assert costs(project.designs[0], project.prices).unpriced == ("Windows Server 2022 Datacenter",)
+
+
+def test_a_total_is_incomplete_without_the_fabrics():
+    project = enter(complete(), "fabric", None)
+
+    assert costs(project.designs[0], project.prices).unpriced == ("fabric",)
+
+
+def test_a_bill_names_a_whole_group_or_the_first_few_parts_that_it_leaves_out():
+    design = changed(build(Blueprint(5, 5, WitnessPlace.THIRD, era=Era.W2022)), "nodes", "p1", cost=1.0)
+
+    omitted = [str(name) for name in costs(design).omitted]
+
+    assert omitted[0] == "P2"
+    assert omitted[-7].endswith(" more")
+    assert omitted[-6:] == ["arrays", "links", "licences", "storage fabrics", "witness", "links to the witness"]
 
 
 def test_a_sweep_prices_servers_and_licences_for_each_size():
@@ -123,12 +139,13 @@ def test_a_server_is_bought_with_its_physical_ports_and_not_its_virtual_adapters
     assert ENGLISH.render(separate.title).endswith("2 × NIC 25\u00a0Gbit/s with 2 ports each")
 
 
-def test_servers_keep_their_price_when_a_layout_changes_their_ports():
+def test_servers_with_other_ports_are_estimated_at_the_price_that_was_typed():
     project = enter(variants(), "server", 10_000.0)
 
     changed = revise(project, SetNetworkLayout(project.designs[0].id, NetworkLayout.SEPARATE_ALL)).project
 
-    assert totals(changed) == [4 * 10_000, 6 * 10_000]
+    assert costs(changed.designs[0], changed.prices) is None
+    assert row(changed, "server").estimate.once == 10_000
 
 
 def test_a_layout_does_not_overwrite_the_price_of_its_servers():

@@ -20,7 +20,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.editing.commands.templates import LoadTemplate
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import ListedPrice, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, StoredImage, Template
 from designer.model.project_data.company_template import CompanyTemplate
@@ -38,7 +38,7 @@ from tests.support.commands import in_process
 _MARK = "zqxjw"
 _NUMBERS = count()
 _PRICE = Price(once=700.0)
-_WITHOUT_TEXT = {int: 1, float: 1.0, bool: False}
+_WITHOUT_TEXT = {int: 1, float: 1.0, bool: False, Rate: Rate.SERVER}
 _ID_RULES = set(map(repr, Design.model_fields["id"].metadata))
 
 
@@ -228,13 +228,35 @@ def test_example_prices_are_left_out_or_stay_examples():
     assert LoadTemplate(template_of(project, {"price:mediator"})).apply(Project()).prices.is_example
 
 
-@pytest.mark.parametrize(("kind", "is_to_check"), [("array/SAN/2/", True), ("array/SAN/2/4096", False)])
-def test_the_price_of_an_array_without_a_capacity_arrives_to_be_checked(kind, is_to_check):
+@pytest.mark.parametrize(("kind", "is_offered"), [("array/SAN/2/", False), ("array/SAN/2/4096", True)])
+def test_the_price_of_an_array_goes_into_a_template_only_with_its_capacity(kind, is_offered):
     template = _offered(Project(prices=PriceList().with_price(kind, _PRICE)))
 
-    prices = LoadTemplate(template).apply(Project()).prices
+    assert template.prices == ((ListedPrice(kind=kind, price=_PRICE),) if is_offered else ())
 
-    assert (prices.price_of(kind), bool(prices.carried_from(kind))) == (_PRICE, is_to_check)
+
+def test_rates_go_into_a_template_and_replace_the_projects_own_only_if_ticked(tmp_path):
+    company = Project(prices=PriceList(currency="EUR").with_rate(Rate.SERVER, 7000).with_rate(Rate.ARRAY, 30_000))
+    save_template(_offered(company), tmp_path / "company.json")
+    template = load_company_template(tmp_path / "company.json")
+    project = Project(prices=PriceList(currency="CZK").with_rate(Rate.SERVER, 5000))
+
+    def rates(*replaced):
+        loaded = LoadTemplate(template, frozenset(replaced)).apply(project)
+        return {edited.rate: edited.amount for edited in loaded.prices.rates}
+
+    assert [entry.key for entry in template_conflicts(project, template)] == ["rate:server"]
+    assert rates() == {Rate.SERVER: 5000, Rate.ARRAY: 30_000}
+    assert rates("rate:server") == {Rate.SERVER: 7000, Rate.ARRAY: 30_000}
+
+
+def test_a_template_of_an_earlier_release_keeps_its_marks(tmp_path):
+    marked = {"kind": "array/SAN/2/", "price": {"once": 9}, "carried_from": "array/SAN/2/"}
+    (tmp_path / "old.json").write_text(json.dumps({"format": "geocluster/template", "prices": [marked]}), "utf-8")
+
+    prices = LoadTemplate(load_company_template(tmp_path / "old.json")).apply(Project()).prices
+
+    assert (prices.price_of("array/SAN/2/").once, prices.carried_from("array/SAN/2/")) == (9, "array/SAN/2/")
 
 
 _HOUSE = CompanyTemplate(

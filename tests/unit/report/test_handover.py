@@ -30,6 +30,8 @@ from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.client_facts import RESIZE, edited, unnamed
 from tests.support.commands import in_process
+from tests.support.designs import changed_all
+from tests.support.prices import enter
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
@@ -152,6 +154,17 @@ def test_a_difference_is_open_only_where_both_variants_are_printed():
 def test_a_price_for_another_part_is_open():
     price = ListedPrice(kind=price_rows(project_of(sound()))[0].kind, price=Price(once=9000.0), carried_from="other")
     assert places(project_of(sound()).evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
+
+
+def test_a_part_whose_price_was_typed_for_another_size_is_open():
+    quoted = enter(project_of(changed_all(sound(), "nodes", sockets=2, cores_per_socket=12)), "server", 9000.0)
+    resized = quoted.with_design(changed_all(quoted.designs[0], "nodes", sockets=4))
+
+    items = open_items(subject.find_subject(resized, with_comparison=False))
+
+    assert CheckPlace.PRICES not in places(quoted)
+    (text,) = (str(item.text) for item in items if item.place is CheckPlace.PRICES)
+    assert text.endswith("The bill has no amount for it: the price was typed for 2 × 12 cores.")
 
 
 def test_the_history_of_another_customer_is_open(tmp_path):

@@ -10,8 +10,8 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import UNIT, compact_label, plain_area, plain_label, show_or_hide
 from designer.base.texts import Message, msg, msg_in
-from designer.costs.bill import GROUP_NAMES, is_to_check
-from designer.costs.parts import parts_of
+from designer.costs.bill import GROUP_NAMES
+from designer.costs.lost_prices import parts_losing_price
 from designer.drawing.graphics.ink import Face, Role
 from designer.requirements.fit import VariantFit
 from designer.requirements.resize import Resize
@@ -54,6 +54,10 @@ class ResizeDialog(Dialog):
 
     def _prices_note(self) -> Message | str:
         before, after = self._controller.project, self._controller.preview(self._command)
-        parts = (part for design in after.designs if design not in before.designs for part in parts_of(design))
-        groups = dict.fromkeys(GROUP_NAMES[part.group] for part in parts if is_to_check(part, after.prices))
-        return msg("Prices to check afterwards: {parts}.", parts=tuple(groups)) if groups else ""
+        parts = (
+            part for design_id in self._command.design_ids for part in parts_losing_price(before, after, design_id)
+        )
+        groups = tuple(dict.fromkeys(GROUP_NAMES[part.group] for part in parts))
+        if not groups:
+            return ""
+        return msg("These typed prices are for the present sizes, and give way to estimates: {parts}.", parts=groups)

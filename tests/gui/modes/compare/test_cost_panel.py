@@ -1,4 +1,6 @@
-"""The Cost tab: hardware without prices, and a breakdown and a chart with them."""
+"""The Cost tab: shares where costs are estimated, and amounts and a chart where they are typed."""
+
+import re
 
 import pytest
 from PySide6.QtCore import Qt
@@ -11,7 +13,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 DESIGNS = tuple(build(Blueprint(*nodes, vms=2)) for nodes in ((1, 1), (2, 2), (2, 1)))
-UNIT_PRICES = {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 50, PartGroup.LINKS: 0, PartGroup.LICENCES: 0}
+UNIT_PRICES = dict.fromkeys(PartGroup, 0) | {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 50}
 
 
 @pytest.fixture
@@ -41,6 +43,10 @@ def test_without_prices_it_shows_the_hardware_and_asks_for_them(qtbot, priced):
     panel = priced()
 
     assert [text.split(" × ")[0] for text in rows(panel)["Hardware"]] == ["2 nodes", "4 nodes", "3 nodes"]
+    shares = rows(panel)["Cost over 5 years"]
+    assert shares.count("the reference (estimated)") == 1
+    assert sum(bool(re.fullmatch(r"about \d+ % (more|less) \(estimated\)", share)) for share in shares) == 2
+    assert "EUR" not in str(rows(panel))
     assert not panel.chart.isVisible()
     with qtbot.waitSignal(panel.prices_asked):
         qtbot.mouseClick(panel.enter, Qt.MouseButton.LeftButton)
@@ -49,7 +55,8 @@ def test_without_prices_it_shows_the_hardware_and_asks_for_them(qtbot, priced):
 def test_an_incomplete_total_says_so_and_is_not_charted(priced):
     panel = priced(PartGroup.SERVERS)
 
-    assert rows(panel)["Cost over 5 years"][0] == "200 EUR (prices missing)"
+    assert rows(panel)["Cost over 5 years"][0].endswith("(200 EUR priced, the rest estimated)")
+    assert (rows(panel)["Servers"][0], rows(panel)["Arrays"][0]) == ("200 EUR", "estimated")
     assert panel.empty.title.text() == "Some prices are missing"
     assert not panel.chart.isVisible()
 
@@ -61,8 +68,6 @@ def test_complete_prices_are_broken_down_and_charted(priced):
     assert rows(panel)["Arrays"] == ["100 EUR"] * 3
     assert rows(panel)["Cost over 5 years"] == ["300 EUR", "500 EUR", "400 EUR"]
     assert (rows(panel)["Purchase"][0], rows(panel)["Each year"][0]) == ("300 EUR", "0 EUR")
-    assert "not in the total" in panel.omitted.text()
-    assert "Storage fabric" in panel.omitted.text()
     assert not panel.empty.isVisible()
     assert panel.dominance.text().startswith("2+1 costs no more than 2+2")
     assert {f"dot:{design.id}" for design in DESIGNS} <= panel.chart.value.by_key.keys()

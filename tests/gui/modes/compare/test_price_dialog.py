@@ -7,20 +7,25 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from designer.app.formatting.typed_price import parse_amount
 from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
+from designer.app.modes.compare.prices.rate_dialog import AMOUNT, RateDialog
 from designer.base.errors import EditRefused
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.properties import SetProperty
+from designer.model.prices import EditedRate, ListedPrice, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.designs import changed_all
 from tests.support.keys import type_ahead
 from tests.support.surroundings import USERS
 
 
 @pytest.fixture
 def dialog(qtbot, context, controller) -> PriceDialog:
-    """Variants with 2, 4 and 3 equal servers."""
+    """Variants with 2, 4 and 3 equal servers. All rates are zero, so the totals are those of the typed prices."""
     shapes = ((1, 1), (2, 2), (2, 1))
-    controller.adopt(Project(designs=tuple(build(Blueprint(*shape)) for shape in shapes)), None)
+    prices = PriceList(rates=tuple(EditedRate(rate=rate, amount=0) for rate in Rate))
+    controller.adopt(Project(designs=tuple(build(Blueprint(*shape)) for shape in shapes), prices=prices), None)
     dialog = PriceDialog(controller, context)
     qtbot.addWidget(dialog)
     with qtbot.waitExposed(dialog):
@@ -90,7 +95,7 @@ def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, dialog, cont
 
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
 
-    assert totals(dialog) == ["–"] * 3
+    assert totals(dialog) == ["0"] * 3
     assert not controller.project.prices.items
 
 
@@ -99,11 +104,11 @@ def test_the_start_of_a_text_that_is_no_price_is_not_counted(qtbot, dialog):
     assert totals(dialog) == ["160", "320", "240"]
 
     qtbot.keyClicks(editor, "k")
-    assert totals(dialog) == ["–"] * 3
+    assert totals(dialog) == ["0"] * 3
 
     qtbot.keyClick(editor, Qt.Key.Key_Return)
     qtbot.waitUntil(dialog.error_label.isVisible)
-    assert totals(dialog) == ["–"] * 3
+    assert totals(dialog) == ["0"] * 3
 
 
 @pytest.mark.slow
@@ -112,11 +117,11 @@ def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, contro
     qtbot.waitUntil(lambda: dialog.table.currentRow() == 1)
 
     assert [item.price.once for item in controller.project.prices.items] == [1000.5]
-    assert "prices missing" in dialog.table.item(dialog.table.rowCount() - 1, FIRST_VARIANT).text()
+    assert "partly estimated" in dialog.table.item(dialog.table.rowCount() - 1, FIRST_VARIANT).text()
 
     dialog.undo_button.click()
 
-    assert totals(dialog) == ["–"] * 3
+    assert totals(dialog) == ["0"] * 3
 
 
 @pytest.mark.slow
@@ -208,21 +213,106 @@ def test_the_mark_of_example_prices_shows_at_the_totals_and_can_be_cleared(dialo
     assert title() == "Total over 5 years"
 
 
-def test_kept_prices_are_marked_and_confirmed_one_or_all(dialog, controller):
-    dialog.table.enter(0, FIRST_PRICE, [["100"]])
+def reopen(dialog: PriceDialog, controller, project: Project) -> None:
+    controller.adopt(project, None)
+    dialog.show()
+    dialog.refresh()
+
+
+def server_cells(dialog: PriceDialog) -> list[str]:
+    return [dialog.table.item(0, column).text().replace("\u00a0", " ") for column in (FIRST_PRICE, FIRST_PRICE + 1)]
+
+
+def two_servers(**terms: object) -> Project:
+    """Each is estimated at 6,000 + 32 × 150 + 512 × 20 = 21,040, and 2,104 + 1,200 a year."""
+    design = changed_all(build(Blueprint(1, 1, vms=2)), "nodes", sockets=2, cores_per_socket=16, memory_mib=512 * 1024)
+    return Project(designs=(design,), prices=PriceList(**terms))
+
+
+def test_the_marks_of_an_older_file_are_confirmed_one_or_all(dialog, controller):
     assert not dialog.confirm_all.isVisible()
-    for design, sockets in zip(controller.project.designs, (1, 4, 8), strict=True):
-        controller.run(SetProperty(design.id, "p1", "sockets", sockets))
+    rows = price_rows(controller.project)[:2]
+    marked = tuple(ListedPrice(kind=row.kind, price=Price(once=100), carried_from="other") for row in rows)
+    reopen(dialog, controller, controller.project.evolve(prices=controller.project.prices.evolve(items=marked)))
 
     assert "To be checked" in dialog.table.item(0, 0).text()
     dialog.confirm.click()
-    assert len(dialog.table.kinds_to_check()) == 2
+    assert len(dialog.table.kinds_to_check()) == 1
     dialog.confirm_all.click()
-    assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["200", "400", "300"])
+    assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["400", "600", "500"])
+
+
+def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, controller):
+    reopen(dialog, controller, two_servers())
+    assert server_cells(dialog) == ["≈ 21,040", "≈ 3,304"]
+    assert totals(dialog)[0].startswith("≈")
+
+    dialog.table.enter(0, FIRST_PRICE, [["20000"]])
+    assert server_cells(dialog) == ["20,000", ""]
+
+    dialog.table.enter(0, FIRST_PRICE, [[""]])
+    assert server_cells(dialog) == ["≈ 21,040", "≈ 3,304"]
+
+
+def test_estimates_stay_in_euros_until_a_price_converts_them(dialog, controller):
+    reopen(dialog, controller, two_servers(currency="CZK"))
+    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040 EUR", "EUR")
+
+    dialog.table.enter(0, FIRST_PRICE, [["500000"]])
+
+    assert totals(dialog)[0].endswith("CZK")
+
+
+def test_a_resized_part_shows_its_old_quotation_and_can_take_it_over(dialog, controller):
+    reopen(dialog, controller, two_servers())
+    dialog.table.enter(0, FIRST_PRICE, [["20000"]])
+    assert not dialog.use_quoted.isVisible()
+    for node in ("p1", "s1"):
+        controller.run(SetProperty(controller.design_id, node, "memory_mib", 768 * 1024))
+
+    assert dialog.table.item(0, 0).text().endswith("Estimated from the price for 512\u00a0GiB: 20,000.")
+    assert server_cells(dialog)[0].startswith("≈")
+    dialog.use_quoted.click()
+    assert server_cells(dialog) == ["20,000", ""]
+
+
+@pytest.fixture
+def rates(dialog, controller) -> RateDialog:
+    reopen(dialog, controller, two_servers())
+    dialog.rates.click()
+    return dialog.findChild(RateDialog)
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
+def test_a_rate_changes_the_estimates_and_can_be_reset_and_undone(dialog, rates, controller):
+    type_ahead(rates, "7000\n")
+    assert server_cells(dialog)[0] == "≈ 22,040"
+
+    rates.table.setCurrentCell(0, AMOUNT)
+    rates.reset.click()
+    assert not controller.project.prices.rates
+
+    rates.undo_button.click()
+    assert rates.table.item(0, AMOUNT).text() == "7,000"
+    dialog.reject()
+    assert not rates.isVisible()
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
+@pytest.mark.parametrize(
+    ("rate", "text", "reason"),
+    [(Rate.SUPPORT_PERCENT, "150 %", "between 0 and 100"), (Rate.SERVER, "90/month", "not an amount for a year")],
+)
+def test_an_impossible_rate_is_refused(rates, controller, rate, text, reason):
+    rates.table.item(list(Rate).index(rate), AMOUNT).setText(text)
+
+    assert reason in rates.error_label.text()
+    assert not controller.project.prices.rates
 
 
 def test_a_box_is_priced_in_all_variants_by_one_undoable_entry(dialog, controller):
-    before = Project(designs=tuple(design.evolve(boxes=(USERS,)) for design in controller.project.designs))
+    designs = tuple(design.evolve(boxes=(USERS,)) for design in controller.project.designs)
+    before = controller.project.evolve(designs=designs)
     controller.adopt(before, None)
     dialog.show()
     dialog.refresh()
@@ -253,7 +343,7 @@ def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(dialog
     assert dialog.table.item(dialog.table.currentRow(), 0).text() == "rack"
 
     dialog.delete_cost.click()
-    assert totals(dialog) == ["–"] * 3
+    assert totals(dialog) == ["0"] * 3
 
     dialog.undo_button.click()
-    assert totals(dialog) == ["–", "50", "–"]
+    assert totals(dialog) == ["0", "50", "0"]

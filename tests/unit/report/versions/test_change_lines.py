@@ -33,6 +33,7 @@ from designer.requirements.commands import SetFact, SetOwnedEquipment, SetWrites
 from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
 from tests.support.client_facts import LINE, in_brno
+from tests.support.prices import enter
 
 ID = "one-plus-one"
 DECISIONS = {
@@ -102,6 +103,16 @@ def issued():
 
 def lines(project):
     return [str(line).replace("\u00a0", " ") for line in change_lines(subject(project))]
+
+
+def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
+    project = issue_command(subject(enter(offer(), "switch", None)), "1.0", "2026-01-31", ()).apply(
+        enter(offer(), "switch", None)
+    )
+    (baseline,) = project.kept_baselines
+    as_complete = baseline.issued.evolve(cost=baseline.issued.cost.evolve(is_complete=True))
+
+    assert lines(project.evolve(kept_baselines=(baseline.evolve(issued=as_complete),))) == []
 
 
 @pytest.mark.parametrize("line", DECISIONS)

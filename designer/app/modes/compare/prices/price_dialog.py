@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtCore import QSignalBlocker
+from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QSizePolicy, QSpinBox, QWidget
 
@@ -10,6 +10,7 @@ from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, container, gap, row
 from designer.app.modes.compare.prices.price_table import PriceTable
+from designer.app.modes.compare.prices.rate_dialog import RateDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, secondary_button, show_or_hide
@@ -17,7 +18,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.costs.bill import cost_terms
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.prices import ConfirmPrices, MarkExamplePrices, SetCostPeriod, SetCurrency
+from designer.editing.commands.prices import ConfirmPrices, MarkExamplePrices, SetCostPeriod, SetCurrency, SetPrices
 from designer.editing.undo.command import Command
 from designer.model.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
 
@@ -50,15 +51,18 @@ class PriceDialog(Dialog):
         self.undo_button = secondary_button(context, msg("Undo"), self._history.undo, icon="arrow-back-up")
         self.confirm = secondary_button(context, msg("Confirm price"), lambda: self._confirm(only_current=True))
         self.confirm_all = secondary_button(context, msg("Confirm all"), lambda: self._confirm(only_current=False))
+        tip = msg("Takes the price that was typed for another size as this part's price")
+        self.use_quoted = secondary_button(context, msg("Use quoted price"), self._use_quoted, tip=tip)
+        self.rates = secondary_button(context, msg("Rates for estimates…"), self._show_rates)
         self.reading = plain_label(context, "", wrap=True)
         self.add_cost = secondary_button(context, msg("Add other cost"), icon="plus")
         self.add_cost.setMenu(QMenu(self.add_cost))
         self.delete_cost = secondary_button(context, msg("Delete cost"), self.table.delete_cost, icon="trash")
-        acting = [self.undo_button, self.add_cost, self.delete_cost, self.confirm, self.confirm_all]
+        acting = [self.undo_button, self.add_cost, self.delete_cost, self.use_quoted, self.confirm, self.confirm_all]
         close = secondary_button(context, msg_in("action", "Close"), self.reject)
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
-            "Parts that the variants have in equal number need no price for the ranking. "
+            "≈ marks an estimate, which ranks the variants but is never printed as an amount. "
             "A price can be monthly: 900/month. You can paste a column from a spreadsheet."
         )
         note = hint_label(context, hint)
@@ -87,6 +91,8 @@ class PriceDialog(Dialog):
 
     def _offer_buttons(self) -> None:
         self.delete_cost.setEnabled(bool(self.table.cost_place(self.table.currentRow())))
+        self.use_quoted.setVisible(bool(self.table.quoted_prices()))
+        self.use_quoted.setEnabled(bool(self.table.quoted_prices(only_current=True)))
         self.confirm.setEnabled(bool(self.table.kinds_to_check(only_current=True)))
         for button in (self.confirm, self.confirm_all):
             button.setVisible(bool(self.table.kinds_to_check()))
@@ -101,10 +107,21 @@ class PriceDialog(Dialog):
         self.table.setFocus()
         self._run_alone(ConfirmPrices(self.table.kinds_to_check(only_current=only_current)))
 
+    def _use_quoted(self) -> None:
+        self.table.setFocus()
+        self._run_alone(SetPrices(self.table.quoted_prices(only_current=True)))
+
+    def _show_rates(self) -> None:
+        dialog = self.findChild(RateDialog) or RateDialog(self._controller, self._context, self._history, self)
+        self.finished.connect(dialog.close, Qt.ConnectionType.SingleShotConnection)
+        dialog.bring_up()
+        dialog.table.setFocus()
+
     def _terms(self) -> QWidget:
         currency = label_for(self.currency, plain_label(self._context, msg("Currency")))
         years = label_for(self.years, plain_label(self._context, msg("Cost period (years)")))
-        return container(row(currency, self.currency, gap(16), years, self.years, gap(16), self.example, STRETCH))
+        terms = (currency, self.currency, gap(16), years, self.years, gap(16), self.example)
+        return container(row(*terms, STRETCH, self.rates))
 
     def _connect(self) -> None:
         controller = self._controller

@@ -17,33 +17,33 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.formatting.typed_price import yearly_reading
+from designer.app.formatting.typed_price import amount_text, yearly_reading
 from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
+from designer.app.modes.compare.prices.price_sums import estimated_text, price_sums
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
-    billed_costs,
-    cost_reason,
     cost_terms,
     marked_as_example,
-    money_text,
+    price_text,
 )
+from designer.costs.kind_texts import quoted_details
 from designer.costs.parts import OTHER
-from designer.costs.price_rows import PriceRow, price_rows
+from designer.costs.price_rows import PriceRow, estimates_currency, price_rows
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.commands.prices import SetNamedCost, SetPrices, named_costs
+from designer.editing.commands.prices import PriceChange, SetNamedCost, SetPrices, named_costs
 from designer.model.prices import MOST_COST_NAME_LENGTH, NamedCost
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
 
 FIRST_PRICE = 1
 FIRST_VARIANT = FIRST_PRICE + len(FIELDS)
-_PRICE_WIDTH = 124
+_PRICE_WIDTH, _SUM_WIDTH = 124, 144
 _LEAST_TITLE_WIDTH = 320
 _Index = QModelIndex | QPersistentModelIndex
 
@@ -65,6 +65,7 @@ class PriceTable(QTableWidget):
         self._context = context
         self._project = Project()
         self._rows: tuple[PriceRow, ...] = ()
+        self._estimates_currency = ""
         self.setAccessibleName(context.text(msg("Prices")))
         self.typing = _PriceEditor(self)
         self.setItemDelegate(self.typing)
@@ -79,17 +80,25 @@ class PriceTable(QTableWidget):
         """Fill the table, keeping the current cell."""
         self._project = project
         self._rows = tuple(row for row in price_rows(project) if row.kind != OTHER or row.price.is_entered)
+        if project.designs:
+            self._estimates_currency = estimates_currency(project.designs[0], project.prices)
         self.setRowCount(len(self._rows) + 3)
         self._show_headings([design.label for design in project.designs])
         for at, row in enumerate(self._rows):
             self._show_row(at, row)
         self._show_totals(project)
         if self.currentRow() < 0:
-            self.setCurrentCell(next((at for at, row in enumerate(self._rows) if row.to_check), 0), FIRST_PRICE)
+            in_doubt = (at for at, row in enumerate(self._rows) if row.to_check or row.quoted_price)
+            self.setCurrentCell(next(in_doubt, 0), FIRST_PRICE)
 
     def kinds_to_check(self, *, only_current: bool = False) -> tuple[str, ...]:
         rows = (row for at, row in enumerate(self._rows) if at == self.currentRow() or not only_current)
         return tuple(row.kind for row in rows if row.to_check)
+
+    def quoted_prices(self, *, only_current: bool = False) -> tuple[PriceChange, ...]:
+        """Return the changes that give parts without a price the quotation for another size, as it stands."""
+        rows = (row for at, row in enumerate(self._rows) if at == self.currentRow() or not only_current)
+        return tuple(PriceChange(row.kind, row.quoted_price) for row in rows if row.quoted_price)
 
     def cost_place(self, row: int) -> tuple[str, int] | None:
         return named_cost_place(self._rows[row].kind) if 0 <= row < len(self._rows) else None
@@ -170,7 +179,8 @@ class PriceTable(QTableWidget):
         left = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
         self.model().setHeaderData(0, Qt.Orientation.Horizontal, left, Qt.ItemDataRole.TextAlignmentRole)
         for column in range(FIRST_PRICE, self.columnCount()):
-            self.setColumnWidth(column, max(_PRICE_WIDTH, head.sectionSizeHint(column)))
+            least = _PRICE_WIDTH if column < FIRST_VARIANT else _SUM_WIDTH
+            self.setColumnWidth(column, max(least, head.sectionSizeHint(column)))
         if self.viewport().width() - head.length() + self.columnWidth(0) >= _LEAST_TITLE_WIDTH:
             head.setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
         else:
@@ -179,7 +189,7 @@ class PriceTable(QTableWidget):
 
     def _show_row(self, at: int, row: PriceRow) -> None:
         hint = msg("Delete this sum to price the licences by unit.") if row.is_licence_sum else row.title
-        title = "\n".join(map(self._context.text, filter(None, (row.title, row.to_check))))
+        title = "\n".join(map(self._context.text, filter(None, (row.title, self._remark(row)))))
         item = self._put(at, 0, title, Role.PENDING if row.to_check else Role.TEXT, hint=hint)
         if self.cost_place(at):
             item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
@@ -191,6 +201,21 @@ class PriceTable(QTableWidget):
         for column, count in enumerate(row.counts, start=FIRST_VARIANT):
             self._put(at, column, f"{count}\u00a0×" if count else "", Role.DIM)
 
+    def _remark(self, row: PriceRow) -> Message | None:
+        """Say what an estimate rests on, or what the totals count for a price that is to be checked."""
+        estimate = row.estimate
+        if estimate is None:
+            return row.to_check
+        if row.to_check:
+            return sentences(row.to_check, msg("Until it is confirmed, the totals count an estimate."))
+        if estimate.quotation is None or row.price.is_entered:
+            return None
+        return msg(
+            "Estimated from the price for {details}: {price}.",
+            details=quoted_details(estimate.quotation.part_kind, row.kind),
+            price=price_text(estimate.quotation.price, self._currency),
+        )
+
     def _price_cell(self, row: PriceRow, field: str) -> tuple[Message | str, Role, Message | str]:
         amounts = {getattr(price, field) for price in row.prices}
         if len(amounts) > 1:
@@ -198,29 +223,29 @@ class PriceTable(QTableWidget):
             span = "–".join(dict.fromkeys(map(self._number, (entered[0], entered[-1]))))
             hint = msg("The parts of this kind have different prices, or some have none. A new price applies to all.")
             return msg("{price} (varies)", price=span), Role.PENDING, hint
-        if row.price.is_entered or field != "once":
+        if row.price.is_entered or row.estimate is None:
             return self._number(amounts.pop()), Role.PENDING if row.to_check else Role.TEXT, row.to_check or ""
-        return (msg("missing"), Role.PENDING, "") if row.needs_price else (msg("optional"), Role.DIM, "")
+        estimated = getattr(row.estimate, field)
+        currency = "" if self._estimates_currency == self._currency else self._estimates_currency
+        hint = msg("An estimate. Type a price to replace it; delete the price to restore it.")
+        return estimated_text(estimated, currency) if estimated else "", Role.DIM, hint
 
     def _show_totals(self, project: Project) -> None:
         if not project.designs:
             return
         at, (_, years) = self.rowCount() - 1, cost_terms(project.designs[0], project.prices)
         title = msg_n("Total over {n} year", "Total over {n} years", years)
-        items = [self._put(at, 0, marked_as_example(title) if project.prices.is_example else title, Role.TEXT)]
-        items += [self._put(at, column, "", Role.TEXT) for column in range(FIRST_PRICE, FIRST_VARIANT)]
-        figures = [billed_costs(design, project.prices) for design in project.designs]
-        for row, name, field in ((at - 2, PURCHASE, "purchase"), (at - 1, EACH_YEAR, "yearly")):
-            sums = (money_text(getattr(figure, field), figure.currency) if figure else "–" for figure in figures)
-            texts: tuple[Message | str, ...] = (name, "", "", *sums)
-            items += [self._put(row, column, text, Role.DIM) for column, text in enumerate(texts)]
-        for column, (design, figure) in enumerate(zip(project.designs, figures, strict=True), start=FIRST_VARIANT):
-            lines: list[Message | str] = ["–" if figure is None else money_text(figure.total, figure.currency)]
-            is_partial = figure is not None and not figure.is_complete
-            if is_partial:
-                lines.append(msg("prices missing"))
-            total, role = "\n".join(map(self._context.text, lines)), Role.PENDING if is_partial else Role.TEXT
-            items.append(self._put(at, column, total, role, hint=cost_reason(design, figure)))
+        title = marked_as_example(title) if project.prices.is_example else title
+        items = []
+        for row, name, role in ((at - 2, PURCHASE, Role.DIM), (at - 1, EACH_YEAR, Role.DIM), (at, title, Role.TEXT)):
+            items.append(self._put(row, 0, name, role))
+            items += [self._put(row, column, "", role) for column in range(FIRST_PRICE, FIRST_VARIANT)]
+        for column, design in enumerate(project.designs, start=FIRST_VARIANT):
+            sums = price_sums(design, project.prices)
+            total = "\n".join(map(self._context.text, filter(None, (sums.total, sums.remark))))
+            items.append(self._put(at - 2, column, sums.purchase, Role.DIM))
+            items.append(self._put(at - 1, column, sums.yearly, Role.DIM))
+            items.append(self._put(at, column, total, Role.TEXT))
         for item in items:
             item.setFont(interface_font(10.0, Face.SEMIBOLD))
 
@@ -237,7 +262,7 @@ class PriceTable(QTableWidget):
         return item
 
     def _number(self, amount: float | None) -> str:
-        return "" if amount is None else self._context.translator.number(amount, 0 if amount == round(amount) else 2)
+        return amount_text(amount, self._context.translator)
 
 
 class _PriceEditor(CommittingDelegate):

@@ -1,4 +1,7 @@
-"""The Cost tab: what each variant needs and costs, and its cost against its downtime."""
+"""The Cost tab: what each variant needs and costs, and its cost against its downtime.
+
+Clients see it, so it gives amounts only where they were typed.
+"""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -20,14 +23,16 @@ from designer.app.widgets.parts import (
     plain_label,
     push_button,
     section_head,
-    show_or_hide,
 )
 from designer.assessment.assess import Assessment
-from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.trade_off import COST, SERVERS, TradeOff, TradeOffPoint, trade_of
-from designer.costs.bill import EACH_YEAR, PURCHASE, CostFigure, money_text, omitted_parts
+from designer.comparison.summary import answers
+from designer.comparison.summary.key_rows import cost_reference
+from designer.comparison.trade_off import TradeOff, TradeOffPoint, trade_of
+from designer.costs.bill import EACH_YEAR, GROUP_NAMES, PURCHASE, marked_as_example, money_text
+from designer.costs.parts import PartGroup
+from designer.costs.total import Total
 from designer.drawing.charts.axis import linear_axis, log_axis
 from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 
@@ -35,13 +40,13 @@ _TITLE_WIDTH = 160
 _WIDE_SPAN = 20.0
 _NO_PRICES = (
     msg("No prices yet"),
-    msg("Enter one price for each kind of part; it applies to all variants."),
+    msg("Until you enter them, the variants are compared by estimates."),
 )
 _SOME_PRICES = msg("Some prices are missing"), msg("The chart needs a price for every part.")
 
 
 class CostPanel(QScrollArea):
-    """The chart appears once the costs are complete; until then its place asks for prices."""
+    """The chart appears once no cost is estimated; until then its place asks for prices."""
 
     prices_asked = Signal()
 
@@ -62,18 +67,16 @@ class CostPanel(QScrollArea):
         self.dominance = plain_label(context, "", points=9.5, wrap=True)
         self.dominance.setContentsMargins(PADDING, 0, PADDING, PADDING)
         self._charted = plain_area(column(head, grows(self.chart), self.dominance, spacing=0))
-        self.omitted = plain_label(context, "", points=9.5, wrap=True)
-        self.omitted.setContentsMargins(PADDING, 0, PADDING, 0)
         self.setWidgetResizable(True)
         self.setFrameShape(QScrollArea.Shape.NoFrame)
-        self.setWidget(Scrolled(column(self.table, self.omitted, grows(self.empty), grows(self._charted))))
+        self.setWidget(Scrolled(column(self.table, grows(self.empty), grows(self._charted))))
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
         labels = [FactCell(variant.design.label, right=True, hint=variant.design.label) for variant in assessments]
-        self.table.show_rows([FactCell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
-        show_or_hide(self.omitted, " ".join(map(self._context.text, _omissions(assessments))))
-        is_priced = all(variant.cost is not None and variant.cost.is_complete for variant in assessments)
+        rows = self._rows(assessments, cost_reference(comparison) or assessments[0])
+        self.table.show_rows([FactCell(self._context.text(msg("Item"))), *labels], list(rows))
+        is_priced = not any(variant.total.is_estimated for variant in assessments)
         self.empty.set_text(
             self._context, *(_SOME_PRICES if any(variant.cost for variant in assessments) else _NO_PRICES)
         )
@@ -85,39 +88,53 @@ class CostPanel(QScrollArea):
     def _show_chart(self, trade: TradeOff) -> None:
         dots, lettering = list(map(_dot, trade.points)), self._context.lettering
         self.dominance.setText(self._context.text(_dominance_text(trade)))
-        self.chart.show_chart(
-            partial(scatter, lettering, dots, _downtime_axes(dots, trade.price)), self.dominance.text()
-        )
+        self.chart.show_chart(partial(scatter, lettering, dots, _downtime_axes(dots)), self.dominance.text())
 
-    def _rows(self, assessments: Sequence[Assessment]) -> Iterator[FactRow]:
+    def _rows(self, assessments: Sequence[Assessment], reference: Assessment) -> Iterator[FactRow]:
         yield self._row(msg("Hardware"), [variant.hardware.size_text for variant in assessments])
         yield self._row(msg("Windows Server"), [variant.hardware.quantity_text for variant in assessments])
-        figures = [variant.cost for variant in assessments]
-        priced = [figure for figure in figures if figure is not None]
-        for what in dict.fromkeys(line.what for figure in priced for line in figure.lines):
-            yield self._row(what, [_amount(figure, what) for figure in figures])
-        if priced:
-            title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
-            yield self._row(title, [None if figure is None else figure.text for figure in figures], bold=True)
-            yield self._row(
-                PURCHASE, [money_text(figure.purchase, figure.currency) if figure else None for figure in figures]
-            )
-            yield self._row(
-                EACH_YEAR, [money_text(figure.yearly, figure.currency) if figure else None for figure in figures]
-            )
+        totals = [variant.total for variant in assessments]
+        if any(total.typed_amount for total in totals):
+            for group, name in GROUP_NAMES.items():
+                amounts = [_group_text(total, group) for total in totals]
+                if any(amounts):
+                    yield self._row(name, amounts)
+        if len(assessments) > 1 or assessments[0].cost is not None:
+            yield self._total_row(assessments, reference)
+        bills = [None if variant.total.is_estimated else variant.cost for variant in assessments]
+        if any(bills):
+            yield self._row(PURCHASE, [money_text(bill.purchase, bill.currency) if bill else None for bill in bills])
+            yield self._row(EACH_YEAR, [money_text(bill.yearly, bill.currency) if bill else None for bill in bills])
 
-    def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> FactRow:
+    def _total_row(self, assessments: Sequence[Assessment], reference: Assessment) -> FactRow:
+        """Repeat the cells of the overview."""
+        text = self._context.text
+        title = msg_n("Cost over {n} year", "Cost over {n} years", reference.total.years)
+        cells = [FactCell(text(title), bold=True)]
+        for variant in assessments:
+            answer = answers.cost(variant, reference)
+            shown = answer.text
+            if variant.total.is_estimated and answer.note is not None:
+                shown = msg("{label} ({note})", label=shown, note=answer.note)
+            elif variant.total.is_example:
+                shown = marked_as_example(shown)
+            cells.append(FactCell(text(shown), right=True, bold=True, hint=text(answer.reason), wraps=True))
+        return FactRow(tuple(cells))
+
+    def _row(self, title: Message, values: Sequence[Message | None]) -> FactRow:
         name, *texts = (self._context.text(text or "–") for text in (title, *values))
-        cells = (FactCell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
-        return FactRow((FactCell(name[:1].upper() + name[1:], bold=bold), *cells))
+        cells = (FactCell(text, right=True, hint=text, wraps=True) for text in texts)
+        return FactRow((FactCell(name[:1].upper() + name[1:]), *cells))
 
 
-def _omissions(variants: Sequence[Assessment]) -> Iterator[Message]:
-    priced = (variant for variant in variants if variant.cost)
-    for parts, alike in group_by(priced, lambda variant: omitted_parts(variant.design, variant.prices)).items():
-        if parts:
-            labels = tuple(variant.design.label for variant in alike)
-            yield msg("Not priced, and not in the total of {labels}: {parts}.", labels=labels, parts=parts)
+def _group_text(total: Total, group: PartGroup) -> Message | None:
+    """Give the typed amount of a group, and say if any of its parts is estimated; None if it has no parts."""
+    costs = [cost for cost in total.parts if cost.part.group is group]
+    typed = [cost.amount for cost in costs if cost.estimate is None]
+    if not typed:
+        return msg("estimated") if costs else None
+    amount = money_text(sum(typed), total.currency)
+    return amount if len(typed) == len(costs) else msg("{amount} priced, the rest estimated", amount=amount)
 
 
 def _dominance_text(trade: TradeOff) -> Message:
@@ -140,19 +157,13 @@ def _dot(point: TradeOffPoint) -> Dot:
     return Dot(point.design, point.price, point.minutes, point.label, minutes, point.beaten_by is None, is_own=True)
 
 
-def _amount(figure: CostFigure | None, what: Message) -> Message | None:
-    if figure is None:
-        return None
-    return next((money_text(line.amount, figure.currency) for line in figure.lines if line.what == what), None)
-
-
-def _downtime_axes(dots: Sequence[Dot], price: str) -> PlotAxes:
+def _downtime_axes(dots: Sequence[Dot]) -> PlotAxes:
     """Return the axes for annual downtime against cost; downtime is logarithmic if its range is wide."""
     lengths = [dot.y for dot in dots if dot.y > 0]
     is_wide = bool(lengths) and max(lengths) > _WIDE_SPAN * min(lengths)
     return PlotAxes(
-        linear_axis([dot.x for dot in dots], from_zero=False, whole=price == SERVERS, most=8),
+        linear_axis([dot.x for dot in dots], from_zero=False, most=8),
         log_axis(lengths) if is_wide else linear_axis(lengths),
-        msg("cost") if price == COST else msg("nodes"),
+        msg("cost"),
         msg("downtime min/year, log scale") if is_wide else msg("downtime min/year"),
     )
