@@ -14,7 +14,6 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, 
 
 from designer.app.document.document_controller import DocumentController
 from designer.base.texts import msg
-from designer.costs.bill import unit_price
 from designer.costs.parts import parts_of
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
@@ -251,10 +250,8 @@ class ChangingMinds(RuleBasedStateMachine):
 
     @invariant()
     def no_price_is_lost(self):
-        """Only SRDF brings parts that replace none: its licences."""
-        project = self.controller.project
-        parts = (part for design in project.designs for part in parts_of(design) if "licence/SRDF" not in part.kind)
-        assert [part.kind for part in parts if not unit_price(part, project.prices).is_entered] == []
+        """A resized part is estimated, and its quotation stays in the list for the way back."""
+        assert self.controller.project.prices.items == first_project().prices.items
 
     def teardown(self):
         for variant in range(len(self.facts)):

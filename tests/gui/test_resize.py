@@ -67,6 +67,16 @@ def texts(cards):
     return [card.text.text().replace("\u00a0", " ") for card in cards.cards]
 
 
+def test_the_preview_names_the_typed_prices_that_give_way_to_estimates(show_cards):
+    cards = show_cards(one_site(3, 192))
+
+    cards.cards[0].button.click()
+
+    dialog = cards.findChild(ResizeDialog)
+    assert dialog.prices.text().endswith("give way to estimates: servers.")
+    dialog.reject()
+
+
 @pytest.mark.slow
 def test_one_button_resizes_all_variants_up_and_down_and_keeps_what_is_set(show_cards, controller):
     # After a node fails, 384 GiB of VMs have 2 × 192, 1 × 256 and 3 × 512 GiB.
@@ -78,7 +88,7 @@ def test_one_button_resizes_all_variants_up_and_down_and_keeps_what_is_set(show_
     cards.cards[0].button.click()
     dialog = cards.findChild(ResizeDialog)
     assert not dialog.findChildren(QCheckBox)
-    assert dialog.prices.text().endswith("give way to estimates: servers.")
+    assert not dialog.prices.text()  # each new size has a price in another variant
     dialog.accept()
 
     servers = [design.nodes[0] for design in controller.project.designs]

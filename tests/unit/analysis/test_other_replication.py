@@ -54,9 +54,11 @@ def test_only_hyper_v_limits_a_vms_own_schedule(schedule):
 
 
 @pytest.mark.parametrize("names", [("", "A/B"), ("A", "B"), ("A", "")])
-def test_the_price_survives_a_change_of_name(names):
+def test_a_price_stays_with_the_name_that_it_was_typed_for(names):
     old, new = (other(replicated(), product_name=name) for name in names)
     (part,) = product_parts(old)
     before = Project(designs=(old,), prices=PriceList(items=(ListedPrice(kind=part.kind, price=Price(once=9000)),)))
 
-    assert costs(new, with_kept_quotations(before, before.with_design(new)).prices).total == 9000
+    prices = with_kept_quotations(before, before.with_design(new)).prices
+
+    assert (costs(new, prices), costs(old, prices).total) == (None, 9000)

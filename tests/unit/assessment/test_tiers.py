@@ -26,6 +26,7 @@ from designer.requirements.resize import Resize
 from designer.requirements.revision import revise
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
+from tests.support.prices import row
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
@@ -133,7 +134,7 @@ def test_the_counts_of_one_failure_never_exceed_the_vms(stretched):
         assert sum(map(int, re.findall(r"(\d+) (?:VM|wait)", own))) <= len(stretched.vms), own
 
 
-def test_the_smaller_array_of_the_second_site_has_its_own_price_which_starts_as_the_former(replica):
+def test_the_smaller_array_of_the_second_site_is_estimated_from_the_former_price(replica):
     (both,) = (part for part in parts_of(replica.design) if part.group is PartGroup.ARRAYS)
     project = Project(designs=(replica.design,), prices=PriceList().with_price(both.kind, Price(once=900)))
 
@@ -142,5 +143,5 @@ def test_the_smaller_array_of_the_second_site_has_its_own_price_which_starts_as_
     first, second = (part for part in parts_of(resized.designs[0]) if part.group is PartGroup.ARRAYS)
     assert (both.count, first.count, second.count) == (2, 1, 1)
     assert first.kind != second.kind
-    assert resized.prices.price_of(second.kind).once == 900
-    assert resized.prices.carried_from(second.kind)
+    assert not resized.prices.price_of(second.kind).is_entered
+    assert row(resized, second.kind).quoted_price.once == 900

@@ -39,7 +39,7 @@ def test_elements_without_a_price_are_named():
     figure = costs(changed(priced(), "nodes", "s1", cost=None))
 
     assert figure.unpriced == ("s1", "link-lan", "fabric", "witness", "path-p", "path-s")
-    assert "S1, LAN, storage fabrics, witness and links to the witness" in str(cost_reason(sound(), figure))
+    assert "S1, LAN, storage fabrics, witness, and links to the witness" in str(cost_reason(sound(), figure))
 
 
 def test_a_price_of_nothing_is_a_price():

@@ -104,11 +104,11 @@ def test_an_older_files_price_for_an_array_of_any_capacity_stays_with_the_presen
     start = with_array_of_any_capacity()
     design = start.designs[0]
 
-    grown = revise(start, SetProperty(design.id, design.luns[0].id, "source.size_gib", 3000)).project
+    grown = revise(start, SetProperty(design.id, design.luns[0].id, "r1.size_gib", 3000)).project
 
     assert totals(start) == totals(with_sized_array_prices(start)) == [200]
-    assert bill(grown) is None
-    assert row(grown, "array").estimate.quotation.part_kind.endswith("/2048")
+    assert row(grown, "array").quoted_price == Price(once=100.0)
+    assert [item.kind.rpartition("/")[2] for item in grown.prices.items] == ["2048"]
 
 
 def test_two_capacities_are_two_rows_that_name_them():

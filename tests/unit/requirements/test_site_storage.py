@@ -23,7 +23,7 @@ from tests.support.prices import enter, row, totals
         (Form("other-replication-s2d", 3, 1), "own-disks"),
     ],
 )
-def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_is_kept(form, priced):
+def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_scales_the_estimate(form, priced):
     design = fresh(form)
     start = enter(Project(designs=(design,)), priced, 100.0)
     grown = start.with_design(with_vms(design, [*design.vms, design.vms[0].evolve(name="Files", disk_gib=9000)]))
@@ -34,11 +34,10 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_is_kept(form,
     assert fit.state is FitState.TOO_SMALL
     assert sum(str(line).startswith("Drives per node") for line in fit.lines) == len(design.sites)
     assert all(node.drives * node.drive_gib > 9000 for node in resized.designs[0].nodes)
-    assert totals(resized) == totals(start)
-    assert row(resized, priced).to_check
+    assert row(resized, priced).quoted_price.once == 100
 
 
-def test_another_name_is_listed_and_marks_the_products_price():
+def test_another_name_is_listed_and_has_its_own_price():
     form = Form("other-replication", 2, 2)
     old, new = (with_product(fresh(form), replace(form.choice, product_name=name)) for name in ("Alpha", "Beta"))
     start = enter(Project(designs=(old,)), "replication-product", 100.0)
@@ -46,5 +45,5 @@ def test_another_name_is_listed_and_marks_the_products_price():
     renamed = with_kept_quotations(start, start.with_design(new))
 
     assert [*map(str, hardware_changes(old, new))] == ["Replication product: Alpha → Beta"]
-    assert totals(renamed) == [100]
-    assert "Alpha" in str(row(renamed, "replication-product").to_check)
+    assert not row(renamed, "replication-product").price.is_entered
+    assert totals(renamed.with_design(old)) == [100]

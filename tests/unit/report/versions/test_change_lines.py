@@ -106,13 +106,14 @@ def lines(project):
 
 
 def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
-    project = issue_command(subject(enter(offer(), "switch", None)), "1.0", "2026-01-31", ()).apply(
-        enter(offer(), "switch", None)
-    )
+    project = enter(offer(), "switch", None)
+    project = issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)
     (baseline,) = project.kept_baselines
     as_complete = baseline.issued.evolve(cost=baseline.issued.cost.evolve(is_complete=True))
 
-    assert lines(project.evolve(kept_baselines=(baseline.evolve(issued=as_complete),))) == []
+    project = project.evolve(kept_baselines=(baseline.evolve(issued=as_complete),))
+
+    assert not [line for line in lines(project) if line.startswith("The cost")]
 
 
 @pytest.mark.parametrize("line", DECISIONS)
