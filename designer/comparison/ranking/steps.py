@@ -22,16 +22,12 @@ _MOST_GAINS = 2
 
 @record
 class Step:
-    """Another variant beside the recommended one. ``brief`` is the start of ``text``, for where room is short."""
+    """Another variant beside the recommended one. ``brief`` says only what it misses or buys, without its cost."""
 
     design: str
     title: Message
+    text: Message
     brief: Message
-    detail: Message | None = None
-
-    @property
-    def text(self) -> Message:
-        return sentences(self.brief, self.detail)
 
 
 def step_down(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
@@ -41,10 +37,11 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
         return None
     working = [rival for rival in cheaper if not rival.idle_count and not is_ruled_out(rival)]
     rival = max(working or cheaper, key=lambda variant: variant.total.amount)
-    brief = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=_shortfall(rival, first))
-    own_drawbacks = [sentence for sentence in drawbacks(rival) if sentence not in drawbacks(first)]
-    consequence = own_drawbacks[0] if own_drawbacks and not rival.idle_count and not is_ruled_out(rival) else None
-    return Step(rival.design.id, msg("One step down: {label}", label=rival.design.label), brief, consequence)
+    shortfall = _shortfall(rival, first)
+    saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
+    consequences = [sentence for sentence in drawbacks(rival) if sentence not in drawbacks(first)] if working else []
+    title = msg("One step down: {label}", label=rival.design.label)
+    return Step(rival.design.id, title, sentences(saving, *consequences[:1]), _about_it(shortfall))
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
@@ -56,13 +53,20 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
     rival = min(as_sound or dearer, key=lambda variant: variant.total.amount)
     title, cost = msg("One step up: {label}", label=rival.design.label), _cost_clause(rival, first)
     if not as_sound:
-        return Step(rival.design.id, title, msg("It {cost}, yet {loss}.", cost=cost, loss=_shortfall(rival, first)))
+        shortfall = _shortfall(rival, first)
+        text = msg("It {cost}, yet {loss}.", cost=cost, loss=shortfall)
+        return Step(rival.design.id, title, text, _about_it(shortfall))
     gains = [measure.advantage(rival, first) for measure in better_outcomes(rival, first)[:_MOST_GAINS]]
     if not gains:
-        return Step(rival.design.id, title, msg("It {cost}, and does not recover noticeably better.", cost=cost))
-    brief = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gains[0])
-    detail = msg("It also {gain}.", gain=gains[1]) if len(gains) > 1 else None
-    return Step(rival.design.id, title, brief, detail)
+        no_gain = msg("does not recover noticeably better")
+        return Step(rival.design.id, title, msg("It {cost}, yet {loss}.", cost=cost, loss=no_gain), _about_it(no_gain))
+    text = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gains[0])
+    further = [msg("It also {gain}.", gain=gain) for gain in gains[1:]]
+    return Step(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
+
+
+def _about_it(claim: Message) -> Message:
+    return msg("It {claim}.", claim=claim)
 
 
 def _cost_clause(rival: Assessment, first: Assessment) -> Message:

@@ -19,6 +19,7 @@ from designer.assessment.targets import rto_text
 from designer.base.record import record
 from designer.base.texts import Message, Translator, capitalised, msg, msg_in, msg_n, sentences
 from designer.comparison.ranking.order import can_be_ranked, ranked
+from designer.comparison.ranking.steps import Step
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference, differences_note
@@ -94,8 +95,9 @@ def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Sectio
         )
 
     is_brief, has_tiers = is_too_long(is_brief=False), bool(tier_groups(evidence.chosen.design))
-    if has_tiers and is_too_long(is_brief=True):
-        page.brief_risk_count = max(page.brief_risk_count - 1, 1)  # makes room for the tiers
+    for needs_room in (has_tiers or page.steps, page.steps):  # each takes the place of a risk
+        if needs_room and is_too_long(is_brief=True):
+            page.brief_risk_count = max(page.brief_risk_count - 1, 1)
     most = max(len(text.split()) for versions in whole for text in versions)
     while (most := min(most, MOST_WORDS) - 4) >= _LEAST_WORDS and is_too_long(is_brief=is_brief):
         shown = [cut_alike(versions, lambda text: " ".join(text.split()[:most])) for versions in whole]
@@ -130,6 +132,7 @@ class _Page:
         self._suggestion = evidence.compared.suggestion if evidence.is_comparison else suggestion_for((chosen,))
         self._phrases = writer_of(chosen.design).phrases(chosen.design)
         self._variants = tuple(_variants(evidence, names_errors=bool(reasons)))
+        self.steps = _steps(evidence)
         self.brief_risk_count = _RISKS - len(_ranking_caveats(evidence))
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
@@ -140,20 +143,11 @@ class _Page:
             Paragraph(sentences(msg("{name}", name=need), backup) if backup else need),
             Paragraph("", Look.LEAD, label=self._headline()),
             Paragraph(sentences(writer_of(design).site_loss(self._chosen, with_figures=lacks_figures), *case)),
-            *self._steps(is_brief=is_brief),
+            *(_step_paragraph(step, is_brief=is_brief) for step in self.steps),
             *self._variants,
             *_risks(self._chosen, self.brief_risk_count if is_brief else _RISKS),
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
-
-    def _steps(self, *, is_brief: bool) -> Iterator[Paragraph]:
-        """The steps lead from the variant that ranks first, so they are left out where the architect chose another."""
-        evidence = self._evidence
-        recommendation = evidence.compared.recommendation if evidence.is_comparison else None
-        if recommendation is None or _first(evidence) is not self._chosen:
-            return
-        for step in recommendation.steps:
-            yield Paragraph(step.brief if is_brief else step.text, label=msg("{title}.", title=step.title))
 
     def _approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
@@ -207,17 +201,39 @@ class _Page:
             yield self._suggestion.sentence
 
 
+def _steps(evidence: Evidence) -> tuple[Step, ...]:
+    """The steps lead from the variant that ranks first, so they are left out where the architect chose another."""
+    recommendation = evidence.compared.recommendation if evidence.is_comparison else None
+    if recommendation is None or _first(evidence) is not evidence.chosen.assessment:
+        return ()
+    # A dearer variant that misses a target is no choice for a director, and its row says so.
+    missing = {variant.design.id for variant in evidence.designs if not variant.assessment.meets_targets}
+    up = recommendation.step_up
+    is_up_a_choice = up is not None and up.design not in missing
+    return tuple(step for step in recommendation.steps if step is not up or is_up_a_choice)
+
+
+def _step_paragraph(step: Step, *, is_brief: bool) -> Paragraph:
+    """The brief form leaves the cost to the table."""
+    return Paragraph(step.brief if is_brief else step.text, label=msg("{title}.", title=step.title))
+
+
 def _variants(evidence: Evidence, *, names_errors: bool) -> Iterator[Block]:
-    """The chosen variant, then the best of the others. ``names_errors`` where no sentence of the comparison does."""
+    """The chosen variant, its steps, and the best others. ``names_errors`` where no sentence of the comparison does."""
     chosen = evidence.chosen.assessment
     if not chosen.failure_classes:
         return
     others = ranked([variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)])
-    variants = (chosen, *(variant for variant in others if variant is not chosen))[:_VARIANTS]
+    step_ids = {step.design for step in _steps(evidence)}
+    rivals = [variant for variant in others if variant is not chosen]
+    preferred = sorted((rival.design.id for rival in rivals), key=lambda design_id: design_id not in step_ids)
+    variants = (chosen, *(rival for rival in rivals if rival.design.id in preferred[: _VARIANTS - 1]))
     cost = next((variant.cost for variant in variants if variant.cost), None)
     reference = cost_reference(evidence.compared) if evidence.is_comparison else None
     is_estimated = any(variant.total.is_estimated for variant in variants)
     cost_title = msg_n("Cost, {n} year", "Cost, {n} years", chosen.total.years)
+    if is_estimated:
+        cost_title = msg("{value} ({origin})", value=cost_title, origin=msg("estimated"))
     columns = (
         Column(msg("Variant")),
         *(map(Column, (PURCHASE, EACH_YEAR)) if _cost_parts(chosen, variants) else ()),
@@ -226,12 +242,11 @@ def _variants(evidence: Evidence, *, names_errors: bool) -> Iterator[Block]:
         Column(worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), chosen.design)),
         Column(msg("Targets")),
     )
-    rows = [_variant_row(variant, variants, reference or chosen) for variant in variants]
+    rows = [_variant_row(variant, variants, reference or chosen, step_ids) for variant in variants]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     is_safe = not any(effect.rpo_s or effect.planned_off_count for effect in chosen.singles.of())
     note = sentences(
         writer_of(chosen.design).phrases(chosen.design).times_note,
-        msg("Percentages are by our estimate.") if is_estimated and len(variants) > 1 else None,
         msg("{title}.", title=msg("Example prices")) if cost is not None and cost.is_example else None,
         None if cost is None else uncounted_cost_text([variant.design for variant in variants]),
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
@@ -263,7 +278,11 @@ def _has_cost_column(variants: Sequence[Assessment]) -> bool:
     return len(variants) > 1 or variants[0].cost is not None
 
 
-def _variant_row(variant: Assessment, variants: Sequence[Assessment], reference: Assessment) -> tuple[Cell, ...]:
+def _variant_row(
+    variant: Assessment, variants: Sequence[Assessment], reference: Assessment, step_ids: set[str]
+) -> tuple[Cell, ...]:
+    """The sentence of a step already names the target that its variant misses."""
+    targets = targets_label(variant) if variant.design.id in step_ids else _targets_text(variant)
     tone = Tone.CAUTION if variant.errors else Tone.PLAIN
     return (
         Cell(variant.design.label, strong=True),
@@ -271,7 +290,7 @@ def _variant_row(variant: Assessment, variants: Sequence[Assessment], reference:
         Cell(_cost_text(variant, variants, reference)),
         _outcome(variant.singles.worst_case(FailureKind.NODE), with_count=True),
         _outcome(variant.singles.worst_case(FailureKind.SITE), with_count=False),
-        Cell(_targets_text(variant), tone if variant.meets_targets else Tone.BAD),
+        Cell(targets, tone if variant.meets_targets else Tone.BAD),
     )
 
 

@@ -101,7 +101,7 @@ def test_typed_prices_give_the_difference_as_an_amount_although_the_shared_parts
     found = recommended(large, small, prices=priced((large, 30_000), (small, 18_000)))
 
     assert plain(found.deciding) == "3+3 is the least costly variant that meets every target."
-    assert plain(found.step_up.text) == "It costs 12,000 more, and does not recover noticeably better."
+    assert plain(found.step_up.text) == "It costs 12,000 more, yet does not recover noticeably better."
     assert (found.tied_with, found.price_request, found.step_down) == ((), None, None)
 
 
@@ -159,7 +159,7 @@ def test_a_witness_without_a_price_is_not_free():
     found = recommended(witnessed, plain_one)
 
     assert (found.design, found.step_up.design) == (plain_one.id, "witnessed")
-    assert plain(found.step_up.brief).endswith("In return, it fails over automatically when a site is lost.")
+    assert plain(found.step_up.brief) == "It fails over automatically when a site is lost."
     assert found.takeover is None  # a variant has it already
 
 
@@ -223,8 +223,8 @@ def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on(
         "two-plus-one",
         "two-plus-two",
     ]
-    assert plain(found.step_down.brief).startswith("It has one server fewer and costs about ")
-    assert plain(found.step_down.brief).endswith("but misses the target for restart on site.")
+    assert plain(found.step_down.text).startswith("It has one server fewer and costs about ")
+    assert plain(found.step_down.brief) == "It misses the target for restart on site."
     assert plain(found.depends_on) == (
         "2+1 depends on a witness at a third site and no vote for P2. "
         "Only a default rules out 1+1: the target for restart on site."
