@@ -17,8 +17,9 @@ from designer.model.replica import INTERVALS_S, ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
-from designer.planning.advice import products_for
+from designer.planning.advice import products_for, usual_witness_of
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.extent import oldest_era
 from designer.planning.storage_plans import pooled_sites
 from designer.replica.clusters import clusters_of, each_cluster
@@ -80,8 +81,15 @@ class Contender:
         del has_local_vms
         return tuple(filter(None, (max(primary - 1, 1), secondary)))
 
-    def voters(self, primary: int, secondary: int) -> tuple[int, int]:
-        return primary, secondary
+    def quotable_counts(
+        self, allowed: Sequence[int], owned: tuple[int, int], *, has_local_vms: bool
+    ) -> list[tuple[int, int]]:
+        """Return the node counts that an architect would quote, given those ``allowed`` and ``owned`` at a site."""
+        del owned, has_local_vms
+        return [(primary, secondary) for primary in allowed for secondary in allowed]
+
+    def sound_witness(self, blueprint: Blueprint) -> WitnessPlace:
+        return usual_witness_of(blueprint)
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         """Whether no number of nodes would meet this missed target."""
@@ -103,6 +111,12 @@ class _OneSite(Contender):
     any_node = dict.fromkeys(SiteRole, msg("any node"))
     plain_counts = (2, 0)
 
+    def quotable_counts(
+        self, allowed: Sequence[int], owned: tuple[int, int], *, has_local_vms: bool
+    ) -> list[tuple[int, int]]:
+        del owned, has_local_vms
+        return [(primary, 0) for primary in allowed]
+
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         return check.case is FailureCase.SITE
 
@@ -121,9 +135,22 @@ class _Stretched(Contender):
     def survivors(self, primary: int, secondary: int, *, has_local_vms: bool) -> tuple[int, ...]:
         return (primary, secondary) if has_local_vms else (min(primary, secondary),) * 2
 
-    def voters(self, primary: int, secondary: int) -> tuple[int, int]:
-        """With equal votes, either site and the witness are a majority."""
-        return min(primary, secondary), min(primary, secondary)
+    def quotable_counts(
+        self, allowed: Sequence[int], owned: tuple[int, int], *, has_local_vms: bool
+    ) -> list[tuple[int, int]]:
+        """The sites are equal, unless some VMs need only the primary, or the larger one consists of owned servers."""
+        quotable = []
+        for primary, secondary in super().quotable_counts(allowed, owned, has_local_vms=has_local_vms):
+            may_primary_be_larger = has_local_vms or primary <= owned[0]
+            may_secondary_be_larger = secondary <= owned[1]
+            if (primary <= secondary or may_primary_be_larger) and (secondary <= primary or may_secondary_be_larger):
+                quotable.append((primary, secondary))
+        return quotable
+
+    def sound_witness(self, blueprint: Blueprint) -> WitnessPlace:
+        """Either site must reach it without the other."""
+        del blueprint
+        return WitnessPlace.THIRD
 
     def _restart_mib(self, _design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
         """The other site provides the headroom."""

@@ -9,11 +9,12 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.downtime import SHIPPED
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message
 from designer.comparison.compare import figures
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
-from designer.costs.quotations import with_kept_quotations
+from designer.costs.quotations import with_kept_quotations, with_sized_array_prices
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
@@ -33,6 +34,7 @@ MEASURES = (
     SERVERS,
     "licences",
     COST,
+    ESTIMATED_COST,
 )
 """Ids of the criteria that a sweep shows, in order."""
 
@@ -73,8 +75,7 @@ class Sweep:
     @property
     def price_reason(self) -> Message:
         """Explanation of the cost axis."""
-        resized = msg("Resized parts without a price count at that of the present ones.")
-        return sentences(PRICE_REASONS[self.price], resized if self.price == COST else None)
+        return PRICE_REASONS[ESTIMATED_COST]
 
 
 def evaluate_shape(
@@ -82,7 +83,7 @@ def evaluate_shape(
 ) -> SweepPoint:
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
     reshaped = variant_of(design, shape, exact_votes=True)
-    project = Project(designs=(design.evolve(id=reshaped.id),), prices=prices)
+    project = with_sized_array_prices(Project(designs=(design.evolve(id=reshaped.id),), prices=prices))
     prices = with_kept_quotations(project, project.with_design(reshaped)).prices
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))
     silent = tuple(node.id for node in reshaped.nodes if node.votes == 0)
@@ -98,17 +99,15 @@ def evaluate_shapes(
 
 def sweep_of(points: Sequence[SweepPoint]) -> Sweep:
     """Compute the Pareto front of cost and downtime; points without a downtime are never on it."""
-    known = bool(points) and all(point.figure(COST).cells[0].weight is not None for point in points)
-    price = COST if known else SERVERS
-    return Sweep(tuple(points), price, _front(points, price))
+    return Sweep(tuple(points), ESTIMATED_COST, _front(points))
 
 
-def _front(points: Sequence[SweepPoint], price: str) -> tuple[int, ...]:
+def _front(points: Sequence[SweepPoint]) -> tuple[int, ...]:
     """Return the indices of the non-dominated points: sort by cost, then track the lowest downtime."""
     placed = sorted(
         (cost, downtime, index)
         for index, point in enumerate(points)
-        if (cost := _number(point.value(price))) is not None
+        if (cost := _number(point.value(ESTIMATED_COST))) is not None
         and (downtime := _number(point.value(DOWNTIME))) is not None
     )
     front: list[int] = []

@@ -5,13 +5,11 @@ from collections.abc import Sequence
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.criterion import Criterion
 
 DOWNTIME, COST, SERVERS = "minutes-per-year", "cost", "nodes"
-PRICE_REASONS = {
-    COST: msg("Cost as entered."),
-    SERVERS: msg("The server count is used in place of cost, because not every component has a price."),
-}
+PRICE_REASONS = {ESTIMATED_COST: msg("The cost is the total of typed prices, and of estimates for the other parts.")}
 """Explanation of the cost axis, by criterion id."""
 
 
@@ -39,10 +37,9 @@ class TradeOff:
 
 
 def trade_of(comparison: Comparison) -> TradeOff:
-    """Compare cost and downtime; the server count replaces cost until every price is entered."""
-    costs = _numbers(comparison.criterion(COST))
-    price = COST if costs and None not in costs else SERVERS
-    prices, minutes = _numbers(comparison.criterion(price)), _numbers(comparison.criterion(DOWNTIME))
+    """Compare the total, which includes estimates, with the downtime."""
+    prices = _numbers(comparison.criterion(ESTIMATED_COST))
+    minutes = _numbers(comparison.criterion(DOWNTIME))
     known = [
         (column.design, cost, length)
         for column, cost, length in zip(comparison.columns, prices, minutes, strict=True)
@@ -57,7 +54,7 @@ def trade_of(comparison: Comparison) -> TradeOff:
             if dominates((other_cost, key_of[other_length] or 0.0), (cost, key_of[length] or 0.0))
         ]
         points.append(TradeOffPoint(design.id, design.label, cost, length, min(better)[1] if better else None))
-    return TradeOff(tuple(points), price)
+    return TradeOff(tuple(points), ESTIMATED_COST)
 
 
 def dominates(one: tuple[float, float], other: tuple[float, float]) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.compare import figures
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.trade_off import COST, DOWNTIME, SERVERS
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -22,10 +23,11 @@ class VariantPoint:
     minutes: float | None
     cost: float | None
     servers: float | None
+    estimated_cost: float | None = None
 
     def price(self, measure: str) -> float | None:
         """Return the cost or the server count, as ``measure`` selects."""
-        return self.cost if measure == COST else self.servers
+        return {COST: self.cost, ESTIMATED_COST: self.estimated_cost}.get(measure, self.servers)
 
 
 def variant_points(
@@ -33,10 +35,8 @@ def variant_points(
 ) -> tuple[VariantPoint, ...]:
     points = []
     for design in designs:
-        minutes, cost, servers = (
-            criterion.cells[0].weight for criterion in figures(design, (DOWNTIME, COST, SERVERS), typed, prices)
-        )
-        points.append(VariantPoint(design.id, design.label, minutes, cost, servers))
+        criteria = figures(design, (DOWNTIME, COST, SERVERS, ESTIMATED_COST), typed, prices)
+        points.append(VariantPoint(design.id, design.label, *(criterion.cells[0].weight for criterion in criteria)))
     return tuple(points)
 
 

@@ -25,6 +25,9 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "ClusterSettings.spreads_vms": Meaning(
         msg("Sizing balances the VMs over both sites, where the storage allows it.")
     ),
+    "ClusterSettings.same_servers": Meaning(
+        msg("Sizing gives all servers the same CPUs and memory, even where one site would do with smaller ones.")
+    ),
     "ClusterSettings.automatic_csvs": Meaning(msg("Sizing adds and removes CSVs to suit the amount of data.")),
     "ClusterSettings.name_services_outside": Meaning(
         msg("A domain controller and a DNS server run outside this cluster, so that it can cold-start."),

@@ -124,6 +124,8 @@ class Design(Frozen):
     """How nodes reach arrays; iSCSI needs switches."""
     records_set_values: bool = True
     """False in a design from an earlier release, until it has been decided which of its values count as set."""
+    is_proposal: bool = False
+    """True while it is as Propose variants made it, apart from facts, prices and layout. The next one replaces it."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:

@@ -327,6 +327,8 @@ class ClusterSettings(Frozen):
     spreads_vms: bool = False
     automatic_csvs: bool = False
     """For sizing: whether VMs run at both sites where they can, and whether the CSVs' number follows the data."""
+    same_servers: bool = False
+    """For sizing: whether all automatic servers get one size, even where one site would do with smaller ones."""
 
     @property
     def has_default_targets(self) -> bool:

@@ -58,6 +58,14 @@ def kind_at(element: object, path: str) -> ValueKind | None:
     return None
 
 
+def automatic_paths(element: object) -> list[str]:
+    """Return the fields whose numbers generating may change, as dotted paths."""
+    if not isinstance(element, Generated):
+        return []
+    by_kind = _PATHS[type(element)]
+    return [path for kind, paths in by_kind.items() if not is_fixed(element, kind) for path in paths]
+
+
 def value_of(element: Generated, kind: ValueKind) -> tuple[int, ...]:
     """Return the numbers in the value's fields, such as ``(2, 16)`` for two sockets of 16 cores."""
     if isinstance(element, LunPair):

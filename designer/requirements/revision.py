@@ -16,6 +16,7 @@ from designer.requirements.commands import AddOnOtherVersion, SwapSites
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact
 from designer.requirements.inheritance import as_new_variant, is_rebuilt, with_inherited_facts, with_kept_equipment
+from designer.requirements.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
 from designer.requirements.surroundings import with_edited_surroundings, without_unseen_surroundings
 from designer.requirements.table import CONFIRMED, ERA, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
@@ -37,7 +38,7 @@ class RevisedProject:
     facts: tuple[Message, ...] = ()
 
     def unshared(self) -> Project:
-        return with_kept_quotations(self.before, self.alone)
+        return with_kept_quotations(self.before, with_changed_proposals_adopted(self.before, self.alone))
 
 
 @refusing
@@ -56,8 +57,12 @@ def revise(
         return RevisedProject(project, project, project)
     if isinstance(command, SwapSites):
         return _swapped(before, alone, command.design_id)
+    if isinstance(command, ReplaceProposals):  # a proposal brings the project's facts, and states none
+        alone = without_unseen_surroundings(without_deleted_ids(alone))
+        return RevisedProject(before, alone, with_kept_quotations(before, alone))
     if len(alone.designs) > len(start.designs) and (stated := with_earlier_sizing(start)) is not start:
         start, alone = stated, command.apply(stated)
+    alone = with_adopted_proposals(start, alone, command)
     alone = _inheriting(start, alone, shown, keeps_stated=_brings_facts(command))
     sharing = _Sharing(before, alone)
     reached = tuple(design.id for design in sharing.project.designs if design is not alone.design(design.id))

@@ -45,6 +45,18 @@ def test_the_shown_and_the_proposed_variants_get_the_columns_of_compare(open_win
     assert window.pages.compare.chosen == ("one-plus-one", "two-plus-two", "three-plus-three")
 
 
+def test_the_successor_of_the_shown_proposal_is_shown(open_window, workspace):
+    own, old = (build(replace(todays_blueprint(), primary=n, secondary=n, vms=4, network=None)) for n in (5, 4))
+    window = open_window(Project(designs=(own, old.evolve(is_proposal=True))))
+    workspace.controller.show_design(old.id)
+
+    window.pages.requirements.propose.click()
+
+    assert workspace.controller.design is workspace.controller.project.designs[1]
+    assert workspace.controller.design_id == "two-plus-two"
+    assert "2+2 stretched replaces 4+4." in str(window.strip.persistent[-1].message)
+
+
 def test_a_cancelled_proposal_adds_nothing(window, workspace, monkeypatch):
     tasks, before, button = workspace.context.tasks, workspace.controller.project, window.pages.requirements.propose
     monkeypatch.setattr(tasks._executors.executor(heavy=True), "submit", lambda _: Future())

@@ -108,6 +108,17 @@ def test_the_menu_resizes_all_variants(open_window, workspace):
     assert [design.nodes[0].memory_mib // GIB for design in workspace.controller.project.designs] == [256, 256]
 
 
+def test_the_preview_says_that_fewer_nodes_are_cheaper_and_keeps_the_count(show_cards, controller):
+    cards = show_cards(one_site(6, 512))
+
+    cards.cards[0].button.click()
+    dialog = cards.findChild(ResizeDialog)
+    assert "Another node count is now cheaper: 2, one site would cost" in dialog.hints.text()
+    dialog.accept()
+
+    assert len(controller.design.nodes) == 6
+
+
 def test_the_card_and_the_preview_name_a_set_size_that_is_too_small(show_cards, controller):
     cards = show_cards(one_site(2, 512), one_site(3, 512))
     for node_id in ("p1", "p2"):

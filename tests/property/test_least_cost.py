@@ -8,21 +8,27 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import Assessment
-from designer.comparison.proposal.propose import propose
-from designer.comparison.proposal.search import sound_shape
-from designer.comparison.ranking.order import ranked
+from designer.comparison.proposal.propose import proposal_command, propose
+from designer.model.prices import NO_PRICES, Price
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, STORAGE_REPLICA
 from designer.planning.advice import todays_blueprint
+from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.blueprint import build
 from designer.planning.generate import generate
+from designer.planning.reshape import Shape, witness_place
+from designer.planning.sizing.nodes import size_of, with_set_size
 from designer.planning.variants import variant_of
+from designer.requirements.resize import Resize
+from designer.requirements.revision import revise
 from tests.support.tiers import tiered
 
 pytestmark = pytest.mark.slow
 
 FEW = settings(max_examples=max(settings().max_examples // 10, 8), deadline=None)
+FEWER = settings(max_examples=max(settings().max_examples // 10, 4), deadline=None)
+SERVER_KIND = "server/Xeon Gold 6500/2x16/524288/2x32000/25000+25000+25000/"
 EASIER = (
     Tier(name="A", site=TierTargets(rto_s=7200, rpo_s=120)),
     Tier(name="A", site=TierTargets(rto_s=14_400, rpo_s=900)),
@@ -46,37 +52,74 @@ def estates(draw):
     return generate(design.evolve(vms=vms, cluster=design.cluster.evolve(targets=targets)))
 
 
-def proposed(design, product):
-    (result,) = propose(Project(designs=(design,)), products=(product,))
+@st.composite
+def price_lists(draw):
+    """A server and a licence may each be quoted at a third or three times their estimates."""
+    prices = NO_PRICES
+    for kind, estimate in ((SERVER_KIND, 37_560), ("licence/Windows Server 2025 Datacenter/core-pack", 800)):
+        if factor := draw(st.sampled_from((None, 1 / 3, 3))):
+            prices = prices.with_price(kind, Price(once=factor * estimate))
+    return prices
+
+
+def proposed(design, product, prices=NO_PRICES):
+    (result,) = propose(Project(designs=(design,), prices=prices), products=(product,))
     assert result.reason is None
-    return Assessment(result.design)
+    return Assessment(result.design, prices=prices)
 
 
-def cost(variant):
-    return variant.hardware.licensed_cores, variant.hardware.memory_mib
+def oversized(design):
+    """Make the architect's own variant so dear that it never makes a proposal needless."""
+    nodes = tuple(with_set_size(node, NodeSize(4, 60, 8192 * 1024), None) for node in design.nodes)
+    return design.evolve(nodes=nodes)
+
+
+def quotable_variants(best, product):
+    """Build every node count up to 5+5 as New variant does, and keep those that an architect would quote."""
+    for primary, secondary in pairs_of(range(1, 6), range(1, 6) if product in TWO_SITES else (0,)):
+        is_unequal = best.design.is_stretched and primary != secondary
+        if is_unequal and primary < secondary:
+            continue
+        design = variant_of(best.design, Shape(primary, secondary, witness_place(best.design)))
+        (size,) = {size_of(node) for node in design.nodes}
+        is_usual = size.cores <= 64 and size.memory_mib <= 2048 * 1024
+        if is_usual and (not is_unequal or any(vm.kept_local for vm in design.vms)):
+            yield Assessment(design, prices=best.prices)
 
 
 @pytest.mark.parametrize("product", TWO_SITES, ids=lambda product: product.id)
 @FEW
 @given(design=estates(), members=st.integers(1, 8))
 def test_easing_a_tier_never_makes_the_proposal_dearer(product, design, members):
-    design = tiered(design, (EASIER[1].evolve(name="B"), slice(None)))
+    design = tiered(oversized(design), (EASIER[1].evolve(name="B"), slice(None)))
 
-    costs = [cost(proposed(tiered(design, (tier, slice(members))), product)) for tier in EASIER]
+    costs = [proposed(tiered(design, (tier, slice(members))), product).total.amount for tier in EASIER]
 
     assert costs == sorted(costs, reverse=True)
 
 
-@pytest.mark.release
-@pytest.mark.parametrize("product", [*TWO_SITES, NO_REPLICATION], ids=lambda product: product.id)
-@FEW
-@given(design=estates(), from_backup=st.integers(0, 3))
-def test_no_node_counts_are_cheaper_and_meet_the_targets(product, design, from_backup):
+@pytest.mark.parametrize("product", [HYPER_V_REPLICA, ACTIVECLUSTER, NO_REPLICATION], ids=lambda product: product.id)
+@FEWER
+@given(design=estates(), from_backup=st.integers(0, 3), prices=price_lists())
+def test_no_other_quotable_node_count_meets_the_targets_for_less(product, design, from_backup, prices):
     if product in TWO_SITES:
         design = tiered(design, (EASIER[1].evolve(name="B"), slice(None)), (EASIER[2], slice(from_backup)))
-    best = proposed(design, product)
+    best = proposed(oversized(design), product, prices)
 
-    counts = pairs_of(range(1, 7), range(1, 7) if product in TWO_SITES else (0,))
-    every = (Assessment(variant_of(best.design, sound_shape(design, product, *each))) for each in counts)
+    cheaper = [rival for rival in quotable_variants(best, product) if rival.total.amount < best.total.amount - 0.01]
 
-    assert ranked([*(rival for rival in every if cost(rival) < cost(best)), best])[0] is best
+    assert not [rival.design.label for rival in cheaper if rival.meets_targets and not rival.errors]
+
+
+@FEWER
+@given(design=estates(), from_backup=st.integers(0, 3), prices=price_lists())
+def test_proposing_twice_or_resizing_a_proposal_changes_nothing(design, from_backup, prices):
+    design = tiered(design, (EASIER[1].evolve(name="B"), slice(None)), (EASIER[2], slice(from_backup)))
+    project = Project(designs=(oversized(design),), prices=prices)
+
+    once = revise(project, proposal_command(propose(project))).project
+
+    proposals = tuple(design.id for design in once.designs if design.is_proposal)
+    assert len(proposals) == 3
+    assert revise(once, proposal_command(propose(once))).project is once
+    assert revise(once, Resize(proposals)).project == once

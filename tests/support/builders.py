@@ -142,10 +142,15 @@ from designer.requirements.commands import (
     SwapSites,
     UseEverywhere,
 )
+from designer.requirements.proposals import ReplaceProposals
 from designer.requirements.resize import Resize, UseEmptyNodes
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from tests.support.blueprints import built
 from tests.support.tiers import ERP, TEST
+
+
+def _as_proposal(blueprint: Blueprint) -> Design:
+    return build(blueprint).evolve(id="proposed", label="Proposed", is_proposal=True)
 
 
 def two_plus_one(**numbers: object) -> Design:
@@ -388,6 +393,7 @@ PROJECT_COMMANDS = (
     "OrderTiers",
     "RenameTier",
     "Resize",
+    "ReplaceProposals",
     "ConfirmPrices",
     "UseServerModel",
     "UseEmptyNodes",
@@ -532,6 +538,9 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "ConfirmPrices": st.just(ConfirmPrices(tuple(item.kind for item in project.prices.items))),
         "UseServerModel": st.builds(UseServerModel, designs, st.just("p1"), st.sampled_from(ServerScope)),
         "Resize": st.builds(Resize, st.tuples(designs)),
+        "ReplaceProposals": st.builds(
+            ReplaceProposals, st.just(()), st.tuples(st.tuples(designs, blueprints.map(_as_proposal)))
+        ),
         "UseEmptyNodes": st.builds(UseEmptyNodes, st.tuples(designs)),
         "ImportDesign": st.builds(
             ImportDesign, st.sampled_from(_IMPORTED), words, st.lists(words, max_size=2).map(tuple)

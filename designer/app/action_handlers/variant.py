@@ -127,8 +127,6 @@ class VariantHandlers(WindowPart):
         self._context.tasks.submit("variant-proposal", job, done, name=msg("Proposing variants"), heavy=True)
 
     def _add_proposal(self, asked: "Project", outcome: "JobOutcome[tuple[ProposedVariant, ...]]") -> None:
-        from designer.comparison.proposal.propose import addition_of, proposal_summary  # noqa: PLC0415 - loads the analysis
-
         controller, proposal = self._controller, outcome.value
         if proposal is None:
             if outcome.refusal and not outcome.is_cancelled:
@@ -136,16 +134,32 @@ class VariantHandlers(WindowPart):
         elif asked is not controller.project:
             text = msg("The project changed during the search, so no variant was added.")
             controller.notify(Notice(text, action_text=msg("Propose variants"), action=self.propose, is_long=True))
-        elif not (addition := addition_of(proposal)).commands or controller.run(addition):
-            controller.set_mode(Mode.COMPARE)
-            designs = controller.project.designs
-            labels = {it.design.label for it in proposal if it.design}
-            own = asked.recommended or controller.design_id  # what the proposal is to be weighed against
-            self.proposed.emit(tuple(design.id for design in designs if design.label in labels or design.id == own))
-            lines = sentences(*proposal_summary(proposal)), *(it.reason for it in proposal if it.reason)
-            # With the same template, it replaces the notice of an earlier proposal.
-            text = msg("{items}", items="\n".join(map(self._context.text, lines)))
-            controller.notify(Notice(text, stands=True, holds=lambda: controller.project.designs is designs))
+        else:
+            self._put_proposal(proposal)
+
+    def _put_proposal(self, proposal: "tuple[ProposedVariant, ...]") -> None:
+        from designer.comparison.proposal.propose import proposal_command  # noqa: PLC0415 - loads the analysis
+        from designer.comparison.proposal.summary import proposal_summary  # noqa: PLC0415 - loads the analysis
+
+        controller = self._controller
+        before, shown = controller.project, controller.design_id
+        if not controller.run(proposal_command(proposal)):
+            return
+        for proposed in proposal:
+            if proposed.design and any(design.id == shown for design in proposed.outdated):
+                controller.show_design(proposed.design.id)
+        controller.set_mode(Mode.COMPARE)
+
+        designs = controller.project.designs
+        compared = {proposed.design.id for proposed in proposal if proposed.design}
+        compared.add(before.recommended or controller.design_id)  # what the proposal is to be weighed against
+        self.proposed.emit(tuple(design.id for design in designs if design.id in compared))
+
+        reasons = [proposed.reason for proposed in proposal if proposed.reason]
+        lines = sentences(*proposal_summary(before, proposal)), *reasons
+        # With the same template, it replaces the notice of an earlier proposal.
+        text = msg("{items}", items="\n".join(map(self._context.text, lines)))
+        controller.notify(Notice(text, stands=True, holds=lambda: controller.project.designs is designs))
 
     def enter_prices(self) -> None:
         """Open the modeless table of prices, which all variants share."""

@@ -27,7 +27,7 @@ from designer.model.link import SanProtocol
 from designer.model.node import MOST_NODE_MIB
 from designer.model.products import without_replication
 from designer.model.switch import NetworkLayout
-from designer.planning.advice import usual_era
+from designer.planning.advice import products_for, usual_era
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MAX_VOLUMES
 
@@ -61,7 +61,7 @@ def add_selection_options(options: Options) -> None:
 def add_target_options(options: Options) -> None:
     usual = Target()
     add_selection_options(options)
-    nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the smallest")
+    nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the cheapest")
     options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
     options.choice("--era", Era, about=msg("Windows Server version"))
     add_storage_option(options)
@@ -110,11 +110,15 @@ def target_of(arguments: Namespace) -> Target | None:
         shared = Namespace(**vars(arguments) | dict.fromkeys(_ONLY_OF_NEW))
         refuse_misplaced(shared, nodes or proposed)
     given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
+    era = Era(arguments.era) if arguments.era else usual_era(products)
+    # With a given memory nothing is searched, and one product gets its three smallest node counts to choose from.
+    is_proposed = not nodes and (len(distinct) > 1 or not arguments.node_memory_mib)
+    searched = distinct or products_for(era or list(Era)[-1])[:1]
     return Target(
         nodes=nodes,
-        era=Era(arguments.era) if arguments.era else usual_era(products),
+        era=era,
         storage=product,
-        products=distinct if len(distinct) > 1 and not nodes else (),
+        products=searched if is_proposed else (),
         witness=arguments.witness and WitnessPlace(arguments.witness),
         node_memory_mib=arguments.node_memory_mib,
         growth_percent=usual.growth_percent if arguments.growth is None else arguments.growth,

@@ -34,6 +34,7 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
+from designer.model.prices import NO_PRICES
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
@@ -96,12 +97,13 @@ def run(arguments: Namespace, console: Console) -> int:
     if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
-    draft = proposed_draft(reading, options)
+    template = _template_command(arguments)
+    prices = template.apply(Project()).prices if template else NO_PRICES
+    draft = proposed_draft(reading, options, prices=prices)
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = _project(draft, file_format, title, console)
-    if arguments.template is not None:
-        refuse_onto_input(arguments.output, arguments.template)
-        project = LoadTemplate(load_company_template(arguments.template)).apply(project)
+    if template is not None:
+        project = template.apply(project)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     if arguments.json:
         document = _document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading))
@@ -118,6 +120,13 @@ def run(arguments: Namespace, console: Console) -> int:
         print_mapping(mapping_of(reading), console)
         _print_summary(draft, arguments.output, console)
     return 0
+
+
+def _template_command(arguments: Namespace) -> LoadTemplate | None:
+    if arguments.template is None:
+        return None
+    refuse_onto_input(arguments.output, arguments.template)
+    return LoadTemplate(load_company_template(arguments.template))
 
 
 def _project(draft: Draft, file_format: Format, title: str, console: Console) -> Project:

@@ -10,6 +10,7 @@ from designer.cli.console import Console, rounded
 from designer.cli.executors import add_executor_option, parallel_map
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, UsageError, one_of
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.sweep import Sweep, SweepPoint, evaluate_shape, sweep_of
 from designer.comparison.trade_off import DOWNTIME, SERVERS
 from designer.model.design import Design
@@ -142,13 +143,14 @@ def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
         msg("witness"),
         msg("non-voting"),
         msg("nodes"),
+        msg("cost"),
         msg("downtime min/year"),
         msg("node failure"),
         msg("site failure"),
         msg("LAN failure"),
         msg("errors"),
     )
-    console.table(head, [_row(sweep.points[index]) for index in sweep.front], right=(3, 4, 8))
+    console.table(head, [_row(sweep.points[index]) for index in sweep.front], right=(3, 4, 5, 9))
     console.section(sweep.price_reason)
 
 
@@ -160,6 +162,7 @@ def _row(point: SweepPoint) -> tuple[Message | str, ...]:
         WITNESS_PLACE[point.shape.witness],
         ", ".join(point.silent) or "–",
         _cell_text(point, SERVERS),
+        point.figure(ESTIMATED_COST).cells[0].told or "–",
         _cell_text(point, DOWNTIME),
         _cell_text(point, "node-loss"),
         _cell_text(point, "site-loss"),

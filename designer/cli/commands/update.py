@@ -1,19 +1,23 @@
-"""``geocluster update``: give every variant a newer inventory or other requirements, and resize on request."""
+"""``geocluster update``: give every variant a newer inventory or other requirements, then resize or propose."""
 
 import re
 from argparse import Namespace
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from designer.assessment.target_texts import required_text
 from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.commands.import_columns import add_column_options, column_choices, print_tier_order, print_warnings
 from designer.cli.commands.import_target import add_selection_options
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
+from designer.comparison.proposal.cheaper_counts import cheaper_counts
+from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
+from designer.comparison.proposal.summary import proposal_summary
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.inventory.column_mapping import NO_CHOICES
@@ -22,6 +26,8 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.remembered import recalled
 from designer.inventory.target_options import MOST_HEADROOM_PERCENT
+from designer.model.defaults.names import default_names_in
+from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.project import Project
@@ -39,7 +45,7 @@ from designer.persistence.files import load, read_bytes, shortened_name
 from designer.requirements.changes import hardware_changes
 from designer.requirements.commands import SetFact, SwapSites
 from designer.requirements.equipment_texts import site_name
-from designer.requirements.fit import FitState, fit_of
+from designer.requirements.fit import FitState, VariantFit, fit_of
 from designer.requirements.inventory_update.plan import (
     InventoryUpdate,
     UpdateFromInventory,
@@ -90,6 +96,7 @@ def add_options(options: Options) -> None:
         "--in-tier", metavar="PATTERN=NAME", read=_assignment, about=msg("put the VMs whose names match into a tier")
     )
     options.flag("--resize", about=msg("make all sizes automatic, size them anew, and rebalance the VMs"))
+    options.flag("--propose", about=msg("then propose a variant of each architecture, in place of unedited proposals"))
     add_column_options(options)
     add_selection_options(options)
     options.json_flag()
@@ -111,25 +118,17 @@ def run(arguments: Namespace, console: Console) -> int:
         for pattern, _ in arguments.in_tier
         if not any(matching_vms(design, pattern) for design in updated.designs)
     ]
-    project = revise(updated, Resize(ids, releases_sizes=True)).project if arguments.resize else updated
+    resized = revise(updated, Resize(ids, releases_sizes=True)).project if arguments.resize else updated
+    words = default_names_in(own)
+    proposal = propose(resized, words=words) if arguments.propose else ()
+    project = revise(resized, proposal_command(proposal)).project
+    hints = cheaper_counts(project, words) if arguments.resize and not arguments.propose else {}
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
-    variants = [
-        (design, hardware_changes(updated.design(design.id), design), fit_of(design, project.reliability))
-        for design in project.designs
-    ]
+    variants = [_reported(design, updated, hints.get(design.id)) for design in project.designs]
     if arguments.json:
-        designs = [
-            {
-                "design": design.id,
-                "label": design.label,
-                "hardware_changes": list(map(console.text, lines)),
-                "too_small": fit.state is FitState.TOO_SMALL,
-                "meets_targets": fit.meets_targets,
-                "errors": list(map(console.text, fit.errors)),
-            }
-            for design, lines, fit in variants
-        ]
         changes = _document(update, unmatched, console)
+        changes["proposal"] = _proposal_document(resized, proposal, console) if proposal else None
+        designs = [_variant_document(variant, console) for variant in variants]
         console.json({"format": FORMAT, "file": arguments.output, **changes, "variants": designs})
         return 0
     if update is not None:
@@ -138,15 +137,69 @@ def run(arguments: Namespace, console: Console) -> int:
         console.say(line)
     for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
         console.say(line)
-    for design, lines, fit in variants:
-        for head, *items in ((msg("Resized."), *lines), fit.lines) if lines else (fit.lines,):
-            console.say(msg("{field}: {reason}", field=design.label, reason=head))
-            for item in items:
-                console.item(item)
-    if any(fit.state is FitState.TOO_SMALL and fit.is_out_of_date for _, _, fit in variants) and not arguments.resize:
+    for line in _proposal_lines(resized, proposal) if proposal else ():
+        console.say(line)
+    for variant in variants:
+        _print_variant(variant, console)
+    fits = [variant.fit for variant in variants]
+    if any(fit.state is FitState.TOO_SMALL and fit.is_out_of_date for fit in fits) and not arguments.resize:
         console.say(msg("The hardware is unchanged; --resize changes it."))
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+@record
+class _ReportedVariant:
+    """``hint`` says that another node count is cheaper."""
+
+    design: Design
+    hardware_changes: Sequence[Message]
+    fit: VariantFit
+    hint: Message | None
+
+
+def _reported(design: Design, before: Project, hint: Message | None) -> _ReportedVariant:
+    """A variant that was not there ``before`` has no hardware changes."""
+    earlier = next((other for other in before.designs if other.id == design.id), design)
+    return _ReportedVariant(design, hardware_changes(earlier, design), fit_of(design, before.reliability), hint)
+
+
+def _variant_document(variant: _ReportedVariant, console: Console) -> dict[str, object]:
+    return {
+        "design": variant.design.id,
+        "label": variant.design.label,
+        "hardware_changes": list(map(console.text, variant.hardware_changes)),
+        "too_small": variant.fit.state is FitState.TOO_SMALL,
+        "meets_targets": variant.fit.meets_targets,
+        "errors": list(map(console.text, variant.fit.errors)),
+        "cheaper_node_count": None if variant.hint is None else console.text(variant.hint),
+    }
+
+
+def _print_variant(variant: _ReportedVariant, console: Console) -> None:
+    paragraphs = [(msg("Resized."), *variant.hardware_changes)] if variant.hardware_changes else []
+    paragraphs.append(variant.fit.lines)
+    for head, *items in paragraphs:
+        console.say(msg("{field}: {reason}", field=variant.design.label, reason=head))
+        for item in items:
+            console.item(item)
+    if variant.hint is not None:
+        console.item(variant.hint)
+
+
+def _proposal_lines(before: Project, proposal: Sequence[ProposedVariant]) -> list[Message]:
+    return [*proposal_summary(before, proposal), *(proposed.reason for proposed in proposal if proposed.reason)]
+
+
+def _proposal_document(before: Project, proposal: Sequence[ProposedVariant], console: Console) -> dict[str, object]:
+    command = proposal_command(proposal)
+    return {
+        "added": [design.id for design in command.added],
+        "replaced": [{"design": old_id, "by": design.id} for old_id, design in command.successors if design],
+        "removed": [old_id for old_id, design in command.successors if design is None],
+        "kept": [proposed.design.id for proposed in proposal if proposed.design and not proposed.is_new],
+        "text": list(map(console.text, _proposal_lines(before, proposal))),
+    }
 
 
 def _fact_lines(project: Project, stated: Mapping[str, object]) -> Iterator[Message]:

@@ -1,82 +1,103 @@
-"""The node counts worth trying, each with the least hardware that sizing can give it."""
+"""The node counts that an architect would quote, each with the smallest server that sizing can give it."""
 
-from functools import cache
-from typing import NamedTuple
+from functools import cache, reduce
 
+from designer.base.record import record
 from designer.comparison.by_architecture import contender_of
-from designer.costs.licences import least_licences
 from designer.model.design import Design
+from designer.model.equipment import EquipmentKind
+from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.tiers import is_from_backup
+from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import NodeSize, node_sizes
+from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.planning.extent import main_sites, oldest_era
+from designer.planning.owned_equipment import LotKey, owned_equipment
 from designer.planning.sizing.disk_demand import disk_demand_of
-from designer.planning.sizing.nodes import margins_of, with_set_size
+from designer.planning.sizing.nodes import NodeNeed, margins_of
 from designer.planning.storage_plans import plan_for
 
-_SMALL_SITE_NODES, _EXTRA_NODES = 8, 2
-"""Licences alone would favour dozens of small servers, so a larger site has few more than it needs."""
+_NO_NEED = NodeNeed(0, 0, 0)
 
 
-class Outlay(NamedTuple):
-    """What the ranking counts where prices do not decide."""
+@record
+class CountCandidate:
+    """The nodes at the primary and the secondary site, and how many of them are ``bought`` rather than owned.
 
-    licences: int
-    memory_mib: int
-    servers: int
+    The bought ones have at least this ``size``. It ``needs_tiers`` if it is quotable only with VMs kept at one site.
+    """
 
-
-class CountCandidate(NamedTuple):
-    """``sizes`` has one entry for each site with nodes."""
-
-    outlay: Outlay
     counts: tuple[int, int]
-    sizes: tuple[NodeSize, ...]
-
-
-def owned_counts(design: Design) -> tuple[int, int]:
-    """Return the fewest nodes at each site with which every owned one stays."""
-    sites = (enumerate(design.nodes_in(site.id), 1) for site in main_sites(design))
-    primary, secondary, *_ = *(max((n for n, node in nodes if node.owned), default=0) for nodes in sites), 0
-    return primary, secondary
+    bought: tuple[int, int]
+    size: NodeSize
+    needs_tiers: bool
 
 
 def count_candidates(design: Design, product: StorageProduct) -> list[CountCandidate]:
-    """Return the least outlay first. Servers exceed the usual sizes only if those of the largest cluster do.
+    """Return the fewest nodes first. Servers exceed the usual sizes only if those of the largest cluster do.
 
-    Node counts whose drives cannot hold the VMs' disks are left out, unless none can.
+    Node counts whose drives or owned servers cannot hold the VMs are left out, unless none can.
     """
-    era, plan, margins, contender = oldest_era(design), plan_for(product), margins_of(design), contender_of(design)
-    models = [design.nodes_in(site.id)[-1] for site in main_sites(design)]
-    pinned = {vm.id for vm in design.vms if vm.home_site and design.node(vm.node).site != models[0].site}
-    copied = (vm for vm in design.vms if vm.id in pinned or (vm.replicated and not is_from_backup(design, vm)))
-    loads = design.vms, tuple(copied)
-
-    @cache
-    def server(site: int, survivors: int) -> tuple[NodeSize, int]:
-        model = models[site]
-        size = margins.need(loads[site], survivors).size(model.os, model.reserve_mib, model.threads_per_core)
-        return size, least_licences(design, with_set_size(model, size, None))
-
-    def candidate(counts: tuple[int, int]) -> CountCandidate:
-        survivors = contender.survivors(*counts, has_local_vms=len(loads[1]) < len(loads[0]))
-        lots = [(counts[site], *server(site, left)) for site, left in enumerate(survivors)]
-        licences = sum(count * each for count, _, each in lots)
-        memory_mib = sum(count * size.memory_mib for count, size, _ in lots)
-        return CountCandidate(Outlay(licences, memory_mib, sum(counts)), counts, tuple(size for _, size, _ in lots))
+    era, plan, contender = oldest_era(design), plan_for(product), contender_of(design)
+    margins, owned_mib = margins_of(design), _owned_memory_mib(design)
+    owned = len(owned_mib[0]), len(owned_mib[1])
+    model = design.nodes_in(main_sites(design)[0].id)[-1]
+    loads = design.vms, _secondary_vms(design)
+    loads_mib = [sum(map(memory_need_mib, vms)) for vms in loads]
+    has_local_vms = len(loads[1]) < len(loads[0])
 
     allowed = [count for count in plan.site_nodes(era) if count <= MAX_NODES_PER_SITE]
-    pairs = ((primary, secondary) for primary in allowed for secondary in (allowed if models[1:] else (0,)))
-    every = [candidate(counts) for counts in pairs if plan.allows(*counts)]
-    owned = owned_counts(design)
-    every = [it for it in every if it.counts[0] >= owned[0] and it.counts[1] >= owned[1]] or every
-    present = [it for it in every if it.counts == owned]
+    quotable = contender.quotable_counts(allowed, owned, has_local_vms=has_local_vms)
+    without_tiers = set(contender.quotable_counts(allowed, owned, has_local_vms=False))
+
+    @cache
+    def need(site: int, survivors: int) -> NodeNeed:
+        return margins.need(loads[site], survivors)
+
+    def has_memory(counts: tuple[int, int]) -> bool:
+        """Sizing cannot enlarge a site that consists of owned servers."""
+        for site, left in enumerate(contender.survivors(*counts, has_local_vms=has_local_vms)):
+            if counts[site] <= owned[site] and left * max(owned_mib[site]) < loads_mib[site]:
+                return False
+        return True
+
+    def candidate(counts: tuple[int, int]) -> CountCandidate:
+        bought = max(counts[0] - owned[0], 0), max(counts[1] - owned[1], 0)
+        survivors = contender.survivors(*counts, has_local_vms=has_local_vms)
+        needs = [need(site, left) for site, left in enumerate(survivors) if bought[site]]
+        size = reduce(NodeNeed.joined, needs, _NO_NEED).size(model.os, model.reserve_mib, model.threads_per_core)
+        return CountCandidate(counts, bought, size, needs_tiers=counts not in without_tiers)
+
+    pairs = sorted((counts for counts in quotable if plan.allows(*counts)), key=lambda counts: (sum(counts), counts[1]))
+    if design.cluster.targets.restart_on_site:
+        pairs = [counts for counts in pairs if counts[0] > 1] or pairs
     disks = disk_demand_of(design)
-    every = [it for it in every if disks.fits(product, *it.counts, era)] or every
-    largest = node_sizes(era)[-1], *every[-1].sizes
-    cores, memory_mib = max(size.cores for size in largest), max(size.memory_mib for size in largest)
-    usual = [it for it in every if all(size.cores <= cores and size.memory_mib <= memory_mib for size in it.sizes)]
-    most = max(_SMALL_SITE_NODES, max(usual[0].counts) + _EXTRA_NODES, *owned)
-    others = (it for it in usual if max(it.counts) <= most and it not in present)
-    return present + sorted(others, key=lambda it: (it.outlay, it.counts[1]))
+    pairs = [counts for counts in pairs if disks.fits(product, *counts, era)] or pairs
+    pairs = [counts for counts in pairs if has_memory(counts)] or pairs
+    candidates = [candidate(counts) for counts in pairs]
+
+    largest = node_sizes(era)[-1], candidates[-1].size
+    most_cores = max(size.cores for size in largest)
+    most_mib = max(size.memory_mib for size in largest)
+    return [each for each in candidates if each.size.cores <= most_cores and each.size.memory_mib <= most_mib]
+
+
+def _owned_memory_mib(design: Design) -> tuple[list[int], list[int]]:
+    """Return the memory of each of the client's servers at each site, whether or not this design uses them."""
+    lots = owned_equipment(design)
+    primary = lots[LotKey(EquipmentKind.SERVER, SiteRole.PRIMARY)]
+    secondary = lots[LotKey(EquipmentKind.SERVER, SiteRole.SECONDARY)]
+    return [server.memory_mib for server in primary.items], [server.memory_mib for server in secondary.items]
+
+
+def _secondary_vms(design: Design) -> tuple[VirtualMachine, ...]:
+    """Return the VMs that the secondary site must be able to run."""
+    primary_id = main_sites(design)[0].id
+    vms = []
+    for vm in design.vms:
+        is_at_home_there = vm.home_site is not None and design.node(vm.node).site != primary_id
+        if is_at_home_there or (vm.replicated and not is_from_backup(design, vm)):
+            vms.append(vm)
+    return tuple(vms)

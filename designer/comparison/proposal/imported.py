@@ -4,14 +4,18 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from designer.comparison.proposal.propose import propose
+from designer.comparison.proposal.search import counts_of
 from designer.inventory.draft import Draft, ImportOptions, Reading
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
-from designer.planning.reshape import shape_of
 from designer.planning.storage_choice import Variant
 
 
 def proposed_draft(
-    reading: Reading, options: ImportOptions, progress: Callable[[float], None] = lambda _: None
+    reading: Reading,
+    options: ImportOptions,
+    progress: Callable[[float], None] = lambda _: None,
+    prices: PriceList = NO_PRICES,
 ) -> Draft:
     """Draft the import, and search the node counts of the target's ``products``. Raises ``DesignerError``.
 
@@ -20,15 +24,20 @@ def proposed_draft(
     draft, target = reading.drafted(options), options.target
     if target is None or not target.products or target.node_size or target.node_memory_mib:
         return draft
-    project, words = Project(designs=draft.designs), options.wording
+    # The drafts are nobody's work, so they count as earlier proposals and win no tie.
+    drafts = tuple(design.evolve(is_proposal=True) for design in draft.designs)
+    project = Project(designs=drafts, prices=prices)
+    words = options.wording
     proposal = propose(project, products=target.products, witness=target.witness, words=words, progress=progress)
-    designs = [it.design or drafted for it, drafted in zip(proposal, draft.designs, strict=True)]
-    shapes = zip(map(shape_of, designs), target.products, strict=True)
-    nodes = tuple(Variant(shape.primary, shape.secondary, product) for shape, product in shapes)
-    draft = reading.drafted(replace(options, target=replace(target, nodes=nodes, products=())))
+    designs = [proposed.design or drafted for proposed, drafted in zip(proposal, drafts, strict=True)]
+
+    # Drafting these node counts gives the ids, the labels and the texts of any other import.
+    nodes = tuple(
+        Variant(*counts_of(design), product) for design, product in zip(designs, target.products, strict=True)
+    )
+    draft = reading.drafted(replace(options, target=replace(target, nodes=nodes, products=(), same_servers=True)))
     first, *others = (
-        it.evolve(id=named.id, label=named.label) for it, named in zip(designs, draft.designs, strict=True)
+        design.evolve(id=named.id, label=named.label) for design, named in zip(designs, draft.designs, strict=True)
     )
-    return replace(
-        draft, design=first, others=tuple(others), shortfalls=tuple(it.reason for it in proposal if it.reason)
-    )
+    shortfalls = tuple(proposed.reason for proposed in proposal if proposed.reason)
+    return replace(draft, design=first, others=tuple(others), shortfalls=shortfalls)

@@ -2,38 +2,51 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from operator import le
 
 from designer.assessment.assess import Assessment
+from designer.base.grouping import group_by
 from designer.comparison.by_architecture import contender_of
-from designer.comparison.proposal.candidates import CountCandidate, Outlay, count_candidates
+from designer.comparison.proposal.candidates import CountCandidate, count_candidates
+from designer.comparison.proposal.cost_bound import CostBound
 from designer.comparison.ranking.order import is_too_far, ranked, standing
+from designer.costs.difference import cost_difference
 from designer.costs.quotations import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.storage.product import StorageProduct
-from designer.planning.advice import usual_witness_of
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.extent import oldest_era
 from designer.planning.generate import generate
-from designer.planning.reshape import Shape, reshape, witness_place
-from designer.planning.sizing.nodes import size_of
+from designer.planning.owned_equipment import keeping_owned
+from designer.planning.reshape import Shape, reshape, shape_of, witness_place
 from designer.planning.storage_choice import StorageChoice
+from designer.planning.structure.local_vms import confined_vms
+
+_SPARE_NODES = 4
+"""What more nodes can achieve is judged on twice the fewest that a site can have, and this many more."""
 
 
 def sound_shape(design: Design, product: StorageProduct, primary: int, secondary: int) -> Shape:
-    """Return the shape with its votes and its usual witness; one in the cloud stays there."""
-    voters = contender_of(product).voters(primary, secondary)
-    witness = usual_witness_of(Blueprint(*voters, era=oldest_era(design), storage=StorageChoice(product)))
+    """Return the shape with its usual witness; one in the cloud stays there."""
+    blueprint = Blueprint(primary, secondary, era=oldest_era(design), storage=StorageChoice(product))
+    witness = contender_of(product).sound_witness(blueprint)
     if witness is not WitnessPlace.NONE and witness_place(design) is WitnessPlace.CLOUD:
         witness = WitnessPlace.CLOUD
-    return Shape(primary, secondary, witness, primary - voters[0], secondary - voters[1], product.id)
+    return Shape(primary, secondary, witness, storage=product.id)
+
+
+def is_clearly_dearer(variant: Assessment, rival: Assessment) -> bool:
+    difference = cost_difference(variant.total, rival.total)
+    return difference.amount > 0 and not difference.is_tie
 
 
 class CountSearch:
-    """Reshapes ``start``, a design on this product, with the project's prices. A given ``witness`` is kept."""
+    """Reshapes ``start``, a design on this product, with the project's prices. A given ``witness`` is kept.
+
+    If ``start`` is an earlier proposal, it stands for its own node counts, and so keeps its layout if it wins again.
+    """
 
     def __init__(
         self,
@@ -44,69 +57,96 @@ class CountSearch:
         words: DefaultNames,
         witness: WitnessPlace | None,
     ) -> None:
-        self._project, self._start, self._product, self._words, self._witness = project, start, product, words, witness
-        self._waiting = count_candidates(start, product)
+        self._project, self._start, self._product, self._words = project, start, product, words
+        self._witness = witness or _named_witness(start, product)
+        self._candidates = count_candidates(start, product)
         self._built: dict[CountCandidate, Assessment] = {}
-        self._quoted = {size_of(node) for design in project.designs for node in design.nodes}
 
     def best(self, own: Sequence[Assessment], step: Callable[[], None]) -> Assessment:
-        """Stop at the first that more nodes would not improve; the project's ``own`` variants win a tie.
+        """Return the cheapest that more nodes would not improve, or one of ``own`` that is as good and no dearer.
 
         ``step`` is called between the long parts.
         """
-        roomiest = max(self._waiting, key=lambda candidate: candidate.counts)
+        waiting, roomy = self._least_amounts(step), self._roomy_candidate()
         while True:
-            variant = self._take_cheapest(step) or self._variant(roomiest)
+            variant = self._take_cheapest(waiting, step) or self._variant(roomy)
             step()
-            rivals = [it for it in own if _cheapest((it, variant)) is it]
-            if sound := [it for it in rivals if not any(standing(it))]:
-                return ranked(sound)[0]
-            if _is_final(variant) or standing(variant) <= standing(self._variant(roomiest)):
-                return ranked([it for it in rivals if standing(it) <= standing(variant)] or [variant])[0]
+            rivals = [rival for rival in own if not is_clearly_dearer(rival, variant)]
+            if faultless := [rival for rival in rivals if not any(standing(rival))]:
+                return ranked(faultless)[0]
+            if _is_final(variant) or standing(variant) <= standing(self._variant(roomy)):
+                as_good = [rival for rival in rivals if standing(rival) <= standing(variant)]
+                return ranked(as_good)[0] if as_good else variant
 
-    def _take_cheapest(self, step: Callable[[], None]) -> Assessment | None:
-        front: list[CountCandidate] = []
-        for candidate in self._waiting:
-            if not any(self._rules_out(rival, candidate) for rival in front):
-                step()
-                if not _strands_vms(self._variant(candidate).design):
-                    front.append(candidate)
-        if not front:
+    def _least_amounts(self, step: Callable[[], None]) -> dict[CountCandidate, float]:
+        """Return what each candidate costs at least, the lowest first."""
+        amounts = {}
+        # A single host has disks of its own in place of shared storage, so it needs a base of its own.
+        for alike in group_by(self._candidates, lambda each: tuple(count > 1 for count in each.counts)).values():
+            step()
+            bound = CostBound(self._variant(alike[0]))
+            for candidate in alike:
+                amounts[candidate] = bound.least_amount(candidate)
+        return dict(sorted(amounts.items(), key=lambda item: item[1]))
+
+    def _roomy_candidate(self) -> CountCandidate:
+        """Return the candidate that shows which targets can be met with more nodes."""
+        fewest = min((max(each.counts) for each in self._candidates if any(each.bought)), default=0)
+        within = [each for each in self._candidates if max(each.counts) <= 2 * fewest + _SPARE_NODES]
+        return (within or self._candidates)[-1]
+
+    def _take_cheapest(self, waiting: dict[CountCandidate, float], step: Callable[[], None]) -> Assessment | None:
+        """Remove the quotable candidate with the least total from ``waiting``, and return it built."""
+        cheapest, least_total = None, float("inf")
+        for candidate, least_amount in waiting.items():
+            if least_amount >= least_total:
+                break
+            step()
+            variant = self._variant(candidate)
+            if variant.total.amount < least_total and _is_quotable(candidate, variant.design):
+                cheapest, least_total = candidate, variant.total.amount
+        if cheapest is None:
             return None
-        variant = _cheapest([self._built[candidate] for candidate in front])
-        self._waiting = [candidate for candidate in self._waiting if self._built.get(candidate) is not variant]
-        return variant
-
-    def _rules_out(self, rival: CountCandidate, candidate: CountCandidate) -> bool:
-        """With prices, more licences can pay for fewer servers, or for servers that have a price of their own."""
-        built = self._built[rival]
-        is_quoted = any(a != b and b in self._quoted for a, b in zip(rival.sizes, candidate.sizes, strict=True))
-        may_pay = built.cost is not None and (is_quoted or not all(map(le, rival.counts, candidate.counts)))
-        return _outlay(built) <= candidate.outlay and not may_pay
+        del waiting[cheapest]
+        return self._variant(cheapest)
 
     def _variant(self, candidate: CountCandidate) -> Assessment:
         if candidate not in self._built:
-            project, shape = self._project, sound_shape(self._start, self._product, *candidate.counts)
-            design = generate(reshape(self._start, replace(shape, witness=self._witness or shape.witness), self._words))
+            project, design = self._project, generate(self._reshaped(*candidate.counts))
+            # In an old file, a price that is stored on a server becomes a quotation once the server is resized.
             added = with_kept_quotations(project, AddDerivedDesign(design, design.label).apply(project))
-            priced = added.designs[-1].evolve(label=design.label)
+            priced = added.designs[-1].evolve(id=design.id, label=design.label)
             self._built[candidate] = Assessment(priced, project.reliability, added.prices)
         return self._built[candidate]
 
+    def _reshaped(self, primary: int, secondary: int) -> Design:
+        start = self._start
+        if start.is_proposal and counts_of(start) == (primary, secondary):
+            return start
+        shape = sound_shape(start, self._product, primary, secondary)
+        shape = replace(shape, witness=self._witness or shape.witness)
+        return keeping_owned(start, lambda planned: reshape(planned, shape, self._words))
 
-def _cheapest(variants: Sequence[Assessment]) -> Assessment:
-    """Return the one that the ranking finds least costly, without assessing any; of equals, the first."""
-    return min(variants, key=lambda variant: variant.total.amount)
+
+def counts_of(design: Design) -> tuple[int, int]:
+    """Return the nodes at the primary and the secondary site."""
+    shape = shape_of(design)
+    return shape.primary, shape.secondary
 
 
-def _outlay(variant: Assessment) -> Outlay:
-    return Outlay(variant.hardware.licences, variant.hardware.memory_mib, variant.hardware.nodes)
+def _named_witness(start: Design, product: StorageProduct) -> WitnessPlace | None:
+    """An unedited proposal has another witness than the usual one only if its import asked for that."""
+    if not start.is_proposal or witness_place(start) is sound_shape(start, product, *counts_of(start)).witness:
+        return None
+    return witness_place(start)
 
 
-def _strands_vms(design: Design) -> bool:
-    """Whether VMs that are to restart at their site have no second node there."""
+def _is_quotable(candidate: CountCandidate, design: Design) -> bool:
+    if candidate.needs_tiers and not confined_vms(design):
+        return False
+    # VMs that are to restart at their site need a second node there.
     alone = (node for node in design.nodes if len(design.nodes_in(node.site)) == 1)
-    return design.cluster.targets.restart_on_site and any(design.vms_on(node.id) for node in alone)
+    return not (design.cluster.targets.restart_on_site and any(design.vms_on(node.id) for node in alone))
 
 
 def _is_final(variant: Assessment) -> bool:

@@ -65,9 +65,12 @@ class NodeSizing:
         local = max(
             map(self._margins.local_mib, sizing.staying(self._vms, self._target, variant), (primary, secondary))
         )
-        sites = [
-            self._sized(count, pool, self._size(count, pool, local)) for _, count, pool in sizing.clusters(variant)
-        ]
+        clusters = sizing.clusters(variant)
+        sizes = [self._size(count, pool, local) for _, count, pool in clusters]
+        if self._target.same_servers:
+            most_mib = max(size.memory_mib for size in sizes)
+            sizes = [replace(max(sizes, key=lambda size: size.cores), memory_mib=most_mib)] * len(sizes)
+        sites = [self._sized(count, pool, size) for (_, count, pool), size in zip(clusters, sizes, strict=True)]
         memory, ratio = max(site.memory_percent for site in sites), max(site.vcpus_per_core for site in sites)
         fits = all(site.fits for site in sites)
         return Sized(primary, secondary, sites[0].size, memory, ratio, fits, product=product, standby=sites[-1].size)

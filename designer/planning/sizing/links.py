@@ -68,11 +68,12 @@ def usual_mbit(needed_mbit: float, sizes: Sequence[int] = _ETHERNET_MBIT) -> int
 
 
 def _wan_mbit(design: Design) -> int:
-    """A slower link makes the replicas older, so it also meets each tier's RPO that a usual size can meet."""
+    """A slower link makes the replicas older, so it also meets each RPO that a usual size can meet."""
     load = replica_load(design)
     rates = [usual_mbit(load.needed_mbit)]
-    for group in tier_groups(design):
-        if (targets := tier_targets(design, group.tier, FailureCase.SITE)) and targets.rpo_s:
+    tiers = [group.tier for group in tier_groups(design)] or [None]
+    for tier in tiers:
+        if (targets := tier_targets(design, tier, FailureCase.SITE)) and targets.rpo_s:
             rates += [mbit for mbit in _ETHERNET_MBIT if replace(load, link_mbit=mbit).rpo_s <= targets.rpo_s][:1]
     return max(rates)
 

@@ -110,9 +110,24 @@ def with_sized_nodes(design: Design) -> Design:
         return design
     needs = node_needs(design)
     nodes = [fitted_node(node, needs[node.id]) for node in design.nodes]
+    if design.cluster.same_servers:
+        nodes = _with_one_size(nodes)
     if confined_vms(design) or any(is_fixed(node, ValueKind.CPU) for node in nodes):
         nodes = _with_one_cpu_family(nodes)
     return _with_compatible_cpus(design.evolve(nodes=tuple(nodes)))
+
+
+def _with_one_size(nodes: Sequence[Node]) -> list[Node]:
+    """Give every automatic memory and CPU the largest of the automatic ones. Set and owned sizes do not count."""
+    memory_mib = max((node.memory_mib for node in nodes if not is_fixed(node, ValueKind.MEMORY)), default=0)
+    cpu_sizes = [size_of(node) for node in nodes if not is_fixed(node, ValueKind.CPU)]
+    alike = []
+    for fitted in nodes:
+        node = fitted if is_fixed(fitted, ValueKind.MEMORY) else fitted.evolve(memory_mib=memory_mib)
+        if not is_fixed(node, ValueKind.CPU):
+            node = _with_cpus(node, max(cpu_sizes, key=lambda size: size.cores))
+        alike.append(node)
+    return alike
 
 
 def _with_compatible_cpus(design: Design) -> Design:

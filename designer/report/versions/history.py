@@ -25,13 +25,14 @@ _FAILURES: dict[FailureKind, Message | SiteText] = {
 _WHO_SET = {"__all__": {"set_values"}}
 _NOT_PRINTED: dict[str, Any] = {
     "records_set_values": True,
+    "is_proposal": True,
     "nodes": _WHO_SET,
     "luns": _WHO_SET,
     "network_links": _WHO_SET,
     "replication_links": _WHO_SET,
     "cluster": {"requirements": {"distance_km"}},
 }
-"""What the program adds to a design of an earlier release without changing it. The links hold the distance too."""
+"""What the program notes about a design without changing it. The links hold the distance too."""
 
 
 def history(project: Project) -> tuple[Baseline, ...]:

@@ -4,15 +4,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.base.texts import msg
+from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.criterion import Criterion, CriterionValue
 from designer.comparison.sweep import SweepPoint, evaluate_shape, sweep_of
-from designer.comparison.trade_off import COST, DOWNTIME, SERVERS
+from designer.comparison.trade_off import DOWNTIME, SERVERS
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 
 
-def _point(servers, minutes, cost=None):
-    values = {SERVERS: servers, DOWNTIME: minutes, COST: cost}
+def _point(cost, minutes, servers=2):
+    values = {SERVERS: servers, DOWNTIME: minutes, ESTIMATED_COST: cost}
     return SweepPoint(
         Shape(1, 1),
         "one-plus-one",
@@ -30,19 +31,17 @@ def _beats(one, other):
 
 @given(st.lists(st.tuples(st.integers(2, 6), st.integers(0, 8)), max_size=30))
 def test_a_point_is_in_front_exactly_when_no_other_beats_it(values):
-    found = sweep_of([_point(servers, float(minutes)) for servers, minutes in values])
+    found = sweep_of([_point(cost, float(minutes)) for cost, minutes in values])
 
     assert found.front == tuple(
         index for index, one in enumerate(values) if not any(_beats(other, one) for other in values)
     )
 
 
-def test_servers_stand_for_the_cost_until_every_point_has_one():
-    without = sweep_of([_point(2, 9.0, 100.0), _point(3, 1.0)])
-    with_prices = sweep_of([_point(2, 9.0, 100.0), _point(3, 1.0, 90.0)])
+def test_fewer_servers_do_not_put_a_dearer_point_in_front():
+    found = sweep_of([_point(100.0, 9.0, servers=2), _point(90.0, 1.0, servers=3)])
 
-    assert (without.price, without.front) == (SERVERS, (0, 1))
-    assert (with_prices.price, with_prices.front) == (COST, (1,))
+    assert (found.price, found.front) == ("estimated-cost", (1,))
 
 
 def test_what_has_no_downtime_is_never_in_front():

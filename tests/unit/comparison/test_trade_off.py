@@ -9,9 +9,9 @@ from designer.comparison.trade_off import trade_of
 from designer.model.design import Design
 
 
-def comparison(minutes, servers, costs):
+def comparison(minutes, costs):
     columns = tuple(ComparedDesign(Design(id=f"d{at}", label=f"D{at}"), ()) for at in range(len(minutes)))
-    known = {"minutes-per-year": minutes, "nodes": servers, "cost": costs}
+    known = {"minutes-per-year": minutes, "estimated-cost": costs}
     criteria = tuple(
         Criterion(name, msg("x"), "", "lower", tuple(CriterionValue(value, msg("x")) for value in values))
         for name, values in known.items()
@@ -20,22 +20,21 @@ def comparison(minutes, servers, costs):
 
 
 @pytest.mark.parametrize(
-    ("minutes", "servers", "costs", "price", "beaten"),
+    ("minutes", "costs", "beaten"),
     [
-        ([800.0, 24.0, 12.0], [2, 4, 3], [None] * 3, "nodes", [None, "d2", None]),
-        ([800.0, 24.0, 12.0], [2, 4, 3], [90, 40, 50], "cost", ["d2", None, None]),
-        ([800.0, 24.0, 12.0], [2, 4, 3], [90, None, 50], "nodes", [None, "d2", None]),  # a price is missing
-        ([5.0, 5.0], [2, 2], [None] * 2, "nodes", [None, None]),  # equals beat nobody
+        ([800.0, 24.0, 12.0], [20, 40, 30], [None, "d2", None]),
+        ([800.0, 24.0, 12.0], [90, 40, 50], ["d2", None, None]),
+        ([5.0, 5.0], [20, 20], [None, None]),  # equals beat nobody
     ],
 )
-def test_a_variant_is_beaten_by_one_that_is_no_worse_in_both(minutes, servers, costs, price, beaten):
-    found = trade_of(comparison(minutes, servers, costs))
+def test_a_variant_is_beaten_by_one_that_is_no_worse_in_both(minutes, costs, beaten):
+    found = trade_of(comparison(minutes, costs))
 
-    assert found.price == price
+    assert found.price == "estimated-cost"
     assert [point.beaten_by for point in found.points] == beaten
 
 
 def test_a_variant_without_a_downtime_is_left_out():
-    found = trade_of(comparison([None, 5.0], [2, 3], [None] * 2))
+    found = trade_of(comparison([None, 5.0], [20, 30]))
 
     assert [point.design for point in found.points] == ["d1"]

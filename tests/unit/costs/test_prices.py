@@ -85,13 +85,15 @@ def test_a_sweep_prices_servers_and_licences_for_each_size():
     point = evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)
 
     assert point.value("cost") == 2 * 19_600
-    assert sweep_of([point]).price == "cost"
 
 
-def test_a_sweep_does_not_rank_by_an_incomplete_total():
+def test_a_sweep_ranks_by_the_total_with_estimates():
     project = enter(variants(), "server", 10_000.0)
 
-    assert sweep_of([evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)]).price == "nodes"
+    point = evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)
+
+    assert sweep_of([point]).price == "estimated-cost"
+    assert point.value("estimated-cost") > 2 * 10_000
 
 
 def test_stored_prices_keep_their_totals_and_show_in_the_rows():

@@ -85,7 +85,7 @@ def test_the_listed_sizes_stay_below_the_limit_of_the_pool(tmp_path: Path) -> No
 def test_a_single_host_is_not_proposed_for_a_petabyte(tmp_path: Path) -> None:
     designs, _ = imported(tmp_path, 50_000, "--nodes auto --storage hyper-v-replica")
 
-    assert designs[0].id == "three-plus-two"
+    assert designs[0].id == "two-plus-two"
 
 
 def test_an_error_is_named_beside_a_missed_target(tmp_path: Path) -> None:

@@ -21,6 +21,7 @@ from designer.inventory.inventory import Inventory
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import NOTHING_IN_SCOPE, too_large
 from designer.inventory.remembered import recalled
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project_data.last_import import ImportAnswers
 from designer.persistence.files import read_bytes, shortened_name
 from designer.requirements.inventory_update.plan import InventoryUpdate
@@ -97,9 +98,11 @@ def read_source(
     return source(mapping_of(reading), file_format.product, reading, shapes=shapes)
 
 
-def propose_variants(reading: Reading, options: ImportOptions, plan: Callable[[], InventoryUpdate] | None) -> Proposal:
+def propose_variants(
+    reading: Reading, options: ImportOptions, plan: Callable[[], InventoryUpdate] | None, prices: PriceList = NO_PRICES
+) -> Proposal:
     """Draft the sized variants, if there is a target. Raises ``DesignerError`` if they cannot be built."""
-    draft = proposed_draft(reading, options, report_progress) if options.target else None
+    draft = proposed_draft(reading, options, report_progress, prices) if options.target else None
     return Proposal(draft, update=plan() if plan else None)
 
 

@@ -30,6 +30,7 @@ from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.import_summary import describe, name_source
 from designer.inventory.reimport import known_in
 from designer.inventory.target_options import Target
+from designer.model.prices import NO_PRICES
 from designer.model.project import Project
 from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import translations_of
@@ -269,7 +270,8 @@ class ImportWizard(Wizard):
         elif self.sized.isChecked() and source.estate is not None:
             self._target = self.target.propose(source.estate, options)
             options = replace(options, target=self._target)
-            job = partial(propose_variants, source.reading, options, plan if self._updates_vms else None)
+            prices = self._project.prices if self._project and not self.as_project.isChecked() else NO_PRICES
+            job = partial(propose_variants, source.reading, options, plan if self._updates_vms else None, prices)
         else:
             job = partial(propose_hosts, source.reading, self.existing.applied_to(options), context.lettering)
         self._busy = msg("Preparing the design")

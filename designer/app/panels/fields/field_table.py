@@ -799,6 +799,7 @@ _CLUSTER: tuple[SectionSpec, ...] = (
             _text("name"),
             _flag("auto_start"),
             _flag("spreads_vms"),
+            _flag("same_servers"),
             _flag("automatic_csvs"),
             _choice("validation", Validation),
             _flag("name_services_outside"),

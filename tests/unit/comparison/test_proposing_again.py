@@ -1,0 +1,180 @@
+"""The next proposal replaces those that nobody has edited, and Resize tells of cheaper node counts."""
+
+import json
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from designer.comparison.proposal.cheaper_counts import cheaper_counts
+from designer.comparison.proposal.propose import proposal_command, propose
+from designer.comparison.proposal.summary import proposal_summary
+from designer.editing.commands.elements import AddElement
+from designer.editing.commands.prices import SetCostPeriod
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
+from designer.editing.commands.reshape import AddVariant
+from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RenameDesign
+from designer.editing.support.new_elements import ElementKind
+from designer.model.project import Project
+from designer.model.project_data.baseline import Baseline
+from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.storage.catalogue import ACTIVECLUSTER, NO_REPLICATION
+from designer.persistence.files import load, save
+from designer.planning.advice import todays_blueprint
+from designer.planning.blueprint import build
+from designer.planning.extent import node_counts
+from designer.report.versions.history import content_fingerprint
+from designer.requirements.commands import SetFact, SwapSites
+from designer.requirements.resize import Resize
+from designer.requirements.revision import revise
+from tests.support.commands import in_process
+
+OWN, PROPOSAL = "five-plus-five", "two-plus-two"
+
+
+def with_proposal(project, products=(ACTIVECLUSTER,)):
+    proposal = propose(project, products=products)
+    text = " ".join(map(str, proposal_summary(project, proposal)))
+    return revise(project, proposal_command(proposal)).project, text
+
+
+@cache
+def oversized():
+    """Ten servers for four small VMs, of which four servers would do."""
+    return Project(designs=(build(replace(todays_blueprint(), primary=5, secondary=5, vms=4, network=None)),))
+
+
+@cache
+def proposed():
+    return with_proposal(oversized())[0]
+
+
+def edited(project, *commands):
+    for command in commands:
+        project = revise(project, command).project
+    return project
+
+
+def grown(project):
+    """Four VMs of 1,200 GiB exceed two servers of 2,048 GiB, the largest usual size."""
+    design = project.design(PROPOSAL)
+    memory = type(design.vms[0].memory)(startup_mib=1200 * 1024)
+    return edited(project, *(SetProperty(PROPOSAL, vm.id, "memory", memory) for vm in design.vms))
+
+
+def test_only_the_proposal_is_marked_and_the_mark_is_not_printed():
+    unmarked = proposed().with_design(proposed().design(PROPOSAL).evolve(is_proposal=False))
+
+    assert [(design.id, design.is_proposal) for design in proposed().designs] == [(OWN, False), (PROPOSAL, True)]
+    assert content_fingerprint(unmarked) == content_fingerprint(proposed())
+
+
+def test_proposing_twice_changes_nothing_and_says_so():
+    again, text = with_proposal(proposed())
+
+    assert again is proposed()
+    assert text == "Nothing has changed. Already the best of its architecture: 2+2."
+
+
+@pytest.mark.parametrize(
+    ("command", "stays"),
+    [
+        (SetFact(PROPOSAL, "growth", 80), True),
+        (SetProperty(PROPOSAL, "vm-01", "vcpus", 12), True),
+        (SetProperty(PROPOSAL, "site-p", "name", "Brno"), True),
+        (SetProperty(PROPOSAL, "p1", "owned", value=True), True),
+        (SetProperty(PROPOSAL, "p1", "cost", 9000.0), True),
+        (SetClusterSetting(PROPOSAL, "targets.headroom_percent", 30), True),
+        (AddElement(PROPOSAL, ElementKind.VM, "p1"), True),
+        (SetCostPeriod(3), True),
+        (SwapSites(PROPOSAL), True),
+        (Resize((PROPOSAL,), releases_sizes=True), True),
+        (SetProperty(OWN, "p1", "memory_mib", 1024 * 1024), True),
+        (SetProperty(PROPOSAL, "p1", "memory_mib", 1024 * 1024), False),
+        (SetClusterSetting(PROPOSAL, "same_servers", value=False), False),
+        (AddElement(PROPOSAL, ElementKind.NODE, "site-p"), False),
+        (RenameDesign(PROPOSAL, "Mine"), False),
+        (RecommendDesign(PROPOSAL), False),
+    ],
+)
+def test_a_choice_makes_a_proposal_the_architects_and_a_fact_does_not(command, stays):
+    assert edited(proposed(), command).design(PROPOSAL).is_proposal is stays
+
+
+def test_moving_symbols_is_no_edit_and_survives_the_next_proposal():
+    layout = proposed().design(PROPOSAL).layout
+    moved = layout.evolve(places=tuple(place.evolve(x=place.x + 40) for place in layout.places))
+    project = proposed().with_design(proposed().design(PROPOSAL).evolve(layout=moved))
+    project = edited(project, SetFact(OWN, "growth", 900))
+
+    after, text = with_proposal(project)
+
+    assert (after.design(PROPOSAL).layout, after.design(PROPOSAL).is_proposal) == (moved, True)
+    assert text == "Sized anew: 2+2."
+
+
+@pytest.mark.parametrize("command", [DuplicateDesign(PROPOSAL), AddVariant(PROPOSAL, 3, 3)])
+def test_a_variant_that_is_made_from_a_proposal_is_the_architects(command):
+    assert [design.id for design in edited(proposed(), command).designs if design.is_proposal] == [PROPOSAL]
+
+
+def test_a_fact_that_is_kept_to_a_proposal_is_an_edit():
+    assert not revise(proposed(), SetFact(PROPOSAL, "growth", 80)).unshared().design(PROPOSAL).is_proposal
+
+
+@pytest.mark.slow
+def test_other_node_counts_take_the_place_and_the_scenarios_and_leave_baselines_alone():
+    scenario = Scenario(id="s", name="S", design=PROPOSAL, actions=(Action(kind=ActionKind.FAIL, target="node:p1"),))
+    designs = proposed().designs[::-1]
+    baseline = Baseline(id="b", name="1.0", designs=designs)
+    project = grown(proposed().evolve(designs=designs, scenarios=(scenario,), kept_baselines=(baseline,)))
+
+    after, text = with_proposal(project)
+
+    successor, own = after.designs
+    assert own == project.design(OWN)
+    assert successor.is_proposal
+    assert min(node_counts(successor)) > 2
+    assert text == f"{successor.label} replaces 2+2."
+    assert after.scenarios == (scenario.evolve(design=successor.id),)
+    assert after.kept_baselines == (baseline,)
+
+
+def test_an_own_variant_that_is_as_good_makes_the_proposal_needless():
+    after, text = with_proposal(edited(proposed(), DuplicateDesign(PROPOSAL, "Mine")))
+
+    assert [design.label for design in after.designs] == ["5+5", "Mine"]
+    assert text == "Removed: 2+2. Already the best of its architecture: Mine."
+
+
+@pytest.mark.slow
+def test_the_proposal_of_a_product_that_no_longer_works_goes():
+    project = edited(proposed(), SetFact(OWN, "distance", 1400))
+
+    after, text = with_proposal(project, products=(ACTIVECLUSTER, NO_REPLICATION))
+
+    assert [design.label for design in after.designs] == ["5+5", "2, one site"]
+    assert "Removed: 2+2." in text
+
+
+def test_resize_names_a_cheaper_node_count_that_the_project_lacks():
+    assert str(cheaper_counts(oversized())[OWN]).startswith("Another node count is now cheaper: 2+2 would cost about")
+    assert not cheaper_counts(proposed())
+
+
+@pytest.mark.slow
+def test_update_hints_with_resize_and_proposes_with_propose(tmp_path):
+    save(oversized(), tmp_path / "p.geocluster")
+
+    def update(flag):
+        return json.loads(
+            in_process("update", "p.geocluster", "-o", "p.geocluster", flag, "--json", cwd=tmp_path).stdout
+        )
+
+    (resized,) = update("--resize")["variants"]
+    first, second = update("--propose")["proposal"], update("--propose")["proposal"]
+
+    assert "2+2 would cost" in resized["cheaper_node_count"]
+    assert first["added"] == second["kept"] == [PROPOSAL, "two-plus-one", "two-plus-zero"]
+    assert (second["added"], second["replaced"], second["removed"]) == ([], [], [])
+    assert node_counts(load(tmp_path / "p.geocluster").design(OWN)) == (5, 5)
