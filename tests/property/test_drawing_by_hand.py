@@ -25,6 +25,7 @@ from designer.planning.advice import advised, products_for, todays_blueprint
 from designer.planning.blueprint import WitnessPlace, build
 from designer.planning.storage_choice import runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
+from designer.requirements.revision import revise
 from designer.resilience.evaluation.matrix import matrix
 
 DESIGN = "design-1"
@@ -60,7 +61,7 @@ def drawing(project: Project, waiting: list[AddElement], chance: random.Random) 
     while ready := [drop for drop in waiting if drop.inside is None or drop.inside in project.design(DESIGN).by_id]:
         drop = chance.choice(ready)
         waiting.remove(drop)
-        project = drop.apply(project)
+        project = revise(project, drop).project
         yield project
 
 
@@ -79,7 +80,7 @@ def finished(project: Project) -> Project:
         if step.id == "migration":
             return project
         assert step.command is not None, step.id
-        project = step.command.apply(project)
+        project = revise(project, step.command).project
     pytest.fail("the next steps do not end")
 
 
