@@ -112,6 +112,10 @@ class User:
             QTest.keyClicks(QApplication.focusWidget() or self.window, key)
         self._settle()
 
+    def press(self, key: Qt.Key) -> None:
+        QTest.keyClick(QApplication.focusWidget() or self.window, key)
+        self._settle()
+
     def choose(self, label: str, entry: str) -> None:
         box = _first((box for box in self._visible(QComboBox) if box.accessibleName() == label), label)
         place = _first((place for place in range(box.count()) if box.itemText(place).startswith(entry)), entry)
@@ -306,8 +310,9 @@ def change(user: User) -> None:
     user.type("Growth", "60\r")
     for label in ("Resize…", "Resize", "Compare", "Enter prices…"):
         user.click(label)
-    user.enter("95000")
-    for label in ("Confirm all", "Close", "Export", "Issue as version"):
+    user.enter("95000\t9000")
+    user.press(Qt.Key.Key_Down)
+    for label in ("Use quoted price", "Close", "Export", "Issue as version"):
         user.click(label)
     user.type("Folder", "Client/1.1")
     user.shoot("change-export")

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QAbstractItemModel, QModelIndex, QPersistentModelIndex, Qt, Signal
+from PySide6.QtCore import QAbstractItemModel, QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import (
     QAbstractItemDelegate,
@@ -45,6 +45,7 @@ FIRST_PRICE = 1
 FIRST_VARIANT = FIRST_PRICE + len(FIELDS)
 _PRICE_WIDTH, _SUM_WIDTH = 124, 144
 _LEAST_TITLE_WIDTH = 320
+_CELL_PADDING = 20
 _Index = QModelIndex | QPersistentModelIndex
 
 
@@ -279,6 +280,12 @@ class _PriceEditor(CommittingDelegate):
         editor.setAlignment(Qt.AlignmentFlag.AlignRight)
         editor.textEdited.connect(partial(self._table.preview, index.row(), index.column()))
         return editor
+
+    def sizeHint(self, option: QStyleOptionViewItem, index: _Index) -> QSize:
+        """Qt wraps the text for the whole cell, but paints it inside the padding, which can take one more line."""
+        padded = QStyleOptionViewItem(option)
+        padded.rect = option.rect.adjusted(0, 0, -_CELL_PADDING, 0)
+        return super().sizeHint(padded, index)
 
     def setEditorData(self, editor: QWidget, index: _Index) -> None:
         """Keep the editor's text, which a refresh of the table would otherwise overwrite."""
