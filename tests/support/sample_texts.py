@@ -8,10 +8,7 @@ _Text = tuple[str, str]
 
 _ARTICLE: dict[str, _Text] = {
     "need": (
-        (
-            "Six virtual servers must survive the failure of a host, and run in Kolín if the data "
-            "centre in Praha is lost."
-        ),
+        ("Six virtual servers must survive a failed host, and run in Kolín if Praha is lost."),
         (
             "Šest virtuálních serverů musí přežít poruchu hostitele a při ztrátě datového centra v Praze musí být "
             "možné je provozovat v Kolíně."

@@ -26,7 +26,6 @@ from designer.comparison.summary.key_rows import cost_reference, differences_not
 from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -79,7 +78,7 @@ def summary_blocks(evidence: Evidence) -> tuple[Block | None, ...]:
 
 
 def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Section | None]:
-    """Leave out what Options repeats, and then cut the architect's longest texts, until every language fits."""
+    """Leave out what Options repeats, then the lesser risks, then cut the architect's texts, until all languages fit."""
     details = evidence.project.document
     languages = document_translators(details, evidence.translator)
     is_overruled = _first(evidence) is not evidence.chosen.assessment
@@ -94,15 +93,12 @@ def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Sectio
             for language, own in zip(languages, zip(*shown, strict=True), strict=True)
         )
 
-    is_brief, has_tiers = is_too_long(is_brief=False), bool(tier_groups(evidence.chosen.design))
-    for needs_room in (has_tiers or page.steps, page.steps):  # each takes the place of a risk
-        if needs_room and is_too_long(is_brief=True):
-            page.brief_risk_count = max(page.brief_risk_count - 1, 1)
+    is_brief = is_too_long(is_brief=False)
+    while is_brief and page.brief_risk_count > 1 and is_too_long(is_brief=True):
+        page.brief_risk_count -= 1
     most = max(len(text.split()) for versions in whole for text in versions)
     while (most := min(most, MOST_WORDS) - 4) >= _LEAST_WORDS and is_too_long(is_brief=is_brief):
         shown = [cut_alike(versions, lambda text: " ".join(text.split()[:most])) for versions in whole]
-    while has_tiers and page.brief_risk_count > 1 and is_too_long(is_brief=is_brief):
-        page.brief_risk_count -= 1
     blocks = page.blocks(_OwnTexts(*(versions[0] for versions in shown)), is_brief=is_brief)
     labels = (msg("The need."), msg("Rationale:"), msg("{title}.", title=msg("Decision requested")))
     labelled = zip(labels, whole, shown, strict=True)
@@ -341,7 +337,8 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
 
 def _risks(chosen: Assessment, count: int) -> Iterator[Block]:
     risks = [risk for risk in chosen.risks if not risk.is_repetition]
-    shown = main_risks(risks, count)
+    # Where one row fits, it is for the greatest risk; the note below it names the losses of data.
+    shown = main_risks(risks, count) if count > 1 else tuple(risks[:1])
     if not shown:
         return
     columns = (Column(msg("Risk")), Column(msg_in("risk", "Effect")), Column(msg("What helps")))

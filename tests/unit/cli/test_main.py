@@ -182,7 +182,12 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
     assert found["recommendation"]["reasons"]
     assert found["recommendation"]["risks"]
     assert found["recommendation"]["paragraph"].startswith(found["recommendation"]["deciding"])
-    assert found["recommendation"]["deciding"].startswith("2+1 and 2+2 both meet every target")
+    assert found["recommendation"]["deciding"].startswith("2+1 is the least costly variant that meets every target")
+    assert found["recommendation"]["step_down"]["design"] == "one-plus-one"
+    assert "one server more" in found["recommendation"]["step_up"]["text"]
+    assert found["recommendation"]["tied_with"] == []
+    estimated = criteria["estimated-cost"]["values"]
+    assert estimated["one-plus-one"] < estimated["two-plus-one"] < estimated["two-plus-two"]
     assert found["suggestion"] is None
     assert {row["id"]: row["text"] for row in found["overview"]}["link"]["two-plus-one"] == "No impact"
 

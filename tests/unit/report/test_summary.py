@@ -49,13 +49,15 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     variants, risks = tables(summary)
     text = text_of(summary)
 
-    assert variants[0] == ["2+1", "3", "3 VMs, 1.3 min", "manual, 62 min", "Met, 1 error"]
-    assert text.index("We recommend 2+1") < text.index("needs fewer licences") < text.index("needs an administrator")
+    assert variants[0] == ["2+1", "the reference", "3 VMs, 1.3 min", "manual, 62 min", "Met, 1 error"]
+    assert text.index("We recommend 2+1") < text.index("least costly") < text.index("needs an administrator")
     assert risks[0][::2] == [
         "The primary site is lost",
         "Add a witness at a third site, and give both sites equal votes.",
     ]
-    assert len(risks) == 3
+    assert "It misses the target for restart on site." in text
+    assert "One step up: 2+2." in text
+    assert "if the primary site is lost while replication is down" in text
 
 
 @pytest.mark.sweep
@@ -149,12 +151,12 @@ def test_an_open_error_is_in_the_summary_and_qualifies_the_downtime():
     assert "1 design error to correct first" in text_of(outages_chapter(equal_votes))
 
 
-def test_a_total_that_lacks_prices_is_a_lower_bound():
+def test_a_total_that_lacks_prices_gives_only_the_typed_amount():
     """Three servers at 10,000, and 5,000 for the licences."""
     priced = changed_all(SMALL, "nodes", cost=10_000)
     priced = priced.evolve(cluster=priced.cluster.evolve(costs=Costs(currency="EUR", licences=5000)))
 
-    assert tables(summary_section(of(priced)))[0][0][1] == "at least 35,000 EUR"
+    assert tables(summary_section(of(priced)))[0][0][1] == "35,000 EUR priced so far"
 
 
 @pytest.mark.sweep

@@ -36,7 +36,8 @@ def test_it_gives_the_deciding_sentence_and_what_is_given_up_and_folds_the_risks
 
     assert card.name.text() == LARGER.label
     assert card.adopt.text() == f"Recommend {LARGER.label}"
-    assert card.texts()[:3] == (context.text(found.deciding), "WHAT YOU GIVE UP", " ".join(map(str, found.gives_up)))
+    assert card.texts()[:3] == (context.text(found.deciding), "ONE STEP DOWN: 1+1", context.text(found.step_down.text))
+    assert card.texts()[card.texts().index("WHAT YOU GIVE UP") + 1] == " ".join(map(str, found.gives_up))
     assert card.findChild(QPushButton, "risks").text() == f"Risks that remain ({len(found.risks)})"
 
 
