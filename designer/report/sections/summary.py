@@ -78,7 +78,7 @@ def summary_blocks(evidence: Evidence) -> tuple[Block | None, ...]:
 
 
 def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Section | None]:
-    """Leave out what Options repeats, then the lesser risks, then cut the architect's texts, until all languages fit."""
+    """Leave out what Options repeats, then the lesser risks, then cut the architect's texts, until it fits."""
     details = evidence.project.document
     languages = document_translators(details, evidence.translator)
     is_overruled = _first(evidence) is not evidence.chosen.assessment

@@ -114,11 +114,11 @@ def test_a_variant_that_a_small_change_would_improve_only_comes_closest():
 @pytest.mark.slow
 def test_the_summary_says_that_a_price_can_change_the_ranking():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
-    first = changed_all(first, "nodes", memory_mib=192 * 1024)
+    first = changed_all(first, "nodes", memory_mib=512 * 1024)
 
     summary = text_of(summary_section(of(first, second)))
 
-    assert "may cost less" in summary
+    assert "quotations for the servers" in summary
     assert "provided that quotations confirm the ranking" in summary
 
 

@@ -91,7 +91,7 @@ def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, he
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
 
     finish = held.work()
-    assert saying(page, "computing…") == [OverviewTopic.DOWNTIME]
+    assert saying(page, "computing…") == [OverviewTopic.COST, OverviewTopic.DOWNTIME]  # estimates wait for the ranking
 
     finish()
     assert saying(page, "computing…") == []
