@@ -79,5 +79,7 @@ class CostBound:
 def _backup_share(design: Design) -> float:
     """Return the share of the disks that belongs to VMs which are restored from backup, and still have two copies."""
     disks = disks_gib(design)
-    copied_gib = sum(disks[vm.id] for vm in design.vms if is_from_backup(design, vm) and not vm.kept_local)
+    mirrored = {lun.id for lun in design.luns if len(lun.copies) > 1}
+    copied = [vm for vm in design.vms if mirrored.intersection(vm.luns) and is_from_backup(design, vm)]
+    copied_gib = sum(disks[vm.id] for vm in copied)
     return copied_gib / max(sum(disks.values()), 1)

@@ -21,6 +21,7 @@ from designer.planning.extent import oldest_era
 from designer.planning.generate import generate
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape, shape_of, witness_place
+from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.structure.local_vms import confined_vms
 
@@ -98,17 +99,28 @@ class CountSearch:
     def _take_cheapest(self, waiting: dict[CountCandidate, float], step: Callable[[], None]) -> Assessment | None:
         """Remove the quotable candidate with the least total from ``waiting``, and return it built."""
         cheapest, least_total = None, float("inf")
+        quotable: list[CountCandidate] = []
         for candidate, least_amount in waiting.items():
             if least_amount >= least_total:
                 break
+            if any(self._only_adds_nodes(candidate, smaller) for smaller in quotable):
+                continue
             step()
             variant = self._variant(candidate)
-            if variant.total.amount < least_total and _is_quotable(candidate, variant.design):
-                cheapest, least_total = candidate, variant.total.amount
+            if _is_quotable(candidate, variant.design):
+                quotable.append(candidate)
+                if variant.total.amount < least_total:
+                    cheapest, least_total = candidate, variant.total.amount
         if cheapest is None:
             return None
         del waiting[cheapest]
         return self._variant(cheapest)
+
+    def _only_adds_nodes(self, candidate: CountCandidate, smaller: CountCandidate) -> bool:
+        """Whether it has a built candidate's servers, and more at the secondary site, where tiers save nothing."""
+        is_larger = candidate.counts[0] == smaller.counts[0] and candidate.counts[1] > smaller.counts[1]
+        sizes = {size_of(node) for node in self._variant(smaller).design.nodes}
+        return smaller.needs_tiers and is_larger and sizes == {candidate.size}
 
     def _variant(self, candidate: CountCandidate) -> Assessment:
         if candidate not in self._built:

@@ -42,15 +42,17 @@ def test_the_front_says_what_the_research_says(up_to_two_plus_one):
     front = [points[index] for index in up_to_two_plus_one["front"]]
 
     # docs/model/quorum.md, docs/model/failures.md: a share at a third site for 1+1; for 2+1 the share together with a
-    # vote removed.
+    # vote removed. A share and the links to a third site cost money, so a 1+1 without them is in front too.
     assert [(one["label"], one["witness"], one["no_votes"]) for one in front] == [
+        ("1+1", "none", ["p1"]),
         ("1+1", "third", []),
+        ("1+1", "secondary", []),
         ("2+1", "third", ["p2"]),
     ]
-    assert [point["front"] for point in points].count(True) == 2
-    assert front[1]["values"]["minutes-per-year"] < front[0]["values"]["minutes-per-year"]
-    assert front[1]["values"]["site-loss"] == "T"
-    assert front[1]["reason"]["site-loss"]
+    assert [point["front"] for point in points].count(True) == 4
+    assert front[-1]["values"]["minutes-per-year"] < front[1]["values"]["minutes-per-year"]
+    assert front[-1]["values"]["site-loss"] == "T"
+    assert front[-1]["reason"]["site-loss"]
 
 
 @pytest.mark.slow
