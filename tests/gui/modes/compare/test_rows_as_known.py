@@ -16,6 +16,7 @@ from designer.planning.blueprint import Blueprint, build
 
 UNKNOWN_AT_FIRST = [
     OverviewTopic.TARGETS,
+    OverviewTopic.COST,
     OverviewTopic.NODE,
     OverviewTopic.SITE,
     OverviewTopic.LINK,
