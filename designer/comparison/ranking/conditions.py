@@ -11,10 +11,11 @@ from designer.comparison.ranking.measures import has_third_site
 from designer.comparison.ranking.order import difference_of, is_ruled_out, missed_only_by
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.requirements import FactOrigin
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
 from designer.requirements import table
-from designer.requirements.fact import ClientFact, FactOrigin
+from designer.requirements.fact import ClientFact
 
 _FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
     ("restart-on-site", FailureCase.COMPONENT): table.RESTART_ON_SITE,

@@ -14,6 +14,7 @@ from designer.model.site import Site
 from designer.model.tiers import tier_groups, tier_targets
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import main_sites
+from designer.planning.structure.by_architecture import structure_of
 from designer.storage.access import reaches_witness
 from designer.storage.lookup import kind_of
 from designer.storage.selection import protected_volumes
@@ -69,10 +70,8 @@ def _stale_votes(design: Design) -> dict[str, int]:
 
 def _surplus_voters(design: Design) -> list[Node]:
     """Return the last voters by which one site of a stretched cluster outnumbers the other."""
-    if not design.is_stretched:
-        return []
     voters = [node for node in design.nodes if node.votes or not is_fixed(node, ValueKind.VOTE)]
-    by_site = [[node for node in voters if node.site == site.id] for site in main_sites(design)]
+    by_site = [[node for node in voters if node.site == site.id] for site in structure_of(design).rival_sites(design)]
     has_voters_elsewhere = sum(map(len, by_site)) < len(voters)
     if len(by_site) < 2 or not all(by_site) or has_voters_elsewhere:
         return []

@@ -9,7 +9,7 @@ from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.policy import ClusterSettings, Targets
-from designer.model.site import SiteRole
+from designer.model.site import Site, SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import VirtualMachine
@@ -40,6 +40,10 @@ class StretchedStructure:
         changed = on_storage(unstretched.as_one_cluster(design))
         return _on_platform(changed, before, choice) if before.platform else changed
 
+    def rival_sites(self, design: Design) -> tuple[Site, ...]:
+        """Return the sites whose nodes vote in one quorum, so that either can outvote the other."""
+        return tuple(main_sites(design))
+
     def with_copies(self, design: Design, confinable: _Vms, _separable: _Vms) -> Design:
         """Give the second site to the VMs that must survive, and take it from the others where that is possible."""
         return with_confined(design, confinable(design))
@@ -58,6 +62,9 @@ class StretchedStructure:
 
 
 class TwoClusterStructure(StretchedStructure):
+    def rival_sites(self, _design: Design) -> tuple[Site, ...]:
+        return ()
+
     def with_copies(self, design: Design, _confinable: _Vms, separable: _Vms) -> Design:
         if not tier_groups(design):
             return self.released(design)
@@ -88,6 +95,9 @@ class TwoClusterStructure(StretchedStructure):
 
 
 class OneSiteStructure(StretchedStructure):
+    def rival_sites(self, _design: Design) -> tuple[Site, ...]:
+        return ()
+
     def left_out_vms(self, design: Design) -> list[VirtualMachine]:
         del design
         return []

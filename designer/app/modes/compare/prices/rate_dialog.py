@@ -15,7 +15,7 @@ from designer.app.widgets.item_views import set_up_for_typing
 from designer.app.widgets.parts import compact_label, secondary_button, show_or_hide
 from designer.assets.estimates import shipped_rates
 from designer.base.errors import DesignerError
-from designer.base.texts import msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.costs.rate_texts import is_yearly_amount, rate_title, rate_unit
 from designer.costs.rates import RATES_CURRENCY, rates_of
 from designer.drawing.graphics.ink import Face, Role
@@ -82,7 +82,8 @@ class RateDialog(Dialog):
             table.setHorizontalHeaderItem(column, _item(context.text(heading), column))
         for row, rate in enumerate(_RATES):
             shipped = amount_text(shipped_rates()[rate], context.translator)
-            for column, text in enumerate((rate_title(rate), "", rate_unit(rate), shipped)):
+            texts: tuple[Message | str, ...] = (rate_title(rate), "", rate_unit(rate), shipped)
+            for column, text in enumerate(texts):
                 item = _item(context.text(text), column)
                 item.setForeground(context.colour(Role.DIM if column in {UNIT, SHIPPED} else Role.TEXT))
                 table.setItem(row, column, item)
