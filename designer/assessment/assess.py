@@ -32,7 +32,7 @@ from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
-from designer.costs.total import Total, total_of
+from designer.costs.total import TotalCost, total_of
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -248,7 +248,7 @@ class Assessment:
         return costs(self.design, self.prices)
 
     @cached_property
-    def total(self) -> Total:
+    def total(self) -> TotalCost:
         """The cost by which variants are ranked: typed prices, and estimates for the rest."""
         return total_of(self.design, self.prices)
 

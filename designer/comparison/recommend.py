@@ -23,7 +23,7 @@ from designer.comparison.ranking.order import (
     missed_only_by,
     ranked,
 )
-from designer.comparison.ranking.steps import Step, step_down, step_up
+from designer.comparison.ranking.steps import CostStep, step_down, step_up
 from designer.model.project import Project
 
 
@@ -83,8 +83,8 @@ class Recommendation:
     risks: tuple[Risk, ...] = ()
     price_request: Message | None = None
     price_warning: Message | None = None
-    step_down: Step | None = None
-    step_up: Step | None = None
+    step_down: CostStep | None = None
+    step_up: CostStep | None = None
     depends_on: Message | None = None
 
     @property
@@ -93,7 +93,7 @@ class Recommendation:
         return self.tied_with
 
     @property
-    def steps(self) -> tuple[Step, ...]:
+    def steps(self) -> tuple[CostStep, ...]:
         return tuple(step for step in (self.step_down, self.step_up) if step is not None)
 
     @property

@@ -12,7 +12,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import percent_text
 from designer.costs.bill import marked_as_example, money_text
 from designer.costs.estimates import EstimateKind
-from designer.costs.total import PartCost, Total
+from designer.costs.total import PartCost, TotalCost
 
 ESTIMATE_ERROR = 1 / 3
 TIE_SHARE = 0.03
@@ -27,8 +27,8 @@ class CostDifference:
     ``added`` are the parts that only it has, and ``omitted`` those that only the reference has.
     """
 
-    total: Total
-    reference: Total
+    total: TotalCost
+    reference: TotalCost
     added: tuple[PartCost, ...]
     omitted: tuple[PartCost, ...]
 
@@ -98,11 +98,11 @@ class CostDifference:
         return by_kind
 
 
-def cost_difference(total: Total, reference: Total) -> CostDifference:
+def cost_difference(total: TotalCost, reference: TotalCost) -> CostDifference:
     return CostDifference(total, reference, _surplus(total, reference), _surplus(reference, total))
 
 
-def _surplus(total: Total, other: Total) -> tuple[PartCost, ...]:
+def _surplus(total: TotalCost, other: TotalCost) -> tuple[PartCost, ...]:
     """Return the parts of a total beyond those that the other has at the same price."""
     unmatched = Counter[tuple[str, float]]()
     for cost in other.parts:

@@ -64,7 +64,7 @@ class Quotation:
 
 
 @record
-class Estimate:
+class PriceEstimate:
     """The estimated price of one unit. ``quotation`` is the typed price that scales it, if there is one."""
 
     kind: EstimateKind
@@ -83,7 +83,7 @@ class Estimator:
         self._rates = rates_of(prices)
         self._years = years
         self._is_foreign = not is_rates_currency(currency)
-        self._quoted: list[tuple[Quotation, Estimate]] = []
+        self._quoted: list[tuple[Quotation, PriceEstimate]] = []
         for quotation in _quotations(prices):
             plain = plain_estimate(quotation.part_kind, self._rates)
             # A part that is free says nothing about the prices of others.
@@ -95,7 +95,7 @@ class Estimator:
         """Whether the estimates are in the project's currency. Only a typed price can take them out of euros."""
         return not self._is_foreign or bool(self._quoted)
 
-    def estimate(self, part: BomItem) -> Estimate | None:
+    def estimate(self, part: BomItem) -> PriceEstimate | None:
         """Return None for what has no specification, such as a box or a named cost."""
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
         if plain is None:
@@ -103,9 +103,9 @@ class Estimator:
         alike = [(quotation, its_plain) for quotation, its_plain in self._quoted if its_plain.kind is plain.kind]
         if not alike:
             exchange_rate = self._exchange_rate()
-            return Estimate(plain.kind, plain.once * exchange_rate, plain.yearly * exchange_rate)
+            return PriceEstimate(plain.kind, plain.once * exchange_rate, plain.yearly * exchange_rate)
 
-        def dissimilarity(quoted: tuple[Quotation, Estimate]) -> tuple[bool, float]:
+        def dissimilarity(quoted: tuple[Quotation, PriceEstimate]) -> tuple[bool, float]:
             quotation, its_plain = quoted
             is_other_model = _model(quotation.part_kind) != _model(part.kind)
             return is_other_model, round(abs(plain.over(self._years) / its_plain.over(self._years) - 1), 9)
@@ -113,7 +113,7 @@ class Estimator:
         quotation, its_plain = min(alike, key=dissimilarity)
         relative_size = plain.over(self._years) / its_plain.over(self._years)
         once, yearly = quotation.price.once or 0.0, quotation.price.yearly or 0.0
-        return Estimate(plain.kind, once * relative_size, yearly * relative_size, quotation)
+        return PriceEstimate(plain.kind, once * relative_size, yearly * relative_size, quotation)
 
     def _exchange_rate(self) -> float:
         """In another currency, all quotations together show what a euro is worth."""
@@ -123,15 +123,15 @@ class Estimator:
         return typed / sum(plain.over(self._years) for _, plain in self._quoted)
 
 
-def plain_estimate(part_kind: str, rates: Rates, protected_vms: int | None = None) -> Estimate | None:
+def plain_estimate(part_kind: str, rates: Rates, protected_vms: int | None = None) -> PriceEstimate | None:
     """Estimate in euros, from the rates alone. None if the kind does not say how large the part is."""
     with suppress(ValueError, OverflowError):  # a file may hold any kind
         return _from_rates(part_kind.split("/"), rates, protected_vms)
     return None
 
 
-def _from_rates(specification: list[str], rates: Rates, protected_vms: int | None) -> Estimate | None:
-    estimate: Estimate | None
+def _from_rates(specification: list[str], rates: Rates, protected_vms: int | None) -> PriceEstimate | None:
+    estimate: PriceEstimate | None
     match specification:
         case ["server", *_family, processors, memory_mib, _hbas, _nics, drives]:
             estimate = _server(rates, processors, int(memory_mib), drives)
@@ -140,7 +140,7 @@ def _from_rates(specification: list[str], rates: Rates, protected_vms: int | Non
         case [head, usable_gib] if head == OWN_DISKS:
             estimate = _local_disks(rates, int(usable_gib))
         case ["switch", ports, *_]:
-            estimate = Estimate(EstimateKind.SWITCHES, rates[Rate.SWITCH] + rates[Rate.SWITCH_PORT] * int(ports))
+            estimate = PriceEstimate(EstimateKind.SWITCHES, rates[Rate.SWITCH] + rates[Rate.SWITCH_PORT] * int(ports))
         case ["replication-link", paths, total_mbit, _km]:
             estimate = _circuits(rates, int(paths), int(total_mbit))
         case ["network-link" | "third-site-link" | "inter-switch-link", rate_mbit, _km]:
@@ -149,22 +149,22 @@ def _from_rates(specification: list[str], rates: Rates, protected_vms: int | Non
             estimate = _licence(rates, "/".join(product), Metric(metric))
         case ["replication-product", *_] if protected_vms is not None:
             yearly = rates[Rate.REPLICATION_VM_YEARLY] * protected_vms
-            estimate = Estimate(EstimateKind.REPLICATION_PRODUCT, rates[Rate.REPLICATION_PRODUCT], yearly)
+            estimate = PriceEstimate(EstimateKind.REPLICATION_PRODUCT, rates[Rate.REPLICATION_PRODUCT], yearly)
         case _:
             estimate = _of_one_size(rates).get(specification[0])
     return estimate
 
 
-def _of_one_size(rates: Rates) -> dict[str, Estimate]:
+def _of_one_size(rates: Rates) -> dict[str, PriceEstimate]:
     return {
-        FABRIC: Estimate(EstimateKind.FABRICS, rates[Rate.FABRIC]),
-        "witness": Estimate(EstimateKind.WITNESS, rates[Rate.WITNESS]),
-        MEDIATOR: Estimate(EstimateKind.MEDIATOR, rates[Rate.WITNESS]),
-        WITNESS_LINK: Estimate(EstimateKind.WITNESS_LINKS, yearly=rates[Rate.WITNESS_LINK_YEARLY]),
+        FABRIC: PriceEstimate(EstimateKind.FABRICS, rates[Rate.FABRIC]),
+        "witness": PriceEstimate(EstimateKind.WITNESS, rates[Rate.WITNESS]),
+        MEDIATOR: PriceEstimate(EstimateKind.MEDIATOR, rates[Rate.WITNESS]),
+        WITNESS_LINK: PriceEstimate(EstimateKind.WITNESS_LINKS, yearly=rates[Rate.WITNESS_LINK_YEARLY]),
     }
 
 
-def _server(rates: Rates, processors: str, memory_mib: int, drives: str) -> Estimate:
+def _server(rates: Rates, processors: str, memory_mib: int, drives: str) -> PriceEstimate:
     """``processors`` reads like ``2x16``, and ``drives`` like ``8x7152`` or is empty."""
     sockets, cores_per_socket = map(int, processors.split("x"))
     purchase = rates[Rate.SERVER]
@@ -173,41 +173,41 @@ def _server(rates: Rates, processors: str, memory_mib: int, drives: str) -> Esti
     if drives:
         drive_count, drive_gib = map(int, drives.split("x"))
         purchase += drive_count * (rates[Rate.DRIVE] + rates[Rate.DRIVE_TIB] * drive_gib / _GIB_PER_TIB)
-    return Estimate(EstimateKind.SERVERS, purchase, _support(rates, purchase) + rates[Rate.SERVER_YEARLY])
+    return PriceEstimate(EstimateKind.SERVERS, purchase, _support(rates, purchase) + rates[Rate.SERVER_YEARLY])
 
 
-def _array(rates: Rates, capacity_gib: int) -> Estimate:
+def _array(rates: Rates, capacity_gib: int) -> PriceEstimate:
     purchase = rates[Rate.ARRAY] + rates[Rate.ARRAY_TIB] * capacity_gib / _GIB_PER_TIB
-    return Estimate(EstimateKind.ARRAYS, purchase, _support(rates, purchase))
+    return PriceEstimate(EstimateKind.ARRAYS, purchase, _support(rates, purchase))
 
 
-def _local_disks(rates: Rates, usable_gib: int) -> Estimate:
+def _local_disks(rates: Rates, usable_gib: int) -> PriceEstimate:
     raw_tib = _MIRRORED_COPIES * usable_gib / _GIB_PER_TIB
     purchase = _MIRRORED_COPIES * rates[Rate.DRIVE] + rates[Rate.DRIVE_TIB] * raw_tib
-    return Estimate(EstimateKind.LOCAL_DISKS, purchase, _support(rates, purchase))
+    return PriceEstimate(EstimateKind.LOCAL_DISKS, purchase, _support(rates, purchase))
 
 
 def _support(rates: Rates, purchase: float) -> float:
     return purchase * rates[Rate.SUPPORT_PERCENT] / 100
 
 
-def _circuits(rates: Rates, count: int, total_mbit: int) -> Estimate:
+def _circuits(rates: Rates, count: int, total_mbit: int) -> PriceEstimate:
     yearly = count * rates[Rate.CIRCUIT_YEARLY] + rates[Rate.CIRCUIT_GBIT_YEARLY] * total_mbit / _MBIT_PER_GBIT
-    return Estimate(EstimateKind.CIRCUITS, yearly=yearly)
+    return PriceEstimate(EstimateKind.CIRCUITS, yearly=yearly)
 
 
-def _licence(rates: Rates, product: str, metric: Metric) -> Estimate:
+def _licence(rates: Rates, product: str, metric: Metric) -> PriceEstimate:
     if metric is Metric.ARRAY:
-        return Estimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ARRAY_LICENCE])
+        return PriceEstimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ARRAY_LICENCE])
     if not product.startswith("Windows"):
-        return Estimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ENABLER_LICENCE])
+        return PriceEstimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ENABLER_LICENCE])
     if product.endswith("Datacenter"):
         pack = rates[Rate.DATACENTER_PACK]
     elif product.endswith("Enterprise"):
         pack = 2 * rates[Rate.STANDARD_PACK]  # it covers twice the VMs of today's Standard
     else:
         pack = rates[Rate.STANDARD_PACK]
-    return Estimate(EstimateKind.WINDOWS, pack * _PACKS_PER_LICENCE[metric])
+    return PriceEstimate(EstimateKind.WINDOWS, pack * _PACKS_PER_LICENCE[metric])
 
 
 def _model(part_kind: str) -> str:

@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.bill import billed_parts, cost_terms, is_to_check, listed_kind, unit_price
-from designer.costs.estimates import Estimate, Estimator
+from designer.costs.estimates import Estimator, PriceEstimate
 from designer.costs.kind_texts import capacity_text, former_text, is_same_product
 from designer.costs.parts import BomItem, PartGroup
 from designer.costs.rates import RATES_CURRENCY
@@ -27,7 +27,7 @@ class PriceRow:
     prices: frozenset[Price]
     stored: tuple[StoredPrice, ...]
     to_check: Message | None = None
-    estimate: Estimate | None = None
+    estimate: PriceEstimate | None = None
 
     @property
     def price(self) -> Price:

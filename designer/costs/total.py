@@ -5,7 +5,7 @@ It is for the architect. A client sees it as an amount only where nothing in it 
 
 from designer.base.record import record
 from designer.costs.bill import billed_parts, cost_terms, is_to_check, unit_price
-from designer.costs.estimates import Estimate, Estimator
+from designer.costs.estimates import Estimator, PriceEstimate
 from designer.costs.parts import BomItem
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -17,7 +17,7 @@ class PartCost:
 
     part: BomItem
     unit_amount: float
-    estimate: Estimate | None = None
+    estimate: PriceEstimate | None = None
 
     @property
     def amount(self) -> float:
@@ -25,7 +25,7 @@ class PartCost:
 
 
 @record
-class Total:
+class TotalCost:
     """The cost of a design over ``years``. It ``mixes_currencies`` if its estimates could not be converted."""
 
     currency: str
@@ -48,7 +48,7 @@ class Total:
         return any(cost.estimate is not None for cost in self.parts)
 
 
-def total_of(design: Design, prices: PriceList = NO_PRICES) -> Total:
+def total_of(design: Design, prices: PriceList = NO_PRICES) -> TotalCost:
     currency, years = cost_terms(design, prices)
     estimator = Estimator(prices, currency, years)
     costs = []
@@ -62,4 +62,4 @@ def total_of(design: Design, prices: PriceList = NO_PRICES) -> Total:
     has_typed = any(cost.estimate is None and cost.amount for cost in costs)
     has_estimates = any(cost.estimate is not None for cost in costs)
     mixes_currencies = has_typed and has_estimates and not estimator.follows_currency
-    return Total(currency, years, tuple(costs), prices.is_example, mixes_currencies)
+    return TotalCost(currency, years, tuple(costs), prices.is_example, mixes_currencies)

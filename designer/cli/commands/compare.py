@@ -18,7 +18,7 @@ from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, Ranking, compare, rank
 from designer.comparison.criterion import Criterion, CriterionValue, Value, with_its_unit
-from designer.comparison.ranking.steps import Step
+from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.model.project import Project
@@ -140,7 +140,7 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
     }
 
 
-def _step(step: Step | None, console: Console) -> dict[str, str] | None:
+def _step(step: CostStep | None, console: Console) -> dict[str, str] | None:
     return None if step is None else {"design": step.design, "text": console.text(step.text)}
 
 

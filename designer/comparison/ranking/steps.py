@@ -21,7 +21,7 @@ _MOST_GAINS = 2
 
 
 @record
-class Step:
+class CostStep:
     """Another variant beside the recommended one. ``brief`` says only what it misses or buys, without its cost."""
 
     design: str
@@ -30,7 +30,7 @@ class Step:
     brief: Message
 
 
-def step_down(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
+def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the next cheaper variant and the target that it misses. The rivals must not be tied with the first."""
     cheaper = [rival for rival in rivals if difference_of(rival, first).amount < 0]
     if not cheaper:
@@ -41,10 +41,10 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
     saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
     consequences = [sentence for sentence in drawbacks(rival) if sentence not in drawbacks(first)] if working else []
     title = msg("One step down: {label}", label=rival.design.label)
-    return Step(rival.design.id, title, sentences(saving, *consequences[:1]), _about_it(shortfall))
+    return CostStep(rival.design.id, title, sentences(saving, *consequences[:1]), _about_it(shortfall))
 
 
-def step_up(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
+def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the next dearer variant and what it buys. One that misses more is taken only if there is no other."""
     dearer = [rival for rival in rivals if difference_of(rival, first).amount > 0]
     if not dearer:
@@ -55,14 +55,16 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> Step | None:
     if not as_sound:
         shortfall = _shortfall(rival, first)
         text = msg("It {cost}, yet {loss}.", cost=cost, loss=shortfall)
-        return Step(rival.design.id, title, text, _about_it(shortfall))
+        return CostStep(rival.design.id, title, text, _about_it(shortfall))
     gains = [measure.advantage(rival, first) for measure in better_outcomes(rival, first)[:_MOST_GAINS]]
     if not gains:
         no_gain = msg("does not recover noticeably better")
-        return Step(rival.design.id, title, msg("It {cost}, yet {loss}.", cost=cost, loss=no_gain), _about_it(no_gain))
+        return CostStep(
+            rival.design.id, title, msg("It {cost}, yet {loss}.", cost=cost, loss=no_gain), _about_it(no_gain)
+        )
     text = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in gains[1:]]
-    return Step(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
+    return CostStep(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
 
 
 def _about_it(claim: Message) -> Message:

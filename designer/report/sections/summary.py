@@ -19,7 +19,7 @@ from designer.assessment.targets import rto_text
 from designer.base.record import record
 from designer.base.texts import Message, Translator, capitalised, msg, msg_in, msg_n, sentences
 from designer.comparison.ranking.order import can_be_ranked, ranked
-from designer.comparison.ranking.steps import Step
+from designer.comparison.ranking.steps import CostStep
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference, differences_note
@@ -197,7 +197,7 @@ class _Page:
             yield self._suggestion.sentence
 
 
-def _steps(evidence: Evidence) -> tuple[Step, ...]:
+def _steps(evidence: Evidence) -> tuple[CostStep, ...]:
     """The steps lead from the variant that ranks first, so they are left out where the architect chose another."""
     recommendation = evidence.compared.recommendation if evidence.is_comparison else None
     if recommendation is None or _first(evidence) is not evidence.chosen.assessment:
@@ -209,7 +209,7 @@ def _steps(evidence: Evidence) -> tuple[Step, ...]:
     return tuple(step for step in recommendation.steps if step is not up or is_up_a_choice)
 
 
-def _step_paragraph(step: Step, *, is_brief: bool) -> Paragraph:
+def _step_paragraph(step: CostStep, *, is_brief: bool) -> Paragraph:
     """The brief form leaves the cost to the table."""
     return Paragraph(step.brief if is_brief else step.text, label=msg("{title}.", title=step.title))
 

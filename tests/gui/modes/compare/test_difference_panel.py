@@ -134,7 +134,8 @@ def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel,
     assert panel.first.currentText() == "changed in “Offer”"
     assert panel.second.currentData() == "changed"
     assert shown(panel)["p1", "Votes"] == ("1", "0")
-    assert panel.summary_label.text() == "1 differing property."
+    assert shown(panel)["s2", "Votes"] == ("1", "0")  # its automatic vote keeps the sites equal
+    assert panel.summary_label.text() == "2 differing properties."
 
 
 def test_a_baseline_is_brought_back_and_removed(panel, controller):

@@ -32,7 +32,7 @@ from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.trade_off import TradeOff, TradeOffPoint, trade_of
 from designer.costs.bill import EACH_YEAR, GROUP_NAMES, PURCHASE, marked_as_example, money_text
 from designer.costs.parts import PartGroup
-from designer.costs.total import Total
+from designer.costs.total import TotalCost
 from designer.drawing.charts.axis import linear_axis, log_axis
 from designer.drawing.charts.scatter import Dot, PlotAxes, scatter
 
@@ -127,7 +127,7 @@ class CostPanel(QScrollArea):
         return FactRow((FactCell(name[:1].upper() + name[1:]), *cells))
 
 
-def _group_text(total: Total, group: PartGroup) -> Message | None:
+def _group_text(total: TotalCost, group: PartGroup) -> Message | None:
     """Give the typed amount of a group, and say if any of its parts is estimated; None if it has no parts."""
     costs = [cost for cost in total.parts if cost.part.group is group]
     typed = [cost.amount for cost in costs if cost.estimate is None]
