@@ -12,6 +12,8 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
@@ -19,7 +21,8 @@ pytestmark = pytest.mark.mostly_slow
 
 def designs():
     small = build(Blueprint(2, 1))
-    nodes = tuple(node.evolve(memory_mib=65536, votes=0) if node.id == "p2" else node for node in small.nodes)
+    p2 = as_set(small.node("p2").evolve(memory_mib=65536, votes=0), ValueKind.VOTE)
+    nodes = tuple(p2 if node.id == "p2" else node for node in small.nodes)
     return small, small.evolve(id="changed", label="changed", nodes=nodes), build(Blueprint(2, 2))
 
 
@@ -134,8 +137,7 @@ def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel,
     assert panel.first.currentText() == "changed in “Offer”"
     assert panel.second.currentData() == "changed"
     assert shown(panel)["p1", "Votes"] == ("1", "0")
-    assert shown(panel)["s2", "Votes"] == ("1", "0")  # its automatic vote keeps the sites equal
-    assert panel.summary_label.text() == "2 differing properties."
+    assert panel.summary_label.text() == "1 differing property."
 
 
 def test_a_baseline_is_brought_back_and_removed(panel, controller):
