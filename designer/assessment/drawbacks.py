@@ -32,7 +32,7 @@ def drawbacks(variant: Assessment) -> tuple[Message, ...]:
     """Return at most two sentences, one for each case; nothing if all recovers by itself and every target is met."""
     if variant.idle_count:
         return (never_running_text(variant.idle_count),)
-    clauses = [clause for case in FailureCase if (clause := _case_clause(variant, case)) is not None]
+    clauses = [clause for case in FailureCase if (clause := case_clause(variant, case)) is not None]
     told = "headroom" if _memory(variant) else None
     others = (check for check in variant.missed_targets if check.case is None and check.id != told)
     if names := tuple(map(missed_target_name, others)):
@@ -59,7 +59,8 @@ def tier_miss(variant: Assessment) -> Message | None:
     return msg("{tier} would be down for {time}", tier=tier, time=rto_text(own["rto"])) if "rto" in own else None
 
 
-def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
+def case_clause(variant: Assessment, case: FailureCase) -> Message | None:
+    """Tell the harm that the failures of one case do; None if there is none."""
     design = variant.design
     on_site = next((check for check in variant.missed_targets if check.id == "restart-on-site"), None)
     struck = [

@@ -317,8 +317,13 @@ def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[No
 
 
 def _next_name(model: str, taken: set[str]) -> str:
+    """Count on from the model's number, at its width: P10 is followed by P11, and HV08 by HV09."""
     stem = model.rstrip("0123456789") or model
-    return next_id(stem, taken, digits=len(model) - len(stem))
+    digits = model.removeprefix(stem)
+    number = int(digits or 0) + 1
+    while (name := stem + str(number).zfill(len(digits))) in taken:
+        number += 1
+    return name
 
 
 def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:

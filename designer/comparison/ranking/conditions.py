@@ -66,5 +66,9 @@ def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Messa
 
 
 def _is_default(design: Design, check: TargetCheck) -> bool:
-    fact = None if check.tier else _FACT_BY_TARGET.get((check.id, check.case))
+    """A tier without targets of its own has those of the design."""
+    tier = design.cluster.requirements.tier_by_name.get(check.tier or "")
+    if tier is not None and (tier.site if check.case is FailureCase.SITE else tier.component) is not None:
+        return False
+    fact = _FACT_BY_TARGET.get((check.id, check.case))
     return fact is not None and fact.origin(design) is FactOrigin.DEFAULT

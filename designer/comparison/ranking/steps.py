@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
-from designer.assessment.drawbacks import drawbacks
+from designer.assessment.drawbacks import case_clause, tier_miss
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -39,9 +39,9 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     rival = max(working or cheaper, key=lambda variant: variant.total.amount)
     shortfall = _shortfall(rival, first)
     saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
-    consequences = [sentence for sentence in drawbacks(rival) if sentence not in drawbacks(first)] if working else []
+    consequence = _consequence(rival, first) if working else None
     title = msg("One step down: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, sentences(saving, *consequences[:1]), _about_it(shortfall))
+    return CostStep(rival.design.id, title, sentences(saving, consequence), _about_it(shortfall))
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -65,6 +65,15 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     text = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in gains[1:]]
     return CostStep(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
+
+
+def _consequence(rival: Assessment, first: Assessment) -> Message | None:
+    """Say what the gravest recovery target that only the rival misses means for the VMs."""
+    check = next((check for check in missed_only_by(rival, first) if check.case is not None), None)
+    if check is None or check.case is None:
+        return None
+    clause = case_clause(rival, check.case) if check.tier is None else tier_miss(rival)
+    return clause and msg("{title}.", title=clause)
 
 
 def _about_it(claim: Message) -> Message:

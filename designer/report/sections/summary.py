@@ -228,7 +228,7 @@ def _variants(evidence: Evidence, *, names_errors: bool) -> Iterator[Block]:
     reference = cost_reference(evidence.compared) if evidence.is_comparison else None
     is_estimated = any(variant.total.is_estimated for variant in variants)
     cost_title = msg_n("Cost, {n} year", "Cost, {n} years", chosen.total.years)
-    if is_estimated:
+    if is_estimated and len(variants) > 1:
         cost_title = msg("{value} ({origin})", value=cost_title, origin=msg("estimated"))
     columns = (
         Column(msg("Variant")),
@@ -291,10 +291,11 @@ def _variant_row(
 
 
 def _cost_text(variant: Assessment, variants: Sequence[Assessment], reference: Assessment) -> Message:
+    """A part of a total never stands above percentages, which a reader would apply to it."""
     if not _has_cost_column(variants):
         return msg("{value}", value=variant.hardware.nodes)
     total = variant.total
-    if total.is_estimated and variant.cost is not None and variant is reference:
+    if total.is_estimated and len(variants) == 1:
         return msg("{amount} priced so far", amount=money_text(total.typed_amount, total.currency))
     return answers.cost(variant, reference).text
 

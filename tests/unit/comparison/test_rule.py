@@ -19,6 +19,7 @@ from designer.model.prices import Price, PriceList
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.priorities import Priorities
+from designer.model.requirements import Tier, TierTargets
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import Shape, with_quorum
@@ -315,3 +316,12 @@ def test_the_cheapest_of_undersized_variants_comes_with_a_warning():
     designs = (with_settings(servers(count, 4, 64), "requirements", vcpus_per_core=0.5) for count in (2, 3))
 
     assert "2+2 is too small" in plain(recommended(*designs).price_warning)
+
+
+@pytest.mark.parametrize(("own", "is_default"), [(None, True), (TierTargets(is_automatic=True), False)])
+def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default):
+    designs = (built(Blueprint(*nodes, witness=THIRD)) for nodes in ((2, 1), (2, 2)))
+    tiered = (with_settings(design, "requirements", tiers=(Tier(name="Gold", site=own),)) for design in designs)
+    found = recommended(*(changed_all(design, "vms", tier="Gold") for design in tiered))
+
+    assert ("Only a default rules out 2+1" in plain(found.depends_on)) is is_default

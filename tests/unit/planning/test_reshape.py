@@ -99,3 +99,9 @@ def test_a_design_without_servers_at_both_sites_is_refused():
 
     with pytest.raises(DesignerError, match="needs a primary and a secondary site"):
         reshape(lonely, Shape(1, 1))
+
+
+def test_names_go_on_counting_past_the_tenth_node():
+    grown = reshape(build(Blueprint(10, 1, vms=1)), Shape(12, 1))
+
+    assert [node.name for node in grown.nodes_in("site-p")[-3:]] == ["P10", "P11", "P12"]

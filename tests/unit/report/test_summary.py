@@ -215,3 +215,12 @@ def test_the_hld_of_a_sample_has_18_pages_at_most_and_its_summary_on_page_3(name
     assert len(pages) <= 18
     assert "Decision requested" in pages[2]
     assert len(pages[2].split()) <= 300
+
+
+def test_a_part_of_the_total_never_stands_above_percentages():
+    first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
+
+    variants = tables(summary_section(of(changed_all(first, "nodes", cost=10_000), second)))[0]
+
+    assert variants[0][1] == "the reference"
+    assert variants[1][1].endswith("% more")
