@@ -35,6 +35,11 @@ class Role(StrEnum):
     OFFLINE = "offline"
     FAILED = "failed"
     FAILED_TINT = "failed-tint"
+    CHASSIS = "chassis"
+    BAY = "bay"
+    LAMP = "lamp"
+    ON_CHASSIS = "on-chassis"
+    """The front of a server or switch, its drive bays, its lit lamp, and signs on it."""
     ON_SOLID = "on-solid"
     """Text on a solid, saturated fill."""
 
@@ -99,6 +104,10 @@ _LIGHT = {
     Role.OFFLINE: "5E6D83",
     Role.FAILED: "C4262E",
     Role.FAILED_TINT: "FDECEC",
+    Role.CHASSIS: "33415A",
+    Role.BAY: "5A6B88",
+    Role.LAMP: "5BE584",
+    Role.ON_CHASSIS: "E6EBF1",
     Role.ON_SOLID: "FFFFFF",
 }
 _DARK = {
@@ -124,6 +133,10 @@ _DARK = {
     Role.OFFLINE: "8B98A9",
     Role.FAILED: "FF7B72",
     Role.FAILED_TINT: "42211F",
+    Role.CHASSIS: "6B7D9B",
+    Role.BAY: "2C374B",
+    Role.LAMP: "9CFFBA",
+    Role.ON_CHASSIS: "FFFFFF",
     Role.ON_SOLID: "12171D",
 }
 

@@ -28,6 +28,13 @@ def array_icon(role: Role = Role.TEXT) -> tuple[Mark, ...]:
     return (line(joined((ellipse(Point(9, 4.4), 6, 2.7), side, middle)), role, _WIDTH),)
 
 
+def building_icon(role: Role) -> tuple[Mark, ...]:
+    """A tower with windows, and a lower wing."""
+    walls = Curve("MLLLMLLML", (*(3, 16, 3, 2, 10, 2, 10, 16), *(10, 7, 15.5, 7, 15.5, 16), *(1, 16, 17.5, 16)))
+    windows = joined(polyline((Point(5.2, y), Point(7.8, y))) for y in (5.5, 9, 12.5))
+    return (line(joined((walls, windows)), role, _WIDTH),)
+
+
 def folder_icon(role: Role = Role.THIRD) -> tuple[Mark, ...]:
     shape = Curve(
         "MLLLLCLCLCLCZ",
