@@ -5,7 +5,7 @@ multiples of 8.
 """
 
 from collections.abc import Sequence
-from math import ceil, sqrt
+from math import ceil
 
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
@@ -25,9 +25,7 @@ CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 48
 COLUMN_GAP, ROW_GAP = 16, 24
 STORAGE_GAP = 88
 SITE_GAP = 184
-LONGEST_ROW = 4
-"""Up to this many nodes of a site stand in one row."""
-_ROOM_PER_COLUMN = 16
+_ROOM_PER_COLUMN, _MOST_SPARE = 16, 32
 """A wider diagram is shown smaller, so its headings and labels need more room."""
 MARGIN = 40
 EMPTY_WIDTH, EMPTY_HEIGHT = 264, 160
@@ -53,9 +51,9 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     arbiters = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
     storage = max((_storage_height(design, site, rows) for site in lanes), default=0)
     height = _lane_height(rows, storage, arbiters)
-    columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
-    spare = _ROOM_PER_COLUMN * max(columns - 2, 0)
-    gap, height = SITE_GAP + 2 * spare, height + spare * (3 if has_arrays else 1)
+    spare = _spare_room(design, lanes)
+    gap = SITE_GAP + 2 * spare
+    height += max((2 if has_arrays else 1) * spare - SITE_PADDING, 0)
     gap, height = gap + _ARROW_ROOM * bool(design.replica), height + _cluster_head(design)
     has_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
     height += _DISKS_HEIGHT * (has_host and not storage and bool(design.vms))
@@ -90,8 +88,35 @@ def _cluster_head(design: Design) -> int:
 
 
 def _columns(design: Design, site: Site) -> int:
-    count = len(design.nodes_in(site.id))
-    return max(count, 1) if count <= LONGEST_ROW else ceil(sqrt(count))
+    """Return the number of nodes in a row, chosen so that the whole diagram has about the shape of a screen.
+
+    Beside another site, up to 6 nodes stand in two columns, up to 12 in three, and up to 20 in four. A site that
+    stands alone has twice the room.
+    """
+    count = max(len(design.nodes_in(site.id)), 1)
+    is_alone = all(other.id == site.id or other.role is SiteRole.THIRD for other in design.sites)
+    widening = 2 if is_alone else 1
+    columns = 2
+    while widening * columns * (columns + 1) < count:
+        columns += 1
+    rows = ceil(count / (widening * columns))
+    return ceil(count / rows)
+
+
+def _spare_room(design: Design, lanes: Sequence[Site]) -> int:
+    """Return the room to add for headings and labels, once the diagram is more than four columns wide."""
+    columns = sum(_columns(design, site) for site in lanes)
+    return min(_ROOM_PER_COLUMN * max(ceil(columns / 2) - 2, 0), _MOST_SPARE)
+
+
+def _indent(count: int, columns: int, row: int) -> int:
+    """Return how far a row moves to the right to be centred.
+
+    Below two or more rows it moves by whole columns, because their host paths run down between the columns.
+    """
+    missing = max((row + 1) * columns - count, 0)
+    pitch = NODE_WIDTH + COLUMN_GAP
+    return missing * pitch // 2 if row == 1 else missing // 2 * pitch
 
 
 def _lane_width(design: Design, site: Site) -> int:
@@ -123,7 +148,7 @@ def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
         places.append(
             Place(
                 element=node.id,
-                x=left + column * (NODE_WIDTH + COLUMN_GAP),
+                x=left + _indent(len(nodes), columns, row) + column * (NODE_WIDTH + COLUMN_GAP),
                 y=head + max(spare, SITE_PADDING) + row * (NODE_HEIGHT + ROW_GAP),
             )
         )

@@ -51,10 +51,10 @@ class AnalysedDesign:
         options = PictureOptions(legend=legend, least_text=max(least_text, SIMPLE_TEXT))
         return compose(self.design, self.lettering.ruler, self.lettering.translator, options=options)
 
-    def diagram_in(self, width: float, height: float) -> Scene:
-        """Return the diagram without its legend, composed for this room on paper."""
-        least = least_text_in(lambda least: self.diagram(least, legend=False).bounds, width, height, PAPER_TEXT)
-        return self.diagram(least, legend=False)
+    def diagram_in(self, width: float, height: float, *, legend: bool = False) -> Scene:
+        """Return the diagram composed for this room on paper."""
+        least = least_text_in(lambda least: self.diagram(least, legend=legend).bounds, width, height, PAPER_TEXT)
+        return self.diagram(least, legend=legend)
 
     def verdict(self, event: str) -> Verdict | None:
         """Return the verdict for a failure event, or None if the event does not apply to this design."""

@@ -1,6 +1,6 @@
 """Compose the diagram of a design as a scene, shared by the canvas, the document, image export and thumbnails."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
@@ -19,12 +19,13 @@ from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.diagram.surroundings import surrounding_items
-from designer.drawing.graphics.geometry import Rect, Transform, around, rectangle
+from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import Group, bounds_of
+from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.ruler import TextRuler
-from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SITE_Z, Scene, SceneItem, ordered, placed
+from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene, SceneItem, ordered, placed
+from designer.drawing.symbols import legend
 from designer.drawing.symbols import node as nodes
 from designer.drawing.symbols import site as sites
 from designer.drawing.symbols import vm as chips
@@ -37,7 +38,8 @@ from designer.drawing.symbols.display_state import (
     standby_key,
     status_name,
 )
-from designer.drawing.symbols.legend import ROW_HEIGHT, legend
+from designer.drawing.symbols.legend import LegendEntry
+from designer.drawing.symbols.link import LinkKind
 from designer.drawing.symbols.node_group import GroupLook, group_card
 from designer.drawing.symbols.note import leader, note_card
 from designer.drawing.symbols.vm_tally import replica_marks, replica_texts, tally_marks
@@ -61,10 +63,19 @@ from designer.resilience.cluster.votes import (
     witness_vote_configured,
 )
 
-LEGEND = "legend"
-"""The key of the legend's scene item."""
+LEGEND = legend.LEGEND
 
-_LEGEND_GAP = 22.0
+_LEGEND_ORDER = (
+    LinkKind.LAN,
+    LinkKind.HEARTBEAT,
+    LinkKind.SAN,
+    LinkKind.REMOTE_SAN,
+    LinkKind.DRIVES,
+    LinkKind.REPLICATION,
+    LinkKind.TWO_WAY,
+    LinkKind.WITNESS,
+    LinkKind.MEDIATOR,
+)
 _CACHE_SIZE = 4096
 _CHIP_NAME = Style(11)
 _WITHOUT_MEMORY = frozenset({VmStatus.OFFLINE, VmStatus.FAILED})
@@ -85,7 +96,8 @@ class PictureOptions:
     vms: bool = True
     least_text: float = 0.0
     is_on_screen: bool = False
-    """A screen is wider than high, so sites stay side by side where a page would stack them."""
+    """A screen is wider than high, so sites stay side by side where a page would stack them. Only paper has a
+    legend of the lines."""
     revealed: frozenset[str] = frozenset()
     """Selected or faulty elements. The overview draws these on their own, where it otherwise sums them up."""
 
@@ -122,7 +134,10 @@ def compose(
         down -= {link.id for link in design.san_links if link.node in down or link.array in down}
         items = [replace(item, is_alarming=True) if item.key in down and item.z != SITE_Z else item for item in items]
     if options.legend:
-        items += artist.legend(items)
+        entries = [] if options.is_on_screen else artist.paper_entries(wiring.kinds)
+        entries += artist.vm_entries()
+        if entries:
+            items.append(legend.legend_item(entries, items, lettering))
     return ordered(items)
 
 
@@ -234,26 +249,27 @@ class _SceneBuilder:
             marks, curve = leader(card, rect)
             yield SceneItem(f"{note.id}:leader", note.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True)
 
-    def legend(self, items: Iterable[SceneItem]) -> Iterator[SceneItem]:
-        """Yield a legend below the diagram if there is a sign to explain: a VM that is not running, or another role."""
-        shown = {condition.status for _, condition in self._vm_conditions if self.options.vms}
+    def paper_entries(self, lines: Collection[LinkKind]) -> list[LegendEntry]:
+        """Return the legend of these lines, of the drums and of a missing vote; on a screen, tooltips explain them."""
+        entries = [legend.line_entry(kind) for kind in _LEGEND_ORDER if kind in lines]
+        access = self._storage.access_shown()
+        if False in access:
+            entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
+        running = (node for node in self.design.nodes if self.condition.health_of(node.id) is not Health.DOWN)
+        if any(not self.configured[node.id] for node in running):
+            entries.append(legend.no_vote_entry())
+        return entries
+
+    def vm_entries(self) -> list[LegendEntry]:
+        """Return the legend of the VMs that are not running, and of the other kinds of role."""
+        if not self.options.vms:
+            return []
+        shown = {condition.status for _, condition in self._vm_conditions}
         # In a simulation the legend lists every state, so that all frames have the same size.
         statuses = shown - {VmStatus.RUNNING} if self.condition is AS_DESIGNED or not shown else set(VmStatus)
-        roles = tuple(sorted({vm.kind for vm in self.design.vms if self.options.vms and not vm.is_vm}))
-        if not statuses and not roles:
-            return
-        room = around(item.bounds for item in items)
-        weight = self.lettering.weight
-        marks = legend(
-            tuple(sorted(statuses)),
-            max(room.width / weight, 320.0),
-            self.lettering.unweighted(),
-            roles=roles,
-        )
-        corner = Rect(room.x + 2, room.bottom + _LEGEND_GAP, room.width, ROW_HEIGHT)
-        group = Group(marks, Transform(a=weight, d=weight, e=corner.x, f=corner.y))
-        box = bounds_of((group,))
-        yield SceneItem(LEGEND, "", LABEL_Z, (group,), rectangle(box), box)
+        entries = [legend.status_entry(status, self.lettering) for status in sorted(statuses)]
+        roles = {vm.kind for vm in self.design.vms if not vm.is_vm}
+        return entries + [legend.role_entry(kind) for kind in sorted(roles)]
 
     def _node(self, node: Node, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
         rect = self.placing.cards[node.id]

@@ -9,7 +9,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.symbols.node_group import group_rect
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.planning.auto_layout import LONGEST_ROW, NODE_HEIGHT, NODE_WIDTH
+from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 _GROUPED_ABOVE = 16.0
 """The least text size above which nodes are grouped."""
@@ -26,7 +26,7 @@ def node_groups(design: Design, placing: Placing, lettering: Lettering) -> NodeG
     for node in design.nodes:
         spec = (node.site, node.memory_mib, node.sockets, node.cores_per_socket, node.votes, node.drives)
         equals.setdefault(spec, []).append(node)
-    large = (nodes for nodes in equals.values() if len(nodes) > LONGEST_ROW)
+    large = (nodes for nodes in equals.values() if len(nodes) > 4)
     return {nodes[0].id: tuple(nodes) for nodes in large if _form_block(nodes, placing)}
 
 

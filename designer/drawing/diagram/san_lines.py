@@ -91,7 +91,8 @@ def _bus_paths(wiring: LinkPainter, array_id: str, links: Sequence[SanLink]) -> 
         card = cards[link.node]
         start = Point(card.centre.x + shift + seen[link.node] * _STEP / 2, card.bottom)
         seen[link.node] += 1
-        turn, gutter = start.y + _LEAST_DROP / 2, card.right + COLUMN_GAP / 2
+        turn = start.y + _LEAST_DROP / 2
+        gutter = card.x - COLUMN_GAP / 2 if card.x > junction.x else card.right + COLUMN_GAP / 2
         for drop in ((start,), (start, Point(start.x, turn), Point(gutter, turn))):
             path = tuple(dict.fromkeys((*drop, Point(drop[-1].x, junction.y), junction, Point(junction.x, array.y))))
             if not wiring.waypoints(link.id) and wiring.router.is_free(path):

@@ -63,6 +63,19 @@ class StorageCards:
             hint = msg("{name} – {facts}", name=mediator.name, facts=mediator_facts(in_cloud=in_cloud))
             yield placed(mediator.id, marks, self.placing.cards[mediator.id], 8, hint=hint, title=mediator.name)
 
+    def access_shown(self) -> set[bool]:
+        """Return which drums the diagram has: True for a writable one, and False for a copy."""
+        shown = set()
+        for cluster in each_cluster(self.design):
+            cards = replace(self, design=cluster)
+            shown |= {cards.is_writable(store.id) for store in (*cluster.arrays, *cluster.pools)}
+        return shown
+
+    def is_writable(self, store_id: str) -> bool:
+        """Whether hosts write to the store; one that holds nothing but copies is not writable."""
+        data = [lun for lun in self.design.luns_on(store_id) if lun.id not in self._logs]
+        return not data or any(lun.r2 is None or self._is_written_at(lun, store_id) for lun in data)
+
     @cached_property
     def _fills(self) -> Mapping[str, float]:
         """How full each CSV is, if its VMs have disk sizes."""

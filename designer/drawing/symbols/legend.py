@@ -1,42 +1,91 @@
-"""The diagram legend: state letters and role icons, limited to those in use."""
+"""The legend below a diagram: a sample of each line and sign that it uses, with a few words.
 
-from collections.abc import Sequence
+A view lists its entries with ``line_entry``, ``drum_entry`` and the like, and ``legend_item`` sets them in rows.
+"""
 
+from collections.abc import Iterable, Sequence
+
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
-from designer.drawing.graphics.geometry import Point
-from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.geometry import Point, Rect, Transform, around, polyline, rectangle, translation
+from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark
+from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of
+from designer.drawing.graphics.scene import LABEL_Z, SceneItem
 from designer.drawing.symbols.display_state import VmStatus, status_name
-from designer.drawing.symbols.link import LinkKind
-from designer.drawing.symbols.vm import kind_icon, state_dot
+from designer.drawing.symbols.link import STROKES, LinkKind
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, no_vote_sign
+from designer.drawing.symbols.vm import ICON_WIDTH, kind_icon, state_dot
 from designer.help.role_texts import role_kind_name
 from designer.model.workload import WorkloadKind
 
-ROW_HEIGHT = 22.0
-_GAP = 7.0
-_BETWEEN = 20.0
+LEGEND = "legend"
+"""The key of the legend's scene item."""
+ROW_HEIGHT = 18.0
+_ABOVE, _GAP, _BETWEEN = 8.0, 5.0, 14.0
+_LEAST_WIDTH = 320.0
+_LINE_LENGTH, _SIGN = 22.0, 12.0
 _STYLE = Style(11, role=Role.DIM)
-_DOT = 6.0
+_LINE_NAMES = {
+    LinkKind.LAN: msg_in("in a legend", "network"),
+    LinkKind.SAN: msg_in("in a legend", "storage path"),
+    LinkKind.REPLICATION: msg_in("in a legend", "replication"),
+    LinkKind.TWO_WAY: msg_in("in a legend", "replication"),
+    LinkKind.WITNESS: msg_in("in a legend", "quorum"),
+}
 
 
-def legend(
-    statuses: tuple[VmStatus, ...],
-    width: float,
-    lettering: Lettering,
-    *,
-    roles: tuple[WorkloadKind, ...] = (),
-) -> tuple[Mark, ...]:
-    """The legend's marks, corner at the origin, broken into rows no wider than ``width``."""
-    marks: list[Mark] = []
-    x, y = 0.0, ROW_HEIGHT / 2
-    samples: list[VmStatus | WorkloadKind] = [*statuses, *roles]
-    for draw in (_Entry(sample, lettering) for sample in samples):
-        if x > 0 and x + draw.width > width:
-            x, y = 0.0, y + ROW_HEIGHT
-        marks.extend(draw(Point(x, y)))
-        x += draw.width + _BETWEEN
-    return tuple(marks)
+@record
+class LegendEntry:
+    """A sample and its meaning. The sample is ``width`` wide, with the middle of its left edge at the origin."""
+
+    sample: tuple[Mark, ...]
+    width: float
+    words: Message | str
+
+
+def stroke_entry(stroke: Stroke, words: Message | str) -> LegendEntry:
+    sample = Path(polyline((Point(0, 0), Point(_LINE_LENGTH, 0))), None, stroke)
+    return LegendEntry((sample,), _LINE_LENGTH, words)
+
+
+def line_entry(kind: LinkKind) -> LegendEntry:
+    return stroke_entry(STROKES[kind], _LINE_NAMES.get(kind) or kind_name(kind))
+
+
+def drum_entry(*, is_writable: bool) -> LegendEntry:
+    box = Rect(0, -_SIGN / 2, DRUM_ASPECT * _SIGN, _SIGN)
+    return LegendEntry(drum(box, is_writable=is_writable), box.width, access_name(is_writable=is_writable))
+
+
+def no_vote_entry() -> LegendEntry:
+    sign = no_vote_sign(Point(_SIGN / 2, 0), 0.4 * _SIGN, Role.TEXT)
+    return LegendEntry((sign,), _SIGN, msg_in("in a legend", "no vote"))
+
+
+def status_entry(status: VmStatus, lettering: Lettering) -> LegendEntry:
+    return LegendEntry(state_dot(lettering.unweighted(), Point(_SIGN / 2, 0), status), _SIGN, status_name(status))
+
+
+def role_entry(kind: WorkloadKind) -> LegendEntry:
+    return LegendEntry(kind_icon(kind, Point(0, 0)), ICON_WIDTH, role_kind_name(kind))
+
+
+def legend_item(entries: Sequence[LegendEntry], diagram: Iterable[SceneItem], lettering: Lettering) -> SceneItem:
+    """Set the entries, of which there is at least one, in centred rows below the diagram. Equal ones appear once."""
+    above, weight = around(item.bounds for item in diagram), lettering.weight
+    room = max(above.width / weight, _LEAST_WIDTH)
+    rows = []
+    for number, (marks, width) in enumerate(_rows(dict.fromkeys(entries), room, lettering.unweighted())):
+        rows.append(Group(marks, translation(-width / 2, _ABOVE + (number + 0.5) * ROW_HEIGHT)))
+    group = Group(tuple(rows), Transform(a=weight, d=weight, e=above.centre.x, f=above.bottom))
+    box = bounds_of((group,))
+    return SceneItem(LEGEND, "", LABEL_Z, (group,), rectangle(box), box)
+
+
+def access_name(*, is_writable: bool) -> Message:
+    """Return the words for a filled or an outlined drum."""
+    return msg_in("state of storage", "read/write") if is_writable else msg_in("state of storage", "copy")
 
 
 def kind_name(kind: LinkKind) -> Message:  # noqa: PLR0911 - one for each kind
@@ -61,17 +110,18 @@ def kind_name(kind: LinkKind) -> Message:  # noqa: PLR0911 - one for each kind
             return msg("mirror, writable at both sites")
 
 
-class _Entry:
-    """A VM state or a kind of role in the legend."""
-
-    def __init__(self, sample: VmStatus | WorkloadKind, lettering: Lettering) -> None:
-        self._sample = sample
-        self._lettering = lettering
-        self._words = role_kind_name(sample) if isinstance(sample, WorkloadKind) else status_name(sample)
-        self.width = 2 * _DOT + _GAP + lettering.width(self._words, _STYLE)
-
-    def __call__(self, at: Point) -> Sequence[Mark]:
-        words = self._lettering.line(self._words, Point(at.x + 2 * _DOT + _GAP, baseline(at.y, _STYLE.size)), _STYLE)
-        if isinstance(self._sample, WorkloadKind):
-            return (*kind_icon(self._sample, at), words)
-        return (*state_dot(self._lettering, Point(at.x + _DOT, at.y), self._sample), words)
+def _rows(entries: Iterable[LegendEntry], room: float, lettering: Lettering) -> list[tuple[tuple[Mark, ...], float]]:
+    """Return the marks and the width of each row."""
+    rows = []
+    marks: list[Mark] = []
+    x = 0.0
+    for entry in entries:
+        width = entry.width + _GAP + lettering.width(entry.words, _STYLE)
+        if marks and x + width > room:
+            rows.append((tuple(marks), x - _BETWEEN))
+            marks, x = [], 0.0
+        marks.append(Group(entry.sample, translation(x, 0)))
+        marks.append(lettering.line(entry.words, Point(x + entry.width + _GAP, baseline(0, _STYLE.size)), _STYLE))
+        x += width + _BETWEEN
+    rows.append((tuple(marks), x - _BETWEEN))
+    return rows

@@ -16,7 +16,7 @@ def view_figure(evidence: Evidence, view: View) -> Block:
     """Fit the view into the text column, in a form that is legible there."""
     chosen = evidence.chosen
     if view is View.OVERVIEW:
-        scene = chosen.diagram_in(PORTRAIT.room_width, _OVERVIEW_HEIGHT)
+        scene = chosen.diagram_in(PORTRAIT.room_width, _OVERVIEW_HEIGHT, legend=True)
         scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, _OVERVIEW_HEIGHT))
         return Figure(scene, caption_of(chosen.design), alt_text(chosen.design), scale)
     options = PictureOptions(least_text=LARGEST_TEXT)

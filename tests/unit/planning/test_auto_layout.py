@@ -82,3 +82,22 @@ def test_an_empty_design_is_arranged_too():
 
 def test_the_same_design_is_arranged_the_same_way():
     assert arrange(build(Blueprint(3, 2))) == arrange(build(Blueprint(3, 2)))
+
+
+@pytest.mark.parametrize("nodes", [3, 4, 6, 8, 16])
+def test_two_sites_have_about_the_shape_of_a_screen(nodes):
+    frames = [
+        place for place in arrange(build(Blueprint(nodes, nodes, WitnessPlace.THIRD, vms=0))).places if place.width
+    ]
+
+    width = max(frame.x + frame.width for frame in frames) - min(frame.x for frame in frames)
+    height = max(frame.y + frame.height for frame in frames) - min(frame.y for frame in frames)
+    assert 4 / 3 <= width / height <= 21 / 9
+
+
+def test_a_third_node_is_centred_below_the_two():
+    layout = arrange(build(Blueprint(3, 3, vms=0)))
+
+    first, second, third = (layout.place_of(key) for key in ("p1", "p2", "p3"))
+    assert first.y == second.y < third.y
+    assert third.x == (first.x + second.x) / 2

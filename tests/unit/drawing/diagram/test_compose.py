@@ -132,8 +132,19 @@ def test_bounds_hold_every_mark(design):
 
 
 @any_design
-def test_a_healthy_cluster_of_vms_needs_no_legend(design):
-    assert (LEGEND in drawn(design).by_key) == any(not vm.is_vm for vm in design.vms)
+def test_a_healthy_cluster_of_vms_needs_no_legend_on_a_screen(design):
+    scene = drawn(design, options=PictureOptions(is_on_screen=True))
+
+    assert (LEGEND in scene.by_key) == any(not vm.is_vm for vm in design.vms)
+
+
+def test_the_legend_on_paper_names_the_lines_and_signs_in_use():
+    def entries(blueprint):
+        return [text.text for text, _ in texts_in(drawn(build(blueprint)).by_key[LEGEND])]
+
+    lines, drums = ["network", "storage path", "replication"], ["read/write", "copy"]
+    assert entries(Blueprint(1, 1)) == [*lines, *drums]
+    assert entries(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",))) == [*lines, "quorum", *drums, "no vote"]
 
 
 def test_the_legend_stands_clear_of_everything_and_can_be_left_out():
