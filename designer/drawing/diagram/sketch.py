@@ -2,36 +2,35 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from math import ceil
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
-from designer.drawing.by_architecture import architecture_look
-from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
+from designer.base.texts import Message, msg
+from designer.drawing.diagram.miniature import Miniature, small_arrow, witness_sides
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, area, card, line
+from designer.drawing.graphics.marks import Group, Mark, Path, card, line
 from designer.drawing.graphics.scene import Scene, placed
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
 from designer.model.node import Node, host_name
-from designer.model.site import Site, SiteRole
 from designer.replica.clusters import each_cluster, is_single_host
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
-_GAP, _INSET, _BOX = 5.0, 5.0, 13.0
+_GAP, _INSET, _BOX = 9.0, 5.0, 13.0
 _SITE_WIDTH = (WIDTH - _GAP) / 2
-_SIDES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
-_NODES_TOP, _NODES_HEIGHT, _STORAGE_TOP, _HEIGHT = 16.0, 32.0, 56.0, 74.0
-_NODES_ABREAST, _NODE_GAP = 4, 2.0
-_ABOVE_SITES = 20.0
-_ARROW_HEAD = 4.5
+_HEIGHT, _VARIANT_HEIGHT, _ABOVE_SITES = 74.0, 78.0, 16.0
+_HOST_TOP, _HOST_HEIGHT, _STORAGE_TOP, _DRUM_HEIGHT = 15.0, 33.0, 53.0, 16.0
+_LINE_UNIT = 0.65
+"""The size of lines and arrowheads, as a share of those on a screen."""
+_NAME_EMS, _MOST_NAMED = 3.0, 8
 _NAME_PARTS = (r".+", r"[^-_ ]+$", r"^[^-_ ]+", r"^.\d$|\d+(?=\D*$)", r"^...", r"^..", r"..$")
 
 
 @record
 class Label:
-    """The text of a box, and the colour that repeats its meaning."""
+    """A text, and the colour that repeats its meaning. Storage is writable if its label has that of replication."""
 
     text: Message | str
     role: Role = Role.DIM
@@ -41,7 +40,7 @@ class Label:
 class MigrationMoment:
     """The VM and its storage at the source and the target; None where there is none.
 
-    A single label of ``storage`` spans both sites. ``mirrored_to`` holds the sides that replication writes to.
+    A single label of ``storage`` is a pool over both sites. ``mirrored_to`` holds the sides that replication writes to.
     """
 
     vm: tuple[Label | None, Label | None]
@@ -51,88 +50,55 @@ class MigrationMoment:
 
 
 def variant_sketch(design: Design, lettering: Lettering) -> Scene:
-    """Draw the sites with their nodes and storage, and the witness above them. A node without a vote is dashed."""
-    sites = [design.site_with_role(role) for role in _SIDES]
-    marks = list(_sites(sites, lettering))
-    storage: list[Label | None] = []
-    for side, site in enumerate(sites):
-        storage.append(None if site is None else _storage_at(design, site))
-        if site is not None:
-            marks += _nodes(design.nodes_in(site.id), side, lettering)
-    storage = [Label(pool.name, Role.REPLICATION) for pool in design.pools if pool.site is None] or storage
-    is_mirrored = len(storage) > 1 and all(storage) and bool(design.replication_links)
-    marks += _storage(storage, (0, 1) if is_mirrored else (), lettering)
-    if design.replica is not None:
-        hosts = [_inside(side, _NODES_TOP, _NODES_HEIGHT) for side in (0, 1)]
-        marks += _arrow(hosts[0], hosts[1], (1,), Role.REPLICATION, dash=(1.2, 1.0))
-    for side, cluster in enumerate(each_cluster(design)):
-        marks += _witness(cluster, (0, 1) if design.is_stretched else (side,), lettering)
-    shift = (WIDTH - _SITE_WIDTH) / 2 if design.is_single_site else 0
-    return _scene((Group(tuple(marks), translation(shift, 0)),) if shift else marks, top=-_ABOVE_SITES)
+    """Draw the design's miniature with the names of its nodes, and the witness above it."""
+    box = Rect(0, 0, WIDTH, _VARIANT_HEIGHT)
+    names_nodes = all(len(design.nodes_in(site.id)) <= _MOST_NAMED for site in design.sites)
+    miniature = Miniature(design, lettering, box, TEXT_SIZE, label_ems=_NAME_EMS if names_nodes else 0)
+    marks = [*miniature.sites(), *miniature.servers(), *miniature.storage(miniature.copies), *miniature.replication()]
+    if names_nodes:
+        marks += _node_names(miniature)
+    for cluster in each_cluster(design):
+        marks += _witness(cluster, miniature)
+    shift = box.centre.x - around(miniature.frames.values()).centre.x if design.is_single_site else 0
+    return _scene((Group(tuple(marks), translation(shift, _ABOVE_SITES)),), _ABOVE_SITES + _VARIANT_HEIGHT)
 
 
 def migration_sketch(design: Design, nodes: tuple[Node, Node], moment: MigrationMoment, lettering: Lettering) -> Scene:
     """Draw the source and the target node, each at its site, with the VM and its storage."""
-    marks = list(_sites([design.site(node.site) for node in nodes], lettering))
-    boxes = []
+    marks: list[Mark] = []
+    vm_boxes = []
     for side, (node, vm) in enumerate(zip(nodes, moment.vm, strict=True)):
-        host = _inside(side, _NODES_TOP, _NODES_HEIGHT)
-        marks.append(card(host, 3, Role.PANEL, Stroke(Role.LINE, 0.7)))
-        marks.append(_centred(Label(node.name, Role.TEXT), Rect(host.x, host.y + 1, host.width, _BOX), lettering))
-        boxes.append(Rect(host.x + 3, host.bottom - _BOX - 3, host.width - 6, _BOX))
+        site = design.site(node.site)
+        role, frame = ROLE_OF[site.role], Rect(side * (_SITE_WIDTH + _GAP), 0, _SITE_WIDTH, _HEIGHT)
+        marks.append(card(frame, 4, TINT_OF[role], Stroke(role, 0.6)))
+        marks.append(_centred(Label(site.name, role), Rect(frame.x, 1.5, frame.width, _BOX), lettering))
+        host = _inside(side, _HOST_TOP, _HOST_HEIGHT)
+        marks += _host(node, host, lettering)
+        vm_boxes.append(Rect(host.x + 3, host.bottom - _BOX - 3, host.width - 6, _BOX))
         if vm is not None:
-            marks += _box(vm, boxes[-1], lettering)
+            marks += card(vm_boxes[-1], 2, Role.PANEL, Stroke(vm.role, 0.8)), _centred(vm, vm_boxes[-1], lettering)
     if moment.is_copying:
-        marks += _arrow(boxes[0], boxes[1], (1,), Role.PRIMARY)
-    return _scene([*marks, *_storage(moment.storage, moment.mirrored_to, lettering)])
+        marks += small_arrow(vm_boxes[0], vm_boxes[1], (1,), _LINE_UNIT, role=Role.PRIMARY)
+    return _scene([*marks, *_storage(moment, lettering)], _HEIGHT)
 
 
-def _storage_at(design: Design, site: Site) -> Label | None:
-    pools = (pool.name for pool in design.pools if pool.site == site.id)
-    names = (*(array.name for array in design.arrays_in(site.id)), *pools)
-    if any(host.site == site.id and host.drives for host in architecture_look(design).hosts_on_own_disks()):
-        return Label(msg("own disks"), Role.REPLICATION)
-    return Label(msg("{name}", name=names), Role.REPLICATION) if names else None
-
-
-def _scene(marks: Sequence[Mark], top: float = 0.0) -> Scene:
+def _scene(marks: Sequence[Mark], height: float) -> Scene:
     """Every sketch of a kind has the same bounds, so that they line up."""
-    moved = (Group(tuple(marks), translation(0, -top)),)
-    return Scene((placed("sketch", moved, Rect(0, 0, WIDTH, _HEIGHT - top), 0, element_id=""),))
-
-
-def _left(side: int) -> float:
-    return side * (_SITE_WIDTH + _GAP)
+    return Scene((placed("sketch", tuple(marks), Rect(0, 0, WIDTH, height), 0, element_id=""),))
 
 
 def _inside(side: int, top: float, height: float) -> Rect:
-    return Rect(_left(side) + _INSET, top, _SITE_WIDTH - 2 * _INSET, height)
+    return Rect(side * (_SITE_WIDTH + _GAP) + _INSET, top, _SITE_WIDTH - 2 * _INSET, height)
 
 
-def _sites(sites: Sequence[Site | None], lettering: Lettering) -> Iterator[Mark]:
-    for side, site in enumerate(sites):
-        if site is not None:
-            role = ROLE_OF[site.role]
-            yield card(Rect(_left(side), 0, _SITE_WIDTH, _HEIGHT), 4, TINT_OF[role], Stroke(role, 0.6))
-            yield _centred(Label(site.name, role), Rect(_left(side), 2, _SITE_WIDTH, _BOX), lettering)
-
-
-def _nodes(nodes: Sequence[Node], side: int, lettering: Lettering) -> Iterator[Mark]:
-    """Draw a box for each node, or one with their number where two rows are too few."""
-    room = _inside(side, _NODES_TOP, _NODES_HEIGHT)
-    if len(nodes) > 2 * _NODES_ABREAST:
-        yield from _box(Label(msg_n("{n} node", "{n} nodes", len(nodes))), room, lettering)
-        return
-    rows = 1 if len(nodes) < _NODES_ABREAST else 2
-    abreast = max(1, ceil(len(nodes) / rows))
-    pitch, rise = (room.width + _NODE_GAP) / max(2, abreast), room.height / 2 + _NODE_GAP / 2
-    left, top = room.centre.x - (abreast * pitch - _NODE_GAP) / 2, room.centre.y - (rows * rise - _NODE_GAP) / 2
-    names = _short_names([node.name for node in nodes], pitch - _NODE_GAP - 2, lettering)
-    for place, node in enumerate(nodes):
-        row, column = divmod(place, abreast)
-        box = Rect(left + column * pitch, top + row * rise, pitch - _NODE_GAP, rise - _NODE_GAP)
-        yield card(box, 2, Role.PANEL, Stroke(Role.DIM, 0.6, () if node.votes else (2.0, 1.5)))
-        yield _centred(Label(names[place], Role.TEXT), box, lettering)
+def _node_names(miniature: Miniature) -> Iterator[Mark]:
+    for site in miniature.frames:
+        places = miniature.server_places(site)
+        if not places:
+            continue
+        names = _short_names([place.nodes[0].name for place in places], places[0].label.width, miniature.lettering)
+        for name, place in zip(names, places, strict=True):
+            yield _beside(Label(name, Role.TEXT), place.label, miniature.lettering)
 
 
 def _short_names(names: Sequence[str], room: float, lettering: Lettering) -> Sequence[str]:
@@ -145,52 +111,58 @@ def _short_names(names: Sequence[str], room: float, lettering: Lettering) -> Seq
     return [str(place + 1) for place in range(len(names))]
 
 
-def _storage(labels: Sequence[Label | None], mirrored_to: Sequence[int], lettering: Lettering) -> Iterator[Mark]:
-    boxes = [_inside(side, _STORAGE_TOP, _BOX) for side in (0, 1)]
-    if len(labels) == 1:
-        boxes = [boxes[0].united(boxes[1])]
-    for label, box in zip(labels, boxes, strict=False):
-        if label is not None:
-            yield from _box(label, box, lettering)
-    if mirrored_to:
-        yield from _arrow(boxes[0], boxes[1], mirrored_to, Role.REPLICATION)
-
-
-def _witness(design: Design, served: Sequence[int], lettering: Lettering) -> Iterator[Mark]:
-    """Draw a cluster's witness above the site that holds it, or above the ``served`` sides with a line to each."""
-    witness = design.witness
-    if witness is None:
-        room = around(Rect(_left(side), -_ABOVE_SITES, _SITE_WIDTH, _BOX) for side in served)
-        yield _centred(Label(msg("single host") if is_single_host(design) else msg("no witness")), room, lettering)
+def _witness(cluster: Design, miniature: Miniature) -> Iterator[Mark]:
+    """Draw a cluster's witness above the site that holds it, or above all its sites with a line to each."""
+    lettering, site_ids = miniature.lettering, witness_sides(cluster)
+    frames = [frame for site, frame in miniature.frames.items() if site.id in site_ids]
+    if not frames:
         return
-    home = witness.site if witness.array is None else design.array(witness.array).site
-    sites = [design.site_with_role(role) for role in _SIDES]
-    sides = [side for side in served if (site := sites[side]) is not None and site.id == home] or served
-    middles = [_left(side) + _SITE_WIDTH / 2 for side in sides]
-    box = Rect(sum(middles) / len(middles) - 24, -_ABOVE_SITES, 48, _BOX)
-    for x in middles:
-        corners = (box.centre, Point(x, box.centre.y), Point(x, 0))
+    below = around(frames)
+    row = Rect(below.x, -_ABOVE_SITES, below.width, _BOX)
+    if cluster.witness is None:
+        yield _centred(Label(msg("single host") if is_single_host(cluster) else msg("no witness")), row, lettering)
+        return
+    box = Rect(row.centre.x - 23, row.y, 46, _BOX)
+    for frame in frames:
+        corners = (box.centre, Point(frame.centre.x, box.centre.y), Point(frame.centre.x, 0))
         yield line(polyline(corners), Role.THIRD, 0.7, (2.0, 1.5))
-    yield from _box(Label(msg("Witness"), Role.THIRD), box, lettering)
+    yield card(box, 3, Role.THIRD_TINT, Stroke(Role.THIRD, 0.6))
+    yield from scales(Rect(box.x + 3, box.y + 1.5, 10, 10))
+    yield _centred(Label(msg("Witness"), Role.THIRD), Rect(box.x + 13, box.y, box.width - 14, _BOX), lettering)
 
 
-def _box(label: Label, rect: Rect, lettering: Lettering) -> tuple[Mark, ...]:
-    return card(rect, 2, Role.PANEL, Stroke(label.role, 0.8)), _centred(label, rect, lettering)
+def _host(node: Node, box: Rect, lettering: Lettering) -> Iterator[Mark]:
+    """A long name takes room from the server's front."""
+    name = Label(node.name, Role.TEXT)
+    spare = box.width - 9 - lettering.width(node.name, Style(TEXT_SIZE, Face.MEDIUM))
+    front = Rect(box.x + 3, box.y + 4, min(max(spare, 16), 34), 8.5)
+    yield card(box, 3, Role.PANEL, Stroke(Role.LINE, 0.7))
+    yield from server_front(front)
+    yield _beside(name, Rect(front.right + 3, front.y, box.right - front.right - 4, front.height), lettering)
+
+
+def _storage(moment: MigrationMoment, lettering: Lettering) -> Iterator[Mark]:
+    """The drums stand next to the gap, so that the arrow joins them, and have their labels on the outside."""
+    rows = [_inside(side, _STORAGE_TOP, _DRUM_HEIGHT) for side in (0, 1)]
+    width = DRUM_ASPECT * _DRUM_HEIGHT
+    drums = [Rect(x, _STORAGE_TOP, width, _DRUM_HEIGHT) for x in (rows[0].right - width - 2, rows[1].x + 2)]
+    if len(moment.storage) == 1:
+        yield Path(rounded_rectangle(around(rows).grown(2), 3), None, Stroke(Role.REPLICATION, 0.7, (2.0, 1.5)))
+    labels = moment.storage * 2 if len(moment.storage) == 1 else moment.storage
+    for side, label in enumerate(labels):
+        if label is not None:
+            yield from drum(drums[side], is_writable=label.role is Role.REPLICATION)
+            left = drums[side].right if side else rows[side].x
+            yield _centred(label, Rect(left, _STORAGE_TOP, rows[side].width - width - 2, _DRUM_HEIGHT), lettering)
+    if moment.mirrored_to:
+        yield from small_arrow(drums[0], drums[1], moment.mirrored_to, _LINE_UNIT)
+
+
+def _beside(label: Label, rect: Rect, lettering: Lettering) -> Mark:
+    at = Point(rect.x, baseline(rect.centre.y, TEXT_SIZE))
+    return lettering.line(label.text, at, Style(TEXT_SIZE, Face.MEDIUM, label.role), room=rect.width)
 
 
 def _centred(label: Label, rect: Rect, lettering: Lettering) -> Mark:
     at, style = Point(rect.centre.x, baseline(rect.centre.y, TEXT_SIZE)), Style(TEXT_SIZE, Face.MEDIUM, label.role)
     return lettering.line(label.text, at, style, anchor="middle", room=rect.width - 2)
-
-
-def _arrow(
-    left: Rect, right: Rect, towards: Sequence[int], role: Role, *, dash: tuple[float, ...] = ()
-) -> Iterator[Mark]:
-    """Join two boxes, with a head at each side in ``towards``."""
-    y, tips = left.centre.y, (left.right, right.x)
-    bases = (tips[0] + _ARROW_HEAD, tips[1] - _ARROW_HEAD)
-    ends = [Point(bases[side] if side in towards else tips[side], y) for side in (0, 1)]
-    yield line(polyline(ends), role, 1.2, dash)
-    for side in towards:
-        corners = (Point(tips[side], y), Point(bases[side], y - 2.8), Point(bases[side], y + 2.8))
-        yield area(polyline(corners, closed=True), role)

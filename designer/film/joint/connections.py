@@ -12,13 +12,14 @@ from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, card, dot, line
+from designer.drawing.symbols.pictograms import scales
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
 from designer.topology.down import Down
 
-_FIRST_ROW, _ROW_PITCH, _LABEL_HEIGHT, _PADDING = 15.0, 20.0, 17.0, 7.0
+_FIRST_ROW, _ROW_PITCH, _LABEL_HEIGHT, _PADDING = 17.0, 20.0, 17.0, 7.0
 _RAIL_INSET, _CROSS_RADIUS = 12.0, 6.0
 _BROKEN = (4.0, 3.0)
 
@@ -102,7 +103,7 @@ def _half_line(row: _Row, site_id: str, down: Down, course: Curve) -> Mark:
 def _label(row: _Row, lettering: Lettering, middle: Point, *, room: float) -> Iterator[Mark]:
     """A link's name interrupts its line; an arbiter is a box on it."""
     style = Style(12, Face.SEMIBOLD, Role.FAILED) if row.has_failed else Style(12, role=Role.TEXT)
-    sign_width = 2 * _CROSS_RADIUS + 4 if row.has_failed else 0
+    sign_width = 2 * _CROSS_RADIUS + 4 if row.has_failed or row.is_arbiter else 0
     origin = Point(middle.x + sign_width / 2, baseline(middle.y, style.size))
     name = lettering.line(row.name, origin, style, anchor="middle", room=room - sign_width)
     width = name.width + sign_width + 2 * _PADDING
@@ -113,6 +114,9 @@ def _label(row: _Row, lettering: Lettering, middle: Point, *, room: float) -> It
         yield card(box, 4, Role.FAILED_TINT, Stroke(Role.FAILED))
     else:
         yield card(box, 4, Role.THIRD_TINT, Stroke(Role.THIRD))
+    sign = Point(box.x + _PADDING + _CROSS_RADIUS, middle.y)
     if row.has_failed:
-        yield from cross(Point(box.x + _PADDING + _CROSS_RADIUS, middle.y), _CROSS_RADIUS)
+        yield from cross(sign, _CROSS_RADIUS)
+    elif row.is_arbiter:
+        yield from scales(Rect(sign.x, sign.y, 0, 0).grown(_CROSS_RADIUS + 1))
     yield name

@@ -15,6 +15,8 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, microseconds
 from designer.comparison.joint_run import JointRun, refusal_text
 from designer.comparison.summary.answers import failure_answer
+from designer.drawing.overlays.storage_state import pair_look
+from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, VmCondition, VmState
 from designer.engine.kernel.timeline import Timeline
@@ -26,6 +28,7 @@ from designer.film.joint.shared_failure import shared_failure
 from designer.film.next_action import next_action
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.storage.failover_table import DataLoss
@@ -45,12 +48,16 @@ _NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmC
 
 @record
 class Census:
-    """From ``time_us`` on: the VMs that run on each node, in design order, and whether any is starting."""
+    """From ``time_us`` on: the VMs that run on each node, in design order, and whether any is starting.
+
+    ``copies`` holds the sites whose storage is a copy that nothing there writes to.
+    """
 
     time_us: int
     by_node: tuple[int, ...]
     down: Down
     is_starting: bool = False
+    copies: frozenset[str] = frozenset()
 
     @property
     def running(self) -> int:
@@ -229,14 +236,38 @@ def _act(action: Action) -> Message | None:
 
 def _counts(design: Design, timeline: Timeline) -> Iterator[Census]:
     index, last = GroupIndex(_place), None
+    pairs, pair_copies = None, frozenset[str]()
     states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
     for time_us, state in states.items():
         count, down = partial(index.count, state.vms), down_of(state)
         shown = Down(**{part: getattr(down, part) for part in _DRAWN})
         now = tuple(count(node.id) for node in design.nodes), shown, count(None) > 0
         if now != last:
-            yield Census(time_us, *now)
+            if state.pairs is not pairs:
+                pairs, pair_copies = state.pairs, _unwritten_sites(design, state)
+            yield Census(time_us, *now, pair_copies | _idle_standby(design, now[0]))
         last = now
+
+
+def _idle_standby(design: Design, running: Sequence[int]) -> frozenset[str]:
+    """Return the site of a standby cluster, which holds only replicas until it runs a VM."""
+    if design.replica is None:
+        return frozenset()
+    in_use = {node.site for node, count in zip(design.nodes, running, strict=True) if count}
+    return frozenset(site.id for site in design.sites if site.role is SiteRole.SECONDARY) - in_use
+
+
+def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
+    """Return the sites that have copies of replicated volumes, none of them writable."""
+    stores: set[str] = set()
+    written: set[str | None] = set()
+    for pair in state.pairs:
+        lun = design.lun(pair.id)
+        if lun.r2 is not None:
+            stores |= lun.arrays
+            written |= look_of(design, lun).written_at(pair_look(design, pair))
+    written_sites = {design.site_of(store) for store in stores if store in written}
+    return frozenset(design.site_of(store) for store in stores) - written_sites
 
 
 def _place(vm: VmState) -> str | None:

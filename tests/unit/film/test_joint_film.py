@@ -205,6 +205,13 @@ def test_the_witness_is_drawn_and_marked_when_it_fails():
     assert "has no witness" in words(film, 9, "card:1")
 
 
+def test_the_copy_becomes_writable_when_the_primary_site_is_lost():
+    (course,) = courses_of((ONE_ONE,), "site:site-p").courses
+
+    assert course.counts[0].copies == {"site-s"}
+    assert "site-s" not in course.counts[-1].copies
+
+
 def test_a_redrawn_link_is_found_by_its_position_and_shown_by_its_own_name():
     redrawn = Design.model_validate_json(TWO_ONE.model_dump_json().replace("link-lan", "link-7"))
     redrawn = redrawn.evolve(network_links=(redrawn.network_links[0].evolve(name="WAN"),))

@@ -68,7 +68,7 @@ def test_five_variants_and_a_suggestion_take_two_tables():
     assert [len(row) for row in only(Storyboard, chapter)[0].rows] == [3, 2]
 
 
-@pytest.mark.parametrize(("count", "shown"), [(3, "S3"), (8, "S8"), (12, "12 nodes")])
+@pytest.mark.parametrize(("count", "shown"), [(3, "S3"), (8, "S8"), (12, "12\u00a0×")])
 def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
     scene = variant_sketch(build(Blueprint(count, count, vms=1)), Lettering(BundledRuler(), ENGLISH))
 

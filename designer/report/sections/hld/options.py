@@ -83,7 +83,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
         for design in designs
     )
     has_silent = any(not node.votes for design in designs for node in design.nodes)
-    caption = msg("The variants; a dashed node has no vote") if has_silent else msg("The variants")
+    caption = msg("The variants; a server with a slashed ring has no vote") if has_silent else msg("The variants")
     return Storyboard(caption, caption, frames, _ABREAST, whole=False)
 
 

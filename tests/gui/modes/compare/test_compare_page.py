@@ -85,6 +85,17 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     assert table.heads.designs[table.heads.marked_column - 1].id == page.comparison.recommendation.design
 
 
+def test_a_large_screen_gets_larger_thumbnails_and_type_and_still_no_scrolling(qapp, page):
+    table = page.overview.table
+    heads, points = table.heads.height(), table.cells.points
+    page.resize(1920, 1000)
+    qapp.processEvents()
+
+    assert table.heads.height() > 1.4 * heads
+    assert table.cells.points > points
+    assert table.verticalScrollBar().maximum() == 0
+
+
 def test_four_tabs_reach_every_panel_by_keyboard(qtbot, page):
     bar = page.tabs.bar
     assert [bar.tabText(tab) for tab in range(bar.count())] == ["Overview", "Failures", "Cost", "Details"]

@@ -12,7 +12,7 @@ from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.graphics.marks import Path, bounds_of, flattened
+from designer.drawing.graphics.marks import Group, Path, bounds_of
 from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmDisplayState, standby_key
 from designer.drawing.views.view import View, compose_view
 from designer.model.layout import Layout
@@ -133,11 +133,13 @@ def test_a_single_site_says_nothing_of_another(nodes, view):
     )
 
 
-def test_a_thumbnail_joins_two_clusters_by_a_dotted_line_without_a_common_witness():
-    paths = [mark for mark, _ in flattened(thumbnail(DESIGN, LETTERING, 200)) if isinstance(mark, Path)]
+def test_a_thumbnail_joins_two_clusters_by_a_dashed_arrow_and_gives_each_its_witness():
+    marks = thumbnail(DESIGN, LETTERING, 200)
+    dashed = [mark for mark in marks if isinstance(mark, Path) and mark.stroke and mark.stroke.dash]
+    witnesses = [bounds_of((mark,)).centre.x for mark in marks if isinstance(mark, Group)]
 
-    assert [bool(path.stroke.dash) for path in paths if path.stroke and path.stroke.role is Role.REPLICATION] == [True]
-    assert not any(path.fill is Role.THIRD for path in paths)
+    assert [path.stroke.role for path in dashed] == [Role.REPLICATION]
+    assert [x // 50 for x in witnesses] == [0, 3]
 
 
 def test_a_sketch_has_a_witness_for_each_cluster():

@@ -16,7 +16,11 @@ from designer.app.widgets.wrapped_text import wrap_text
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 
-_LOWEST_ROW, _ROOMY_ROW, _ROOMY_COLUMN = 38, 60, 300
+_LOWEST_ROW, _USUAL_ROW = 38, 44
+_HEADS_SHARE = 0.3
+"""The most of the table's height that the names and thumbnails take."""
+_LARGER_TYPE = ((2.25, 54, 320), (1.0, 48, 260))
+"""The points by which the type grows in cells of at least this height and width."""
 _SIGN, _SIGN_RADIUS = 24, 8.5
 _POINTS, _SMALLEST_POINTS, _NOTE_SHARE = 9.75, 9.0, 0.875
 _PRESENTED_POINTS = 12.0
@@ -46,23 +50,34 @@ class KeyTable(ComparedTable):
         variants = self.facts.columnCount() - 1
         if variants < 1 or not self.facts.rows:
             return
+        rows, height = len(self.facts.rows), self.contentsRect().height()
         points = _PRESENTED_POINTS if self.is_presenting else _POINTS
-        metrics = QFontMetrics(interface_font(points, Face.SEMIBOLD))
-        titles = max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows) + PADDING + 2 * UNIT
-        wide = (self.viewport().width() - titles) // variants
-        high = max(_LOWEST_ROW, self.viewport().height() // len(self.facts.rows))
-        self.set_widths([titles, *[wide] * variants], stretch=variants)
+        wide = (self.viewport().width() - self._titles_width(points)) // variants
+        self.heads.fit_height(min(height - rows * _USUAL_ROW, int(height * _HEADS_SHARE)), wide)
+        high = max(_LOWEST_ROW, (height - self.heads.height()) // rows)
+        growth = next(
+            (more for more, least_high, least_wide in _LARGER_TYPE if high >= least_high and wide >= least_wide), 0
+        )
+        points = max(points, _POINTS + growth)
+        titles = self._titles_width(points)
+        self.set_widths([titles, *[(self.viewport().width() - titles) // variants] * variants], stretch=variants)
         self.verticalHeader().setDefaultSectionSize(high)
-        self.cells.title_points = points
-        self.cells.points = points + (high >= _ROOMY_ROW and wide >= _ROOMY_COLUMN)
+        self.cells.points = points
         self.heads.name_points = points + 2.25
         self.heads.place_buttons()
+
+    def _titles_width(self, points: float) -> int:
+        metrics = QFontMetrics(interface_font(points, Face.SEMIBOLD))
+        return max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows) + PADDING + 2 * UNIT
 
     def updateGeometries(self) -> None:
         """Refit whenever the viewport changes, in height too."""
         super().updateGeometries()
         if hasattr(self, "cells"):
+            heads_height = self.heads.height()
             self.fit()
+            if self.heads.height() != heads_height:
+                super().updateGeometries()
 
     def paintEvent(self, event: QPaintEvent) -> None:
         last = self.facts.rowCount() - 1
@@ -80,7 +95,7 @@ class _CellDelegate(FactDelegate):
     def __init__(self, context: AppContext, heads: VariantHeads) -> None:
         super().__init__(context, heads)
         self._heads = heads
-        self.points = self.title_points = _POINTS
+        self.points = _POINTS
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
         cell, area, colour = index.data(CELL_ROLE), QRectF(option.rect), self._context.colour
@@ -105,7 +120,7 @@ class _CellDelegate(FactDelegate):
     def lines(self, index: Index, rect: QRect) -> list[Line]:
         """Wrap a cell in the largest type that shows all of it; failing that, elide it in the smallest."""
         cell, area = index.data(CELL_ROLE), _text_area(index, rect)
-        points = self.points if index.column() else self.title_points
+        points = self.points
         while True:
             lines = _wrapped(cell, area, points)
             is_cut = any(text.endswith("…") and not cell.text.endswith(text) for text, _, _ in lines)

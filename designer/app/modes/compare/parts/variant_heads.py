@@ -14,11 +14,14 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, ROW, UNIT
 from designer.app.widgets.wrapped_text import fits, wrap_text
 from designer.base.texts import msg
-from designer.drawing.diagram.thumbnail import HEIGHT, thumbnail
+from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 
-_NAME_HEIGHT, _WIDEST = 38, 260
+_NAME_HEIGHT = 38
+_LOWEST_PICTURE, _HIGHEST_PICTURE = 72, 220
+_NARROWEST_SHAPE, _WIDEST_SHAPE = 1.9, 2.5
+"""The width of a thumbnail, in multiples of its height."""
 
 
 class VariantHeads(QHeaderView):
@@ -44,7 +47,7 @@ class VariantHeads(QHeaderView):
         self.add = self._button()
         self.add.setIcon(context.icon("circle-plus", Role.PRIMARY))
         self.add.clicked.connect(self.add_clicked)
-        self.setFixedHeight(_NAME_HEIGHT + round(HEIGHT) + PADDING)
+        self.fit_height(0, 0)
         self.sectionResized.connect(self.place_buttons)
 
     @property
@@ -76,6 +79,12 @@ class VariantHeads(QHeaderView):
             star.setAccessibleName(name)
             star.setToolTip(context.text(msg("Clear the recommendation")) if is_chosen else name)
 
+    def fit_height(self, room: int, column_width: int) -> None:
+        """Make the thumbnails as large as this height and the width of a column allow."""
+        allowed = min(room - _NAME_HEIGHT - PADDING, int((column_width - 2 * PADDING) / _NARROWEST_SHAPE))
+        self._picture_height = min(max(allowed, _LOWEST_PICTURE), _HIGHEST_PICTURE)
+        self.setFixedHeight(_NAME_HEIGHT + self._picture_height + PADDING)
+
     def place_buttons(self) -> None:
         for section, button in (*enumerate(self.stars, start=1), (self.suggested_column, self.add)):
             right = self.sectionViewportPosition(section) + self.sectionSize(section)
@@ -93,7 +102,9 @@ class VariantHeads(QHeaderView):
             design, width = self.columns[section - 1], rect.width() - 2 * PADDING
             self._paint_name(painter, QRect(rect.x() + PADDING, rect.y(), width - ROW, _NAME_HEIGHT), design.label)
             painter.translate(rect.x() + PADDING + 0.5, rect.y() + _NAME_HEIGHT + 0.5)
-            paint(painter, prepare(thumbnail(design, context.lettering, min(width, _WIDEST)), context.ink))
+            height = self._picture_height
+            marks = thumbnail(design, context.lettering, min(width, int(_WIDEST_SHAPE * height)), height)
+            paint(painter, prepare(marks, context.ink))
         painter.restore()
 
     def paint_ground(self, painter: QPainter, area: QRect, section: int) -> None:

@@ -1,0 +1,279 @@
+"""A design in miniature: two tinted sites, each with a stack of servers above its storage.
+
+Compare, the start page, the documents' options and the cards of "Play in all variants" all draw from here. Each takes
+the parts that it needs, and may put a label beside every server, such as its name or the number of its running VMs.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from math import ceil
+
+from designer.base.lazy import cached_property
+from designer.base.record import record
+from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.replication_look import ReplicationLook
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
+from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.marks import Mark, Path, area, card, line
+from designer.drawing.symbols.display_state import AS_DESIGNED, Health
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
+from designer.drawing.symbols.site import ROLE_OF
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.site import Site, SiteRole
+from designer.replica.clusters import each_cluster
+from designer.topology.down import Down
+
+# Lengths are in units, which are pixels in a miniature of this size.
+_USUAL_WIDTH, _USUAL_HEIGHT = 190.0, 96.0
+_SITE_GAP, _PADDING, _RADIUS = 24.0, 6.0, 6.0
+_SERVER_WIDTH, _NARROWEST_SERVER, _PITCH, _LEAST_PITCH = 62.0, 19.0, 16.0, 10.0
+_DRUM, _POOL_DRUM, _WITNESS = 25.0, 16.0, 16.0
+_SIDES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
+_MOST_COLUMNS, _MOST_POOL_DRUMS = 2, 3
+
+
+@record
+class ServerPlace:
+    """A server's front, and the room for a label on its right. If it stands for several nodes, they are counted."""
+
+    nodes: tuple[Node, ...]
+    front: Rect
+    label: Rect
+
+
+@dataclass(frozen=True)
+class Miniature:
+    """Fills ``box``; a design with one site takes its left half.
+
+    The sites are named only if ``has_names``. Each server leaves room for a label of ``label_ems`` times the text size.
+    """
+
+    design: Design
+    lettering: Lettering
+    box: Rect
+    text_size: float
+    has_names: bool = True
+    label_ems: float = 0.0
+    down: Down = field(default_factory=Down)
+
+    @cached_property
+    def unit(self) -> float:
+        return min(self.box.width / _USUAL_WIDTH, (self.box.height - self._head) / _USUAL_HEIGHT)
+
+    @cached_property
+    def frames(self) -> dict[Site, Rect]:
+        """The primary site, and on its right the secondary."""
+        gap = _SITE_GAP * self.unit
+        width = (self.box.width - gap) / 2
+        frames = {}
+        for side, role in enumerate(_SIDES):
+            if site := self.design.site_with_role(role):
+                frames[site] = Rect(self.box.x + side * (width + gap), self.box.y, width, self.box.height)
+        return frames
+
+    def sites(self) -> Iterator[Mark]:
+        for site, frame in self.frames.items():
+            role = Role.FAILED if site.id in self.down.sites else ROLE_OF[site.role]
+            yield card(frame, _RADIUS * self.unit, TINT_OF[role], Stroke(role, min(1.0, self.unit)))
+            if self.has_names:
+                yield from self._title(site, frame, role)
+
+    def servers(self) -> Iterator[Mark]:
+        style = Style(self.text_size, Face.SEMIBOLD)
+        for site in self.frames:
+            for place in self.server_places(site):
+                first, front = place.nodes[0], place.front
+                health = Health.DOWN if first.id in self.down.nodes else Health.UP
+                yield from server_front(front, health, has_vote=bool(first.votes))
+                if len(place.nodes) > 1:
+                    at = Point(front.x - 3 * self.unit, baseline(front.centre.y, style.size))
+                    yield self.lettering.line(_count_text(place.nodes), at, style, anchor="end")
+
+    def server_places(self, site: Site) -> list[ServerPlace]:
+        """Stack the site's servers in one column or two. If they do not fit, those that look alike share a place."""
+        nodes = self.design.nodes_in(site.id)
+        room = self._server_room(self.frames[site])
+        least_pitch = max(_LEAST_PITCH * self.unit, 1.1 * self.text_size if self.label_ems else 0)
+        columns = max(1, ceil(len(nodes) / max(1, int(room.height / least_pitch))))
+        least_width = (_NARROWEST_SERVER + 3) * self.unit + min(self.label_ems, 1.5) * self.text_size
+        if columns == 1 or (columns <= _MOST_COLUMNS and columns * least_width <= room.width):
+            return self._stacked([(node,) for node in nodes], room, columns)
+        alike: dict[tuple[bool, bool], list[Node]] = {}
+        for node in nodes:
+            alike.setdefault((bool(node.votes), node.id in self.down.nodes), []).append(node)
+        count_width = self.lettering.width(_count_text(nodes), Style(self.text_size, Face.SEMIBOLD)) + 2 * self.unit
+        beside_count = Rect(room.x + count_width, room.y, room.width - count_width, room.height)
+        return self._stacked([tuple(members) for members in alike.values()], beside_count, 1)
+
+    def storage(self, copies: frozenset[str]) -> Iterator[Mark]:
+        """Draw each site's drum, outlined at the sites in ``copies``. A pool has small drums in a dashed frame."""
+        pools: dict[str, list[Rect]] = {}
+        for site, (store, box) in self.stores.items():
+            is_down = site.id in self.down.sites or store in self.down.arrays
+            if self._is_pool(store):
+                pools.setdefault(store, []).append(box)
+            for place in self._pool_drums(site, box) if self._is_pool(store) else (box,):
+                yield from drum(place, is_writable=site.id not in copies, health=Health.DOWN if is_down else Health.UP)
+        dashed = Stroke(Role.REPLICATION, self.unit, (3 * self.unit, 2 * self.unit))
+        for boxes in pools.values():
+            yield Path(rounded_rectangle(around(boxes), 4 * self.unit), None, dashed)
+
+    @cached_property
+    def stores(self) -> dict[Site, tuple[str, Rect]]:
+        """The id and the place of what stands for each site's storage."""
+        stores = {}
+        for site, frame in self.frames.items():
+            if store := _store_at(self.design, site.id):
+                height = _DRUM * self.unit
+                width = 0.52 * frame.width if self._is_pool(store) else DRUM_ASPECT * height
+                top = frame.bottom - _PADDING * self.unit - height
+                stores[site] = store, Rect(frame.centre.x - width / 2, top, width, height)
+        return stores
+
+    def replication(self) -> Iterator[Mark]:
+        """Draw the arrow between the stores. Between two clusters it is dashed, and may join hosts without a store."""
+        if len(self.frames) < len(_SIDES) or self._receivers is None:
+            return
+        left, right = (self._arrow_end(site) for site in self.frames)
+        towards = [side for side, site in enumerate(self.frames) if site.id in self._receivers]
+        yield from small_arrow(left, right, towards, self.unit, is_dashed=self.design.replica is not None)
+
+    @property
+    def copies(self) -> frozenset[str]:
+        """The site that, as designed, only receives what the other writes."""
+        receivers = self._receivers or frozenset()
+        return receivers if len(receivers) == 1 else frozenset()
+
+    def witnesses(self) -> Iterator[Mark]:
+        """Draw the scales between the sites, or in the lower corner of the one site that they belong to."""
+        size, padding = _WITNESS * self.unit, _PADDING * self.unit
+        for cluster in each_cluster(self.design):
+            if cluster.witness is None:
+                continue
+            sites = witness_sides(cluster)
+            corner = Point(self.box.centre.x - size / 2, self.box.y + padding)
+            if len(sites) == 1 and (frame := self._frame_of(sites[0])):
+                is_left = frame.x == self.box.x
+                x = frame.x + padding / 2 if is_left else frame.right - padding / 2 - size
+                corner = Point(x, frame.bottom - padding - size)
+            yield from scales(Rect(*corner, size, size))
+
+    @property
+    def _head(self) -> float:
+        return 1.4 * self.text_size if self.has_names else 0.0
+
+    @cached_property
+    def _receivers(self) -> frozenset[str] | None:
+        """The sites that replication writes to; None if nothing replicates."""
+        design = self.design
+        if design.replica is not None:
+            return frozenset(site.id for site in self.frames if site.role is SiteRole.SECONDARY)
+        if not design.replication_links or len({store for store, _ in self.stores.values()}) < len(_SIDES):
+            return None
+        receivers = set()
+        for link in design.replication_links:
+            is_forward, is_backward, _ = ReplicationLook(design, AS_DESIGNED, link).directions()
+            if is_forward:
+                receivers.add(design.site_of(link.b))
+            if is_backward:
+                receivers.add(design.site_of(link.a))
+        return frozenset(receivers)
+
+    def _frame_of(self, site_id: str) -> Rect | None:
+        return self.frames.get(self.design.site(site_id))
+
+    def _is_pool(self, store_id: str) -> bool:
+        return any(pool.id == store_id for pool in self.design.pools)
+
+    def _title(self, site: Site, frame: Rect, role: Role) -> Iterator[Mark]:
+        """The buildings give way if either name would not fit beside its own."""
+        style, padding = Style(self.text_size, Face.SEMIBOLD, role), _PADDING * self.unit
+        left, middle = frame.x + padding, frame.y + padding / 2 + 0.85 * self.text_size
+        size = 1.25 * self.text_size
+        longest = max(self.lettering.width(named.name, style) for named in self.frames)
+        if left + 1.25 * size + longest <= frame.right - padding / 2:
+            yield from building(Rect(left, middle - size / 2, size, size), role)
+            left += 1.25 * size
+        at = Point(left, baseline(middle, style.size))
+        yield self.lettering.line(site.name, at, style, room=frame.right - padding / 2 - left)
+
+    def _server_room(self, frame: Rect) -> Rect:
+        padding = _PADDING * self.unit
+        top = frame.y + self._head + 1.3 * padding
+        bottom = frame.bottom - padding - (_DRUM + 1) * self.unit
+        return Rect(frame.x + padding, top, frame.width - 2 * padding, bottom - top)
+
+    def _stacked(self, stacks: Sequence[tuple[Node, ...]], room: Rect, columns: int) -> list[ServerPlace]:
+        rows = max(1, ceil(len(stacks) / columns))
+        pitch, gap = min(_PITCH * self.unit, room.height / rows), 3 * self.unit
+        column_width = (room.width - (columns - 1) * gap) / columns
+        label_width = min(self.label_ems * self.text_size, max(0, column_width - _NARROWEST_SERVER * self.unit))
+        front_width = min(_SERVER_WIDTH * self.unit, column_width - label_width)
+        height = min(0.8 * pitch, 0.4 * front_width)
+        cell_width = front_width + label_width
+        left = room.centre.x - (columns * (cell_width + gap) - gap) / 2
+        places = []
+        for number, nodes in enumerate(stacks):
+            column, row = divmod(number, rows)
+            front = Rect(left + column * (cell_width + gap), room.y + row * pitch, front_width, height)
+            label = Rect(front.right + 0.6 * gap, front.y, label_width - 0.6 * gap, height)
+            places.append(ServerPlace(nodes, front, label))
+        return places
+
+    def _pool_drums(self, site: Site, box: Rect) -> list[Rect]:
+        """Give each of the first few servers a drum."""
+        count = min(max(len(self.design.nodes_in(site.id)), 1), _MOST_POOL_DRUMS)
+        pitch = (box.width - 4 * self.unit) / count
+        width = min(DRUM_ASPECT * _POOL_DRUM * self.unit, 0.85 * pitch)
+        height = width / DRUM_ASPECT
+        first = Rect(box.x + 2 * self.unit + (pitch - width) / 2, box.centre.y - height / 2, width, height)
+        return [first.moved(number * pitch, 0) for number in range(count)]
+
+    def _arrow_end(self, site: Site) -> Rect:
+        if len(self.stores) == len(_SIDES):
+            return self.stores[site][1]
+        room = self._server_room(self.frames[site])
+        return Rect(room.x, room.y, room.width, 0.8 * _PITCH * self.unit)
+
+
+def witness_sides(cluster: Design) -> list[str]:
+    """Return the id of the cluster's site that holds its witness, or those of all its sites if none does."""
+    own = [site.id for role in _SIDES if (site := cluster.site_with_role(role))]
+    witness = cluster.witness
+    if witness is None or witness.mirrored:
+        return own
+    home = witness.site if witness.array is None else cluster.site_of(witness.array)
+    return [site_id for site_id in own if site_id == home] or own
+
+
+def small_arrow(
+    left: Rect,
+    right: Rect,
+    towards: Sequence[int],
+    unit: float,
+    *,
+    role: Role = Role.REPLICATION,
+    is_dashed: bool = False,
+) -> Iterator[Mark]:
+    """Join two boxes, with a head at each side in ``towards``: 0 is the left one and 1 the right."""
+    y, tips = left.centre.y, (left.right, right.x)
+    bases = (tips[0] + 7 * unit, tips[1] - 7 * unit)
+    ends = [Point(bases[side] if side in towards else tips[side], y) for side in (0, 1)]
+    yield line(polyline(ends), role, 2 * unit, (3 * unit, 2 * unit) if is_dashed else ())
+    for side in towards:
+        corners = (Point(tips[side], y), Point(bases[side], y - 4 * unit), Point(bases[side], y + 4 * unit))
+        yield area(polyline(corners, closed=True), role)
+
+
+def _store_at(design: Design, site_id: str) -> str | None:
+    """Return the id of the pool, host or array that stands for the site's storage."""
+    pools = [pool.id for pool in design.pools if pool.site in {None, site_id}]
+    hosts = [host.id for host in architecture_look(design).hosts_on_own_disks() if host.site == site_id and host.drives]
+    arrays = [array.id for array in design.arrays_in(site_id)]
+    return next(iter((*pools, *hosts, *arrays)), None)
+
+
+def _count_text(nodes: Sequence[Node]) -> str:
+    return f"{len(nodes)}\u00a0×"
