@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Sets up everything the program needs and starts it. Standard library only.
 
-    python3 run.py                 the window with the article's project; without a display, its work headless
+    python3 run.py                 the window with a sample; without a display, the article's project headless
     python3 run.py test [WORD...]  the quick tests, or with --all every test; further words go to pytest
     python3 run.py WORD...         the command `geocluster WORD...`
 
@@ -29,7 +29,8 @@ if sys.version_info < OLDEST_PYTHON:
 
 ROOT = Path(__file__).resolve().parent
 OUTPUT = ROOT / "output"
-SAMPLE = ROOT / "samples" / "article.geocluster"
+SAMPLE = ROOT / "samples" / "three-variants.geocluster"
+ARTICLE = ROOT / "samples" / "article.geocluster"
 LOCK = ROOT / "requirements.lock"
 LOCK_WITHOUT_WINDOW = ROOT / "requirements-core.lock"
 LOCK_WITH_TESTS = ROOT / "requirements-test.lock"
@@ -92,7 +93,7 @@ def run_program(words: list[str]) -> int:
 
 
 def do_main_job() -> int:
-    """Open a copy of the article sample, or process it headless if there is no display."""
+    """Open a copy of the first sample, or process the article's project headless if there is no display."""
     lacking = prepare(LOCK)
     OUTPUT.mkdir(exist_ok=True)
     reason = "Qt lacks libraries of this system" if lacking else why_no_window()
@@ -100,15 +101,15 @@ def do_main_job() -> int:
         copy = OUTPUT / SAMPLE.name
         if not copy.exists():
             shutil.copyfile(SAMPLE, copy)
-        say(f"Opening {shown(copy)}, your own copy of the article's project.")
+        say(f"Opening {shown(copy)}, your own copy of a sample with three variants.")
         return run_program(["open", str(copy)])
-    say(f"No window: {reason}. The same job follows without one.")
+    say(f"No window: {reason}. The article's project is processed without one.")
     return work_headless()
 
 
 def work_headless() -> int:
     """Check the article's 2+1, migrate a VM across sites, and write the document and the diagram."""
-    sample, design = str(SAMPLE), ["--design", "two-plus-one"]
+    sample, design = str(ARTICLE), ["--design", "two-plus-one"]
     document, picture = OUTPUT / "article.pdf", OUTPUT / "article-two-plus-one.png"
     jobs = (
         ("What the design rules say of the 2+1 design", ["check", sample, *design], {0, 1}),

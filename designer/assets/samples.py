@@ -24,16 +24,25 @@ class Sample:
         return resource_bytes(f"inventories/{self.file_name}") if self.is_inventory else sample_bytes(self.name)
 
 
-SAMPLES: tuple[Sample, ...] = (
-    Sample(
-        "article",
-        msg("Hyper-V across two sites: 1+1, 2+2 or 2+1"),
-        msg(
-            "The three variants considered for a real two-site cluster, with the products of the time. The chosen 2+1 "
-            "does not fail over automatically when the primary site is lost, and SRDF/CE does not support CLARiiON "
-            "CX4."
-        ),
+THREE_VARIANTS = Sample(
+    "three-variants",
+    msg("Three variants: 1+1, 2+1 or 2+2"),
+    msg("Ten VMs at two sites, on Windows Server 2025. 2+1 is the least costly variant that meets every target."),
+)
+"""The sample that a newcomer sees first, and that the guided tour shows."""
+
+ARTICLE = Sample(
+    "article",
+    msg("Hyper-V across two sites: 1+1, 2+2 or 2+1"),
+    msg(
+        "The three variants considered for a real two-site cluster, with the products of the time. The chosen 2+1 "
+        "does not fail over automatically when the primary site is lost, and SRDF/CE does not support CLARiiON CX4."
     ),
+)
+
+SAMPLES: tuple[Sample, ...] = (
+    THREE_VARIANTS,
+    ARTICLE,
     Sample(
         "active-active",
         msg("Active-active arrays: 2+2, 3+3 or 4+2"),

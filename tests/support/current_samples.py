@@ -7,6 +7,7 @@ from designer.costs.parts import parts_of
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.note import Waiver
 from designer.model.policy import Targets
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
@@ -20,21 +21,31 @@ from designer.model.project_data.register import (
 )
 from designer.model.requirements import USUAL_GROWTH_PERCENT, Tier, TierTargets
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import (
+    ACTIVECLUSTER,
+    HYPER_V_REPLICA,
+    NO_REPLICATION,
+    S2D_CAMPUS,
+    SRDF_CE,
+    STORAGE_REPLICA,
+)
+from designer.model.workload import VmMemory
 from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import GENERAL
-from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, THIRD, Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.planning.labels import distinguished
-from designer.planning.network.layouts import suitable_layout, with_network
+from designer.planning.network.layouts import layout_for, suitable_layout, with_network
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.table import GROWTH
+from designer.requirements.table import GROWTH, RESTART_ON_SITE
 from tests.support.tiers import STANDARD, TEST, tiered
 
 _Text = tuple[str, str]
 """A text in English and in Czech."""
 
+_AUTHOR = ("Infrastructure architecture", "Architektura infrastruktury")
 _SITE_LOSS = ("Loss of the primary site", "Ztráta primární lokality")
 _NODE_LOSS = ("Loss of P1", "Ztráta P1")
 _LINKS_CUT = ("All links between the sites cut", "Přerušení všech linek mezi lokalitami")
@@ -67,7 +78,13 @@ class _Sample:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
         design = generate(with_stated_growth(with_network(design, suitable_layout(design))))
         cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
-        self._designs.append(design.evolve(description=self.text(description), cluster=cluster))
+        self.add(design.evolve(cluster=cluster), description)
+
+    def add(self, design: Design, description: _Text) -> None:
+        self._designs.append(design.evolve(description=self.text(description)))
+
+    def waiver(self, rule: str, reason: _Text) -> Waiver:
+        return Waiver(rule=rule, reason=self.text(reason), owner=self.text(_AUTHOR))
 
     def failure(self, scenario_id: str, name: _Text, *targets: str) -> None:
         """Add a scenario in which the targets fail ten minutes apart."""
@@ -131,7 +148,7 @@ class _Sample:
         self.entry("dec-01", RegisterKind.DECISION, decision, reason, status="accepted")
         document = DocumentDetails(
             customer=self.text(("Example customer", "Vzorový zákazník")),
-            author=self.text(("Infrastructure architecture", "Architektura infrastruktury")),
+            author=self.text(_AUTHOR),
             version="1.0",
             status=DocumentStatus.FOR_REVIEW,
             summary=self.text(summary) if summary else "",
@@ -153,6 +170,135 @@ _SITE_REQUIREMENT = (
     "Po ztrátě kterékoli lokality se všechny VM automaticky restartují do 15 minut.",
 )
 _LIVE = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
+
+
+_NAMED_VMS: tuple[tuple[str, int, int, int, float], ...] = (
+    # name, vCPUs, memory GiB, disk GiB, dirty MiB/s
+    ("erp-db", 8, 64, 800, 600.0),
+    ("erp-app", 4, 32, 200, 80.0),
+    ("mail", 4, 32, 1000, 60.0),
+    ("desktops", 8, 48, 300, 100.0),
+    ("files", 4, 16, 2000, 20.0),
+    ("reports", 4, 24, 400, 40.0),
+    ("web-shop", 4, 16, 100, 30.0),
+    ("intranet", 2, 8, 100, 10.0),
+    ("print", 2, 4, 80, 5.0),
+    ("monitoring", 2, 8, 200, 10.0),
+)
+_SITE_NAMES = {PRIMARY: "Praha", SECONDARY: "Kolín", THIRD: "Brno"}
+
+
+def three_variants() -> Project:
+    """Ten named VMs on 1+1, 2+1 and 2+2. With SRDF/CE, a VM that changes sites takes its writable LUN along."""
+    made = _Sample("three-variants", "Tři varianty: 1+1, 2+1, nebo 2+2")
+    one_node_each = made.waiver(
+        "CL06",
+        (
+            "This is what 1+1 means; it is compared as the least costly option.",
+            "To je podstata varianty 1+1; porovnává se jako nejlevnější možnost.",
+        ),
+    )
+    one_standby = made.waiver(
+        "CL05",
+        (
+            "Kolín only stands in for Praha, so one server is enough there.",
+            "Kolín za Prahu jen zaskakuje, proto v něm stačí jeden server.",
+        ),
+    )
+    made.add(
+        _with_named_vms(1, 1).evolve(waivers=(one_node_each,)),
+        (
+            "One node at each site. Every node failure moves the VMs to Kolín.",
+            "Jeden nod v každé lokalitě. Každá porucha nodu přesune VM do Kolína.",
+        ),
+    )
+    made.add(
+        _with_named_vms(2, 1).evolve(waivers=(one_standby,)),
+        (
+            "Two nodes in Praha stand in for each other, and one in Kolín can run all VMs.",
+            "Dva nody v Praze se navzájem zastoupí a jeden v Kolíně unese všechny VM.",
+        ),
+    )
+    made.add(
+        _with_named_vms(2, 2),
+        (
+            "Two nodes at each site. The VMs survive a node failure even after the loss of Praha.",
+            "Dva nody v každé lokalitě. VM přežijí poruchu nodu i po ztrátě Prahy.",
+        ),
+    )
+    made.entry(
+        "req-01",
+        RegisterKind.REQUIREMENT,
+        (
+            "The VMs of a failed server restart at their own site.",
+            "VM porouchaného serveru se restartují ve své lokalitě.",
+        ),
+        ("Either node in Praha can run all VMs.", "Každý z nodů v Praze unese všechny VM."),
+        priority="must",
+    )
+    made.entry(
+        "req-02",
+        RegisterKind.REQUIREMENT,
+        (
+            "After the loss of Praha, all VMs restart automatically within 15 minutes and lose no data.",
+            "Po ztrátě Prahy se všechny VM automaticky restartují do 15 minut a neztratí žádná data.",
+        ),
+        (
+            "Every write is mirrored to Kolín, which keeps quorum with the witness.",
+            "Každý zápis se zrcadlí do Kolína, který s witness udrží quorum.",
+        ),
+        priority="must",
+    )
+    made.entry(
+        "asm-01",
+        RegisterKind.ASSUMPTION,
+        ("SRDF/CE supports Windows Server 2025.", "SRDF/CE podporuje Windows Server 2025."),
+        ("To be confirmed by the vendor before ordering.", "Před objednáním musí potvrdit výrobce."),
+        status="open",
+    )
+    project = made.project(
+        "two-plus-one",
+        ("Two nodes in Praha and one in Kolín.", "Dva nody v Praze a jeden v Kolíně."),
+        (
+            "1+1 cannot restart a VM at its own site, and no target needs the fourth server of 2+2.",
+            "1+1 nedokáže restartovat VM v její lokalitě a čtvrtý server varianty 2+2 žádný cíl nevyžaduje.",
+        ),
+    )
+    return project.evolve(designs=tuple(sorted(project.designs, key=lambda design: design.label)))
+
+
+def _with_named_vms(primary: int, secondary: int) -> Design:
+    """Return a variant of ``three-variants``, with every size and vote generated for its VMs."""
+    blueprint = Blueprint(
+        primary,
+        secondary,
+        WitnessPlace.THIRD,
+        vms=len(_NAMED_VMS),
+        era=Era.W2025,
+        storage=StorageChoice(SRDF_CE),
+        distance_km=60,
+        network=layout_for(SRDF_CE, Era.W2025),
+        automatic_votes=True,
+    )
+    design = with_stated_growth(build(advised(blueprint)))
+    vms, groups, luns = [], [], []
+    for vm, group, lun, row in zip(design.vms, design.groups, design.luns, _NAMED_VMS, strict=True):
+        name, vcpus, memory_gib, disk_gib, dirty_mib_s = row
+        memory = VmMemory(startup_mib=memory_gib * 1024)
+        vms.append(vm.evolve(name=name, vcpus=vcpus, memory=memory, disk_gib=disk_gib, dirty_mib_s=dirty_mib_s))
+        groups.append(group.evolve(name=name))
+        luns.append(lun.evolve(name=f"LUN {name}"))
+    requirements = design.cluster.requirements.evolve(confirmed=(GROWTH.id, RESTART_ON_SITE.id))
+    targets = Targets(data_loss_s=0, recovery_s=900)
+    design = design.evolve(
+        sites=tuple(site.evolve(name=_SITE_NAMES[site.id]) for site in design.sites),
+        vms=tuple(vms),
+        groups=tuple(groups),
+        luns=tuple(luns),
+        cluster=design.cluster.evolve(requirements=requirements, targets=targets, name_services_outside=True),
+    )
+    design = generate(design)
+    return design.evolve(layout=arrange(design))
 
 
 def active_active() -> Project:

@@ -33,6 +33,7 @@ from tests.support.current_samples import (
     s2d_campus,
     storage_replica,
     stretch_or_replicate,
+    three_variants,
     with_stated_growth,
 )
 from tests.support.sample_texts import with_texts
@@ -53,6 +54,7 @@ def all_projects() -> dict[str, Project]:
     }
     current = {"active-active": active_active(), "storage-replica": storage_replica(), "s2d-campus": s2d_campus()}
     current["stretch-or-replicate"] = stretch_or_replicate()
+    current["three-variants"] = three_variants()
     translated = {name: _in_two_languages(project, CZECH[name]) for name, project in projects.items()}
     return {name: with_texts(name, project) for name, project in (translated | current).items()}
 

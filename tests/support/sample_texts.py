@@ -1,4 +1,4 @@
-"""The architect's texts of the two samples whose high-level designs ship as examples, in English and Czech."""
+"""The architect's texts of the samples that show a whole high-level design, in English and Czech."""
 
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText
@@ -150,7 +150,23 @@ _STRETCH_OR_REPLICATE: dict[str, _Text] = {
         "Schválit variantu 3+2 Replica a přijmout, že failover je ruční a ztratí posledních několik minut dat.",
     ),
 }
-_TEXTS = {"article": _ARTICLE, "active-active": _ACTIVE_ACTIVE, "stretch-or-replicate": _STRETCH_OR_REPLICATE}
+_THREE_VARIANTS: dict[str, _Text] = {
+    "title": ("Hyper-V cluster in Praha and Kolín", "Cluster Hyper-V v Praze a Kolíně"),
+    "need": (
+        "Ten virtual servers must survive a failed host, and the loss of Praha without losing data.",
+        "Deset virtuálních serverů musí přežít poruchu hostitele i ztrátu Prahy, a to bez ztráty dat.",
+    ),
+    "decision": (
+        "Approve variant 2+1, and accept that Kolín has no spare server.",
+        "Schválit variantu 2+1 a přijmout, že Kolín nemá záložní server.",
+    ),
+}
+_TEXTS = {
+    "three-variants": _THREE_VARIANTS,
+    "article": _ARTICLE,
+    "active-active": _ACTIVE_ACTIVE,
+    "stretch-or-replicate": _STRETCH_OR_REPLICATE,
+}
 
 
 def with_texts(name: str, project: Project) -> Project:

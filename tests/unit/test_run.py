@@ -127,6 +127,22 @@ def test_a_changed_lock_is_installed_anew(run: ModuleType) -> None:
     assert not run.is_stamped(run.LOCK)
 
 
+@pytest.mark.parametrize(("no_window", "name"), [(None, "three-variants"), ("there is no display", "article")])
+def test_the_window_opens_three_variants_and_the_article_is_the_job_without_one(
+    run: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, no_window: str | None, name: str
+) -> None:
+    files = set()
+    monkeypatch.setattr(run, "OUTPUT", tmp_path / "output")
+    monkeypatch.setattr(run, "prepare", lambda _lock: [])
+    monkeypatch.setattr(run, "why_no_window", lambda: no_window)
+    monkeypatch.setattr(run, "run_program", lambda words: files.add(Path(words[1])) or 0)
+
+    assert run.do_main_job() == 0
+
+    (opened,) = files
+    assert opened.read_bytes() == (ROOT / "samples" / f"{name}.geocluster").read_bytes()
+
+
 def test_headless_work_goes_on_after_findings_and_stops_at_a_failure(
     run: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

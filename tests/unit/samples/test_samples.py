@@ -14,6 +14,7 @@ from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
 from designer.costs.bill import costs
 from designer.costs.parts import parts_of
+from designer.model.prices import PriceList
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
 from designer.model.scenario import MovementKind
@@ -30,7 +31,7 @@ from tests.support.sample_projects import all_projects, file_of
 NAMES = [sample.name for sample in SAMPLES]
 USUAL = {"NE02", "QU15"}
 """Memory sent in clear, and the time to notice a dead node: true of every sample."""
-TWO_ROUTES = {"active-active", "storage-replica", "s2d-campus", "stretch-or-replicate"}
+TWO_ROUTES = {"three-variants", "active-active", "storage-replica", "s2d-campus", "stretch-or-replicate"}
 """The others have one LAN for everything (QU14)."""
 
 WITHOUT_ARGUMENT = {MovementKind.FAILBACK, MovementKind.PLANNED_FAILOVER}
@@ -39,6 +40,9 @@ MACHINE_PATH = re.compile(r"(?<![\w.])(?<!\w/)(?:[~.]{0,2}/\w|[A-Za-z]:[\\/]|\\\
 """How a path of one machine starts: at a root, a home, a drive, a server's share."""
 
 EXPECTED: dict[tuple[str, str], set[str]] = {
+    ("three-variants", "one-plus-one"): {"CL06"},
+    ("three-variants", "two-plus-one"): {"CL05"},
+    ("three-variants", "two-plus-two"): set(),
     ("article", "one-plus-one"): {"ST01", "SF01", "SF02", "QU11", "CL06"},
     ("article", "two-plus-two"): {"ST01", "SF02", "QU11"},
     ("article", "two-plus-one"): {"ST01", "SF02", "CL05", "ME02", "ME03"},
@@ -79,7 +83,8 @@ def test_file_is_what_its_builder_makes(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["article", "active-active", "s2d-campus", "quorum", "small-survivor", "stretch-or-replicate"]
+    "name",
+    ["three-variants", "article", "active-active", "s2d-campus", "quorum", "small-survivor", "stretch-or-replicate"],
 )
 def test_the_facts_rank_the_recommended_variant_first(name):
     project = opened(name)
@@ -155,6 +160,18 @@ def test_every_symbol_has_a_place_and_nodes_do_not_overlap(name):
             for bx, by in boxes[:index]
         ]
         assert all(apart)
+
+
+def test_three_variants_opens_on_two_plus_one_with_nothing_to_mend_and_nothing_typed():
+    project = opened("three-variants")
+
+    assert [design.id for design in project.designs] == ["one-plus-one", "two-plus-one", "two-plus-two"]
+    assert project.main_design().id == "two-plus-one"
+    assert project.prices == PriceList()
+    for design in project.designs:
+        assert {node.os for node in design.nodes} == {"2025"}
+        assert [finding.rule for finding in analyse(design) if finding.severity != "info" and not finding.waived] == []
+        assert [element.id for element in design.elements() if getattr(element, "set_values", ())] == []
 
 
 def test_article_keeps_its_products_names_and_ids():
@@ -264,6 +281,9 @@ SHOWN = [
     ("article", "two-plus-two", "node:p1", "L"),
     ("article", "two-plus-one", "node:p1", "L"),
     ("article", "two-plus-one", "link:link-lan", "N"),
+    ("three-variants", "one-plus-one", "node:p1", "X"),
+    ("three-variants", "two-plus-one", "node:p1", "L"),
+    ("three-variants", "two-plus-one", "site:site-p", "T"),
     ("active-active", "three-plus-three", "array:array-p", "N"),
     ("storage-replica", "two-plus-two", "site:site-p", "T"),
     ("quorum", "one-plus-one-share", "site:site-p", "T"),
