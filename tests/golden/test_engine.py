@@ -10,6 +10,7 @@ from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings
+from tests.support.sample_runs import sample_runs
 from tests.support.scripts import design, fails, moves, repairs, script
 from tests.support.shipped import sample_project
 
@@ -22,7 +23,7 @@ def shipped() -> dict[str, tuple[Design, Scenario]]:
     found = {}
     for name in sample_names():
         project = sample_project(name)
-        for scenario in project.scenarios:
+        for scenario in sample_runs(name).values():
             design = project.main_design() if scenario.design is None else project.design(scenario.design)
             assert design is not None
             found[f"{name}-{scenario.id}"] = (design, scenario)

@@ -57,7 +57,7 @@ def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(
     workspace.rebuild()
     assert [side for side, dock in workspace.window.docks.items() if dock.isVisible()] == ["left"]
 
-    workspace.window.status.votes.click()
+    workspace.window.status.problems.click()
     assert workspace.window.docks["bottom"].isVisible()
 
 

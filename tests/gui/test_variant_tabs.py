@@ -54,9 +54,8 @@ def test_each_variant_is_seen_as_it_was_left(open_window: Callable[[Project], Ma
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support")  # the offscreen platform raises and grabs nothing
-@pytest.mark.parametrize(("text", "nodes"), [("Duplicate variant", 3), ("New empty variant", 0)])
 def test_the_plus_beside_the_tabs_offers_the_ways_to_one_more_variant(
-    open_window: Callable[[Project], MainWindow], text: str, nodes: int
+    open_window: Callable[[Project], MainWindow],
 ) -> None:
     window = open_window(Project(title="One", designs=(build(Blueprint(2, 1)),)))
     controller = window._controller
@@ -65,16 +64,11 @@ def test_the_plus_beside_the_tabs_offers_the_ways_to_one_more_variant(
     menu = QApplication.activePopupWidget()
     assert isinstance(menu, QMenu)
     offered = {read(action.text()): action for action in menu.actions()}
-    QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(offered[text]).center())
+    QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(offered["Duplicate variant"]).center())
 
-    assert list(offered) == [
-        "Duplicate variant",
-        "New empty variant",
-        "New variant…",
-        "Propose variants",
-    ]
+    assert list(offered) == ["New variant…", "Duplicate variant"]
     assert len(controller.project.designs) == 2
-    assert len(controller.design.nodes) == nodes
+    assert len(controller.design.nodes) == 3
 
 
 def test_a_node_cut_out_of_one_variant_brings_its_vms_into_another(

@@ -201,44 +201,7 @@ def _small(blueprint: Blueprint, node_id: str) -> bool:
 
 
 def _article_scenarios() -> tuple[Scenario, ...]:
-    def movement(scenario_id: str, name: str, to: str, note: str) -> Scenario:
-        return Scenario(
-            id=scenario_id,
-            name=name,
-            design="two-plus-one",
-            movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to=to),
-            note=note,
-        )
-
     return (
-        movement(
-            "live-migration",
-            "Live migration to the secondary site",
-            "s1",
-            "Memory goes first; then VM, disk and Cluster Enabler go offline, the arrays swap roles, and all come "
-            "online in the reverse order.",
-        ),
-        movement(
-            "lateral-migration",
-            "Live migration inside the primary site",
-            "p2",
-            "The same VM moves to the other local node. It stays on its array, so there is no R1/R2 swap.",
-        ),
-        _failure("node-loss", "Loss of P1", "two-plus-one", (("node:p1", 0),), "The VMs restart on P2."),
-        _failure(
-            "site-loss",
-            "Loss of the primary site",
-            "two-plus-one",
-            (("site:site-p", 0),),
-            "One vote of three is not a majority: an administrator must force quorum.",
-        ),
-        _failure(
-            "lan-cut",
-            "LAN between the sites cut",
-            "two-plus-one",
-            ((f"link:{LAN}", 0),),
-            "Two votes of three stay at the primary site; nothing moves.",
-        ),
         _failure(
             "rolling-disaster",
             "Replication first, then the primary site",
@@ -381,8 +344,6 @@ def quorum() -> Project:
         recommended="two-plus-one-adjusted",
         recommendation_reason="Three servers fail over as well as four do, once P2 has no vote.",
         scenarios=(
-            _failure("site-loss", "Loss of the primary site", None, (("site:site-p", 0),)),
-            _failure("lan-cut", "LAN between the sites cut", None, ((f"link:{LAN}", 0),)),
             _failure("witness-then-node", "Witness first, then P1", None, (("witness", 0), ("node:p1", 600_000))),
         ),
     )
@@ -407,14 +368,6 @@ def rolling_disaster() -> Project:
                 "The pairs were suspended ten minutes before: an administrator has to accept the loss of what was "
                 "written since.",
             ),
-            _failure(
-                "all-at-once",
-                "The primary site at once",
-                design.id,
-                (("site:site-p", 0),),
-                "The pairs were synchronized until that instant, so the VMs fail over to the secondary site "
-                "automatically.",
-            ),
         ),
     )
 
@@ -429,7 +382,6 @@ def lan_cut() -> Project:
         recommended=race.id,
         recommendation_reason="Only 1+1 fails over automatically when a site is lost; the race is the price of that.",
         scenarios=(
-            _failure("lan-cut", "LAN between the sites cut", None, ((f"link:{LAN}", 0),)),
             _failure(
                 "lan-and-share",
                 "LAN and share lost together",

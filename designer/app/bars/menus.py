@@ -127,7 +127,7 @@ _ELEMENT_MENU = (
 )
 _CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit canvas", "arrange.auto")
 _VARIANT_MENU = ("variant.rename variant.duplicate variant.recommend variant.document", "variant.delete")
-_ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.propose",)
+_ADD_VARIANT_MENU = ("variant.new variant.duplicate",)
 
 
 class Menus(QWidget):

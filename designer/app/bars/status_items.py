@@ -1,4 +1,4 @@
-"""The status bar: problem counter, votes, selection, background task, zoom and saved state."""
+"""The status bar: problem counter, selection, background task, zoom and saved state."""
 
 from collections import Counter
 from functools import partial
@@ -16,9 +16,6 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.drawing.graphics.ink import Role
 from designer.editing.layout import bounds
-from designer.model.design import Design
-from designer.replica.clusters import voting_clusters
-from designer.resilience.cluster.votes import initial_quorum
 
 _ZOOMS = (25, 50, 75, 100, 150, 200, 400)
 
@@ -39,7 +36,6 @@ class StatusItems(QStatusBar):
         self.setSizeGripEnabled(False)
         self.problems = self._button(msg("Show or hide the problems"))
         self.problems.setObjectName("problem-counter")
-        self.votes = self._button(msg("Votes: show the vote table"))
         self.selected = QLabel()
         self.selected.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.lock = self._button(msg("All positions are locked: click to unlock"))
@@ -51,7 +47,6 @@ class StatusItems(QStatusBar):
         self.task = TaskIndicator(context)
         self.saved = QLabel()
         self.addWidget(self.problems)
-        self.addWidget(self.votes)
         self.addWidget(self.selected, 1)
         for item in (self.task, self.lock, self.zoom, self.saved):
             self.addPermanentWidget(item)
@@ -75,10 +70,6 @@ class StatusItems(QStatusBar):
         self.saved.setText(self._context.text(self._saved_text()))
         self.saved.setToolTip(str(self._controller.path or ""))
         self._count_findings()
-        has_votes = design is not None and bool(voting_clusters(design))
-        self.votes.setVisible(has_votes and mode is not Mode.SIMULATE)
-        if design is not None and has_votes:
-            self._count_votes(design)
 
     def show_zoom(self, scale: float) -> None:
         self.zoom.setText(self._text(percent_text(scale * 100)))
@@ -86,15 +77,6 @@ class StatusItems(QStatusBar):
     def show_saved(self, time: str) -> None:
         """Show the time of the last autosave in the tooltip of the saved state."""
         self.saved.setToolTip(self._text(msg("recovery copy saved {time}", time=time)))
-
-    def _count_votes(self, design: Design) -> None:
-        parts, tone = [], ""
-        for cluster in voting_clusters(design):
-            quorum = initial_quorum(cluster)
-            votes = msg("current votes {present}, {need} needed", present=quorum.gathered, need=quorum.need)
-            parts.append(votes if cluster is design else msg("{name}: {value}", name=cluster.cluster.name, value=votes))
-            tone = tone if quorum.winners else "failed"
-        _retitle(self.votes, " · ".join(map(self._text, parts)), tone)
 
     def _count_findings(self) -> None:
         judgement = self._controller.judgement
@@ -120,7 +102,7 @@ class StatusItems(QStatusBar):
     def _selection_text(self) -> Message | str:
         design, chosen = self._controller.design, self._controller.selection
         if design is not None and self._controller.mode is not Mode.DESIGN:
-            return msg("Variant {label}", label=design.label)  # the votes and problems beside it are its own
+            return msg("Variant {label}", label=design.label)  # the problems beside it are its own
         if design is None or not chosen:
             return ""
         if len(chosen) == 1:

@@ -235,6 +235,7 @@ class MainWindow(QMainWindow):
         modes = self._modes = ModeController(
             controller, preferences, self.pages, panels=self.panels, presenter=self.presenter, centre=self._column
         )
+        modes.project_bars = (self.tool_bar,)
         modes.variant_bars = (self.variants, self._line)
         modes.design_tools = (self.variants.tools, self.rail, self.canvas.overlays.zoom_buttons)
         self.presenter.changed.connect(modes.follow_presenter)
@@ -340,7 +341,6 @@ class MainWindow(QMainWindow):
         self.variants.more_asked.connect(self._popups.offer_variant)
         self.variants.rename_asked.connect(self._variant.ask_label)
         self.variants.menu_asked.connect(self._popups.show_of_variant)
-        self.status.votes.clicked.connect(partial(self._panel.toggle_bottom, "votes"))
         self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:

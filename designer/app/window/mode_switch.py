@@ -32,6 +32,8 @@ class ModeController(QObject):
         self._panels = panels
         self._presenter = presenter
         self._centre = centre
+        self.project_bars: tuple[QWidget, ...] = ()
+        """Shown while a project is open."""
         self.variant_bars: tuple[QWidget, ...] = ()
         """Shown in the modes that have a current variant."""
         self.design_tools: tuple[QWidget, ...] = ()
@@ -58,6 +60,8 @@ class ModeController(QObject):
             pages.simulate.set_presenting(presenting=is_presenting)
         if pages.has("compare"):
             pages.compare.set_presenting(presenting=is_presenting)
+        for bar in self.project_bars:
+            bar.setVisible(is_open and not is_presenting)
         for bar in self.variant_bars:
             bar.setVisible(is_open and mode in {Mode.DESIGN, Mode.SIMULATE} and not is_presenting)
         for tool in self.design_tools:

@@ -29,6 +29,7 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import applied_or_same, commands, full_project
 from tests.support.pictures import drawn
 from tests.support.sample_projects import article
+from tests.support.sample_runs import sample_runs
 
 pytestmark = pytest.mark.mostly_slow
 
@@ -204,7 +205,7 @@ def test_no_moment_of_a_run_leaves_a_trace(context: AppContext, scale: float) ->
     design = project.design("two-plus-one")
     view = _view_of(drawn(design), scale)
 
-    for scenario in project.scenarios:
+    for scenario in sample_runs("article").values():
         timeline = run(design, scenario)
         for time_us in sorted({step.time_us + 1000 for step in timeline.steps}):
             view.show_scene(moment_scene(design, timeline, time_us, ruler=letters.ruler, translator=letters.translator))

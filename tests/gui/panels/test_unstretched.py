@@ -55,9 +55,6 @@ def test_each_cluster_counts_its_own_votes(open_window, qtbot):
     votes = window.each.votes
     votes.refresh()
 
-    assert window.statusBar().votes.text() == (
-        "HVCLUSTER: current votes 3, 2 needed · HVSTANDBY: current votes 3, 2 needed"
-    )
     assert [(row[0], row[3]) for row in cells(votes.members) if row[0].startswith("HV")] == [
         ("HVCLUSTER", "3"),
         ("HVSTANDBY", "3"),

@@ -9,6 +9,7 @@ from designer.analysis.sources import SOURCES, cited
 from designer.assets.loader import sample_names
 from designer.assets.translations import translator
 from designer.engine.run import run
+from tests.support.sample_runs import sample_runs
 from tests.support.shipped import sample_project
 
 
@@ -17,7 +18,7 @@ def sources_of_all_shipped_runs() -> frozenset[str]:
     found = set()
     for name in sample_names():
         project = sample_project(name)
-        for scenario in project.scenarios:
+        for scenario in sample_runs(name).values():
             design = project.main_design() if scenario.design is None else project.design(scenario.design)
             assert design is not None
             found |= {step.source for step in run(design, scenario).steps}

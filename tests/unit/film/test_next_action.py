@@ -12,10 +12,11 @@ from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
 from tests.support.sample_projects import article, lan_cut
+from tests.support.sample_runs import sample_runs
 
 PROJECT = article()
 DESIGN = PROJECT.design("two-plus-one")
-SCENARIOS = {scenario.id: scenario for scenario in PROJECT.scenarios}
+SCENARIOS = sample_runs("article")
 MINUTE_US = 60_000_000
 
 

@@ -21,10 +21,11 @@ from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint, build
 from tests.support.pictures import RULER, texts_in
 from tests.support.sample_projects import article
+from tests.support.sample_runs import sample_runs
 
 PROJECT = article()
 DESIGN = PROJECT.design("two-plus-one")
-SCENARIOS = {scenario.id: scenario for scenario in PROJECT.scenarios}
+SCENARIOS = sample_runs("article")
 
 
 def filmed(design, scenario):

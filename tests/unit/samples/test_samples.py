@@ -8,6 +8,12 @@ from functools import cache
 import pytest
 
 from designer.analysis.run import analyse
+from designer.app.modes.simulate.scenarios.standard_scenarios import (
+    has_same_events,
+    parameters_of,
+    standard_failures,
+    standard_moves,
+)
 from designer.assets.loader import sample_names
 from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
@@ -146,6 +152,16 @@ def test_scenarios_name_targets_that_their_designs_have(name):
             if scenario.movement is not None and scenario.movement.kind not in WITHOUT_ARGUMENT:
                 assert (scenario.movement.vm or scenario.movement.lun) in design.by_id
                 design.node(scenario.movement.to)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_no_saved_scenario_repeats_one_that_simulate_offers(name):
+    project = opened(name)
+
+    for saved in project.scenarios:
+        design, wanted = project.design(saved.design or project.recommended), parameters_of(saved)
+        offers = (*standard_moves(design, wanted), *standard_failures(design, wanted))
+        assert not any(has_same_events(offer.scenario, saved) for offer in offers), saved.id
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -345,7 +345,7 @@ class SimulatePage(QWidget):
     def _follow_project(self) -> None:
         """List the variant's scenarios, and simulate again if the design has changed since the last attempt.
 
-        Until the user chooses a scenario, the variant's first saved one is loaded, or else the first in the list.
+        Until the user chooses a scenario, the first in the list is loaded.
         """
         design, request = self._controller.design, self._request
         if self._controller.mode is not Mode.SIMULATE:
@@ -365,7 +365,7 @@ class SimulatePage(QWidget):
         elif request is not None and self._is_chosen:
             self._compute(RunRequest(design, request.scenario))
         elif self.scenarios.offers:
-            self._compute(RunRequest(design, saved[0] if saved else self.scenarios.offers[0].scenario))
+            self._compute(RunRequest(design, self.scenarios.offers[0].scenario))
         else:
             self._request = None
             self._show_message(msg("Nothing to simulate yet"), msg("Add a node in Design mode."))
