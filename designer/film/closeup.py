@@ -13,13 +13,13 @@ from designer.engine.kernel.state import ClusterState, GroupState, PartHealth, V
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.beat import Cue
-from designer.film.closeup_gauges import activity_items, legend_item, network_items, stopwatch_item
+from designer.film.closeup_gauges import activity_items, clock_items, legend_item, network_items
 from designer.film.closeup_layout import item, lay_out, single_migration
 from designer.film.closeup_memory import map_items, memory_maps, round_volumes
 from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import StoragePainter, rows_for_replication
-from designer.film.closeup_surroundings import NODE_FAULTS, card_marks, surroundings
+from designer.film.closeup_surroundings import host_card, surroundings
 from designer.model.design import Design
 from designer.storage.lookup import kind_of
 
@@ -91,9 +91,8 @@ class CloseUp:
         yield from surroundings(design, layout, state, lettering)
         maps = memory_maps(migration, state, cue.time_us, self._volumes)
         for node_id, box in layout.nodes:
-            fault = NODE_FAULTS.get(state.node(node_id).condition)
-            note = fault or msg("memory of {vm}", vm=design.name_of(migration.vm))
-            yield item(node_id, node_id, card_marks(box, design.name_of(node_id), note, lettering, failed=bool(fault)))
+            note, condition = msg("memory of {vm}", vm=design.name_of(migration.vm)), state.node(node_id).condition
+            yield item(node_id, node_id, host_card(box, design.name_of(node_id), note, lettering, condition=condition))
             yield from map_items(node_id, box, maps[node_id], lettering)
         group, came_from = self._group(state), self._group(before).owner
         upwards = cue.step >= 0 and self._upwards[cue.step]
@@ -105,9 +104,9 @@ class CloseUp:
                 design, migration, layout, state, lettering=lettering, flow=None if reduced_motion else progress
             )
         yield from activity_items(migration, layout, state, self._volumes, lettering=lettering)
-        # The stopwatch fades while the stack passes over it.
+        # The clocks fade while the stack passes over them.
         opacity = 1.0 if group.owner == came_from else round(max(abs(progress - 0.5) * 8 - 3, 0.0), 2)
-        yield stopwatch_item(migration, layout, state, cue.time_us, lettering=lettering, opacity=opacity)
+        yield from clock_items(migration, layout, state, cue.time_us, lettering=lettering, opacity=opacity)
         yield self._legend
 
     def _state(self, step: int) -> ClusterState:

@@ -1,9 +1,9 @@
-"""What stands between and below the nodes of a close-up: the network, the stopwatch and the legend."""
+"""What stands between and below the nodes of a close-up: the network, the clocks and the legend."""
 
 from collections.abc import Iterator, Mapping
 
 from designer.base.texts import Message, msg, msg_in
-from designer.base.units import US_PER_S, duration_text, rate_text, seconds, seconds_text
+from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -14,9 +14,10 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style, label_width
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import Act, ClusterState, Moved, Phase, Procedure, ProcedureKind, VmCondition
+from designer.engine.kernel.state import Act, ClusterState, Moved, Phase, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.transfer.bandwidth import rate_text_of
+from designer.film.clocks import BLACKOUT, ELAPSED, ClockReading, blackout_so_far_us
 from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, is_rolling_back, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH
 from designer.film.closeup_memory import PAGE_SIZE, SENDING, PageState, page_mark, volume_text
@@ -26,7 +27,7 @@ from designer.resilience.network.migration_path import path_over
 _SMALL = Style(10.5, role=Role.DIM)
 _PACKET_PITCH = 26.0
 _PACKETS_PER_STEP = 5
-_SECONDS_BELOW_US = 1000 * US_PER_S
+_CLOCK_NAME = Style(11.5, role=Role.DIM)
 _ACTIVITIES = {
     Act.CHECK_STATE: msg("checking the cluster"),
     Act.CHECK_HOSTS: msg("checking the hosts"),
@@ -148,7 +149,7 @@ def _centred(words: Message, at: Point, style: Style, *, layout: CloseupLayout, 
     ]
 
 
-def stopwatch_item(
+def clock_items(
     migration: Migration,
     layout: CloseupLayout,
     state: ClusterState,
@@ -156,36 +157,43 @@ def stopwatch_item(
     *,
     lettering: Lettering,
     opacity: float,
-) -> SceneItem:
-    """Count the time for which the VM has not been running, and keep the result once it runs again."""
+) -> Iterator[SceneItem]:
+    """Draw two named clocks: the time since the start, and the part of it for which the VM has not been running."""
     vm = state.vm(migration.vm)
     has_failed = vm.restarted or Moved(vm.id, RunOutcome.FAILED.value) in state.moved
-    name = msg("blackout") if migration.kind is ProcedureKind.LIVE and not has_failed else msg("downtime")
-    if vm.down_since_us is not None:
-        elapsed_us, words = max(time_us - vm.down_since_us, 0), name
-        role = Role.FAILED if vm.condition is VmCondition.FAILED else Role.PENDING
-    elif vm.outage_us and vm.condition is VmCondition.RUNNING:
-        elapsed_us, role = vm.outage_us, Role.ONLINE
-        words = (
-            msg("{outage} over, service running", outage=name)
-            if migration.is_role
-            else msg("{outage} over, VM running", outage=name)
-        )
-    elif vm.condition is not VmCondition.RUNNING:
-        elapsed_us, role = 0, Role.OFFLINE
-        words = msg("service not running") if migration.is_role else msg("VM not running")
-    else:
-        elapsed_us, role = 0, Role.ONLINE
-        words = msg("service running") if migration.is_role else msg("VM running")
-    figure = (
-        seconds_text(round(seconds(elapsed_us), 1)) if elapsed_us < _SECONDS_BELOW_US else duration_text(elapsed_us)
-    )
-    x, y = layout.gap.centre.x, max(layout.gap.y + 152, layout.gap.centre.y + 40)
-    marks = (
-        lettering.line(figure, Point(x, y), Style(32, Face.SEMIBOLD, role), anchor="middle"),
-        *_centred(words, Point(x, y + 18), Style(11.5, role=Role.DIM), layout=layout, lettering=lettering),
-    )
-    return item("stopwatch", migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
+    outage_name = BLACKOUT if migration.kind is ProcedureKind.LIVE and not has_failed else msg("downtime")
+    role, condition = _guest_look(vm, is_role=migration.is_role)
+    gap = layout.gap
+    y = max(gap.y + 154, gap.centre.y + 40)
+
+    def clock(reading: ClockReading, x: float, role: Role) -> tuple[Mark, ...]:
+        name = lettering.line(reading.name, Point(x, y - 26), _CLOCK_NAME, anchor="middle", room=gap.width / 2)
+        return name, lettering.line(reading.figure, Point(x, y), Style(24, Face.SEMIBOLD, role), anchor="middle")
+
+    left, right = gap.centre.x - gap.width / 4, gap.centre.x + gap.width / 4
+    parts = {
+        "clock:elapsed": clock(ClockReading(ELAPSED, time_us), left, Role.TEXT),
+        "clock:blackout": clock(ClockReading(outage_name, blackout_so_far_us(state, time_us)), right, role),
+        "guest": (
+            lettering.line(condition, Point(gap.centre.x, y + 19), Style(11.5, Face.MEDIUM, role), anchor="middle"),
+        ),
+    }
+    for key, marks in parts.items():
+        yield item(key, migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
+
+
+def _guest_look(vm: VmState, *, is_role: bool) -> tuple[Role, Message]:
+    """Return the colour of the blackout clock, and the words that say whether it is counting."""
+    if vm.down_since_us is None and vm.condition is VmCondition.RUNNING:
+        return Role.ONLINE, msg("service running") if is_role else msg("VM running")
+    if vm.condition is VmCondition.PAUSED and not is_role:
+        return Role.PENDING, msg_in("VM in a sketch", "VM paused")
+    if vm.condition is VmCondition.RUNNING:
+        return Role.PENDING, msg_in("state of a VM", "unreachable")
+    words = msg("service not running") if is_role else msg("VM not running")
+    if vm.condition is VmCondition.FAILED:
+        return Role.FAILED, words
+    return Role.OFFLINE if vm.down_since_us is None else Role.PENDING, words
 
 
 def legend_item(migration: Migration, layout: CloseupLayout, lettering: Lettering, *, has_luns: bool) -> SceneItem:

@@ -14,7 +14,7 @@ from designer.drawing.symbols.link import LinkKind, directed, stroke_of
 from designer.engine.kernel.state import ClusterState
 from designer.film.closeup_layout import MAX_LUNS, CloseupLayout, Migration, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
-from designer.film.closeup_surroundings import card_marks
+from designer.film.closeup_surroundings import store_card
 from designer.model.design import Design
 from designer.storage.lookup import pool_of
 
@@ -37,7 +37,9 @@ class PoolStorage:
             Health.DOWN: msg_in("state of a pool", "offline"),
         }
         note, band = notes.get(health, msg_in("state of a pool", "degraded")), around(site.storage for site in sites)
-        yield item(pool.id, pool.id, card_marks(band, pool.name, note, self._lettering, failed=health is Health.DOWN))
+        serving = Health.DOWN if health is Health.DOWN else Health.UP
+        marks = store_card(band, (pool.name, note), self._lettering, is_pool=True, is_writable=True, health=serving)
+        yield item(pool.id, pool.id, marks)
         for row, lun in enumerate(self.luns):
             boxes = [lun_box(site, row) for site in sites]
             for site, box in zip(sites, boxes, strict=True):

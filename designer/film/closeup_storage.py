@@ -37,7 +37,7 @@ from designer.film.closeup_layout import (
     item,
 )
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
-from designer.film.closeup_surroundings import FAILED, card_marks
+from designer.film.closeup_surroundings import FAILED, store_card
 from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -61,7 +61,7 @@ _ABOVE_BOTTOM = 14.0
 
 
 def rows_for_replication(design: Design, migration: Migration) -> int:
-    """Return the resource rows that the node cards need for lines to the other site to clear the stopwatch, or 0."""
+    """Return the resource rows that the node cards need for lines to the other site to clear the clocks, or 0."""
     has_standby = any(look_of(design, design.lun(lun)).has_standby for lun in design.vm(migration.vm).luns)
     return _ROWS_WITH_REPLICATION if has_standby or _runs_between_nodes(design, migration) else 0
 
@@ -121,8 +121,8 @@ class StoragePainter:
         failed = bool(down.intersection(arrays))
         title = ", ".join(self._lettering.shown(design.name_of(array)) for array in arrays)
         note = FAILED if failed else count if more else ""
-        yield item(arrays[0], arrays[0], card_marks(site.storage, title, note, self._lettering, failed=failed))
-        for row, lun in rows:
+        looks = []
+        for _, lun in rows:
             pair = state.pair(lun.id)
             array = pair.source if pair.source in arrays else pair.target or pair.source
             access = pair.source_access if array == pair.source else pair.target_access
@@ -132,6 +132,18 @@ class StoragePainter:
                 FAILED if array in down else self._access_name(lun, pair, array, access),
                 is_writable=access is Access.READ_WRITE and array not in down and not self._stands_by(lun, pair, array),
             )
+            looks.append(look)
+        # The drum speaks of this VM's volumes, so it changes sides with them.
+        marks = store_card(
+            site.storage,
+            (title, note),
+            self._lettering,
+            is_pool=isinstance(design.store(arrays[0]), StoragePool),
+            is_writable=not looks or any(look.is_writable for look in looks),
+            health=Health.DOWN if failed else Health.UP,
+        )
+        yield item(arrays[0], arrays[0], marks)
+        for (row, lun), look in zip(rows, looks, strict=True):
             yield item(f"{lun.id}:{site.id}", lun.id, lun_marks(look, lun_box(site, row), self._lettering))
 
     def _role_name(self, lun: LunPair, pair: PairCondition, array_id: str) -> Message | str:

@@ -44,7 +44,7 @@ class NetworkFrames:
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
         whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))
-        self._strip = CountStrip(whole, self._lettering, timeline.planned_off) if has_counters else None
+        self._strip = CountStrip(whole, self._lettering, timeline) if has_counters else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
@@ -52,7 +52,7 @@ class NetworkFrames:
         position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
         items = self._flowing(self._failed(cue.step), position)
         if self._strip is not None:
-            items += (*self._strip.counts(self._state(cue.step)), self._strip.clock(cue.time_us))
+            items += (*self._strip.counts(self._state(cue.step)), self._strip.clocks(cue.step, cue.time_us))
         return ordered(items)
 
     def _state(self, step: int) -> ClusterState:

@@ -60,7 +60,7 @@ class FilmOverview:
             compose(design, ruler, translator, options=self._options, condition=condition).bounds
             for condition in conditions
         )
-        self._strip = CountStrip(whole, self._lettering, timeline.planned_off) if has_counters else None
+        self._strip = CountStrip(whole, self._lettering, timeline) if has_counters else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
         self._still = lru_cache(maxsize=_CACHED_STILLS)(self._compose)
 
@@ -72,7 +72,7 @@ class FilmOverview:
             items += tuple(change_items(arrows, position, self._lettering.weight))
         if not reduced_motion and (glides := self._glides.at(cue)):
             items = tuple(self._vms.gliding(item, *glides[item.key]) if item.key in glides else item for item in items)
-        return ordered((*items, self._strip.clock(cue.time_us)) if self._strip else items)
+        return ordered((*items, self._strip.clocks(cue.step, cue.time_us)) if self._strip else items)
 
     def _in_progress(self, cue: Cue, *, reduced_motion: bool) -> tuple[Interval, ...]:
         """Return the migrations, resyncs and repairs at the cue; only these change the picture within a step."""

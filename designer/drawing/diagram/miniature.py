@@ -12,13 +12,14 @@ from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.replication_look import ReplicationLook
-from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, Path, area, card, line
+from designer.drawing.graphics.marks import Mark, area, card, line
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF
+from designer.drawing.symbols.store_sign import pool_drums, pool_frame
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
@@ -29,7 +30,7 @@ from designer.topology.down import Down
 _USUAL_WIDTH, _USUAL_HEIGHT = 190.0, 96.0
 _SITE_GAP, _PADDING, _RADIUS = 24.0, 6.0, 6.0
 _SERVER_WIDTH, _NARROWEST_SERVER, _PITCH, _LEAST_PITCH = 62.0, 19.0, 16.0, 10.0
-_DRUM, _POOL_DRUM, _WITNESS = 25.0, 16.0, 16.0
+_DRUM, _WITNESS = 25.0, 16.0
 _SIDES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 _MOST_COLUMNS, _MOST_POOL_DRUMS = 2, 3
 
@@ -116,9 +117,8 @@ class Miniature:
                 pools.setdefault(store, []).append(box)
             for place in self._pool_drums(site, box) if self._is_pool(store) else (box,):
                 yield from drum(place, is_writable=site.id not in copies, health=Health.DOWN if is_down else Health.UP)
-        dashed = Stroke(Role.REPLICATION, self.unit, (3 * self.unit, 2 * self.unit))
         for boxes in pools.values():
-            yield Path(rounded_rectangle(around(boxes), 4 * self.unit), None, dashed)
+            yield pool_frame(around(boxes))
 
     @cached_property
     def stores(self) -> dict[Site, tuple[str, Rect]]:
@@ -224,12 +224,7 @@ class Miniature:
 
     def _pool_drums(self, site: Site, box: Rect) -> list[Rect]:
         """Give each of the first few servers a drum."""
-        count = min(max(len(self.design.nodes_in(site.id)), 1), _MOST_POOL_DRUMS)
-        pitch = (box.width - 4 * self.unit) / count
-        width = min(DRUM_ASPECT * _POOL_DRUM * self.unit, 0.85 * pitch)
-        height = width / DRUM_ASPECT
-        first = Rect(box.x + 2 * self.unit + (pitch - width) / 2, box.centre.y - height / 2, width, height)
-        return [first.moved(number * pitch, 0) for number in range(count)]
+        return pool_drums(box, min(max(len(self.design.nodes_in(site.id)), 1), _MOST_POOL_DRUMS))
 
     def _arrow_end(self, site: Site) -> Rect:
         if len(self.stores) == len(_SIDES):

@@ -6,13 +6,14 @@ from collections.abc import Iterator, Sequence
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.miniature import Miniature, small_arrow, witness_sides
-from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle, translation
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, Path, card, line
+from designer.drawing.graphics.marks import Group, Mark, card, line
 from designer.drawing.graphics.scene import Scene, placed
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF
+from designer.drawing.symbols.store_sign import pool_frame
 from designer.model.design import Design
 from designer.model.node import Node, host_name
 from designer.replica.clusters import each_cluster, is_single_host
@@ -147,7 +148,7 @@ def _storage(moment: MigrationMoment, lettering: Lettering) -> Iterator[Mark]:
     width = DRUM_ASPECT * _DRUM_HEIGHT
     drums = [Rect(x, _STORAGE_TOP, width, _DRUM_HEIGHT) for x in (rows[0].right - width - 2, rows[1].x + 2)]
     if len(moment.storage) == 1:
-        yield Path(rounded_rectangle(around(rows).grown(2), 3), None, Stroke(Role.REPLICATION, 0.7, (2.0, 1.5)))
+        yield pool_frame(around(rows).grown(2))
     labels = moment.storage * 2 if len(moment.storage) == 1 else moment.storage
     for side, label in enumerate(labels):
         if label is not None:

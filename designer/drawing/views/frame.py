@@ -1,6 +1,6 @@
 """What the network and storage views share: two site boxes side by side, and one card for equal nodes."""
 
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from designer.base.lazy import cached_property
@@ -11,10 +11,12 @@ from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Curve, Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import Mark, card
+from designer.drawing.graphics.marks import Mark, Path, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols import site as sites
 from designer.drawing.symbols.display_state import DisplayState, Health
+from designer.drawing.symbols.legend import LegendEntry, stroke_entry
+from designer.drawing.symbols.pictograms import server_front
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.node import Node
@@ -71,6 +73,7 @@ class Frame:
     condition: DisplayState
     is_compact: bool = False
     is_on_screen: bool = False
+    has_legend: bool = False
 
     @cached_property
     def sites(self) -> tuple[Site, ...]:
@@ -116,6 +119,10 @@ class Frame:
             return card(box, RADIUS, Role.FAILED_TINT, Stroke(Role.FAILED, 1.6, (6.0, 3.0)))
         return card(box, RADIUS, Role.PANEL, Stroke(role))
 
+    def server(self, nodes: NodeSet, box: Rect) -> tuple[Mark, ...]:
+        """Draw the front of a card's server. These views are about cables, so they show no votes."""
+        return server_front(box, self.condition.health_of(nodes.first.id))
+
     def node_item(self, nodes: NodeSet, rect: Rect, content: Sequence[Mark]) -> SceneItem:
         """Build a card around ``content``, whose origin is its corner. A stack selects its first node."""
         first = nodes.first
@@ -131,6 +138,15 @@ class Frame:
             members=tuple(node.id for node in nodes.nodes[1:]),
             is_alarming=self.is_down(first.id),
         )
+
+
+def line_entries(items: Iterable[SceneItem], meanings: Mapping[Role, Message]) -> list[LegendEntry]:
+    """Return a legend's entry for each colour in ``meanings`` that one of the lines among the items has."""
+    strokes: dict[Role, Stroke] = {}
+    for item in items:
+        if item.is_line and isinstance(path := item.marks[0], Path) and path.stroke is not None:
+            strokes.setdefault(path.stroke.role, path.stroke)
+    return [stroke_entry(strokes[role], words) for role, words in meanings.items() if role in strokes]
 
 
 def cable_curve(start: Point, end: Point) -> Curve:

@@ -15,6 +15,7 @@ from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem, Spot, placed
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
+from designer.drawing.symbols.pictograms import switch_front
 from designer.drawing.symbols.pill import label, label_style
 from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, RADIUS, SIDE_ROLES, Frame, NodeSet, rates_text
 from designer.drawing.views.san_switches import SanSwitch, fabric_key, san_switches
@@ -26,10 +27,10 @@ from designer.planning.network.cables import Cable
 from designer.planning.network.fabrics import FABRICS
 
 _ROLES = dict(zip(FABRICS, SIDE_ROLES, strict=True))
-_NODE_HEIGHT, _NODE_GAP, _NARROWEST_NODE, _WIDEST_NODE = 54.0, 10.0, 118.0, 220.0
-_FABRIC_WIDTH, _FABRIC_HEIGHT = 108.0, 36.0
-_FABRIC_TOP = HEAD + _NODE_HEIGHT + 46.0
-_STAGGER = 28.0
+_NODE_HEIGHT, _NODE_GAP, _NARROWEST_NODE, _WIDEST_NODE = 72.0, 10.0, 118.0, 220.0
+_FABRIC_WIDTH, _FABRIC_HEIGHT = 108.0, 52.0
+_FABRIC_TOP = HEAD + _NODE_HEIGHT + 40.0
+_STAGGER = 24.0
 """Fabric B lies this much lower if the fabrics span the sites, so that each has a straight line to its other half."""
 _DROP = 28.0
 _TAB_HEIGHT, _NODE_PITCH, _ARRAY_PITCH = 16.0, 56.0, 58.0
@@ -87,7 +88,7 @@ class HostPathPainter:
         for switch in self._switches_at(site.id):
             fabric, role, cables = switch.fabric, _ROLES[switch.fabric], switch.crossing
             near, far = self._fabric_rect(left, fabric), self._fabric_rect(right, fabric)
-            y = near.y + _FABRIC_HEIGHT * (0.3 if fabric == FABRICS[0] else 0.7)
+            y = near.y + _FABRIC_HEIGHT * (0.25 if fabric == FABRICS[0] else 0.75)
             curve = polyline((Point(near.right, y), Point(far.x, y)))
             if cables and (link_id := cables[0].link):
                 name = self.frame.design.name_of(link_id) if switch.element_id else f"ISL {fabric}"
@@ -152,11 +153,12 @@ class HostPathPainter:
         room = rect.width - 20
         counted = lettering.width(nodes.count, DIM) + 8 if nodes.count else 0.0
         marks: list[Mark] = [
-            lettering.line(nodes.name, Point(10, 20), NAME, room=room - counted),
-            lettering.line(self._hardware(node, room), Point(10, 36), DIM, room=room),
+            *self.frame.server(nodes, Rect(10, 8, min(room, 140), 20)),
+            lettering.line(nodes.name, Point(10, 44), NAME, room=room - counted),
+            lettering.line(self._hardware(node, room), Point(10, 58), DIM, room=room),
         ]
         if nodes.count:
-            marks.append(lettering.line(nodes.count, Point(rect.width - 10, 20), DIM, anchor="end"))
+            marks.append(lettering.line(nodes.count, Point(rect.width - 10, 44), DIM, anchor="end"))
         yield self.frame.node_item(nodes, rect, marks)
         if pool := design.pool_by_node.get(node.id):
             curve = polyline((Point(rect.centre.x, rect.bottom), Point(rect.centre.x, self.bottom)))
@@ -193,8 +195,9 @@ class HostPathPainter:
         write, middle, room = self.frame.lettering.line, rect.width / 2, rect.width - 6
         marks = (
             self.frame.panel(switch.element_id, rect.width, rect.height, _ROLES[switch.fabric]),
-            write(switch.name, Point(middle, 15.5), Style(12, Face.SEMIBOLD), anchor="middle", room=room),
-            write(switch.facts, Point(middle, 29.5), DIM, anchor="middle", room=room),
+            *switch_front(Rect(10, 6, rect.width - 20, 16), self.frame.condition.health_of(switch.element_id)),
+            write(switch.name, Point(middle, 34.5), Style(12, Face.SEMIBOLD), anchor="middle", room=room),
+            write(switch.facts, Point(middle, 47), DIM, anchor="middle", room=room),
         )
         ends = (cable.a for cable in (*switch.hosts, *switch.replication))
         cabled = tuple(f"{self.frame.design.name_of(end.element)} {end.port}" for end in ends)

@@ -13,9 +13,10 @@ from designer.drawing.graphics.marks import Path, bounds_of
 from designer.drawing.graphics.ruler import elided
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.legend import legend_item
 from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
 from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_style, label_width
-from designer.drawing.views.frame import HEAD, PADDING, PAPER_WIDTH, Frame, rates_text
+from designer.drawing.views.frame import HEAD, PADDING, PAPER_WIDTH, Frame, line_entries, rates_text
 from designer.drawing.views.network_site import SitePlan
 from designer.drawing.views.network_table import table_items
 from designer.planning.network.cables import Cable, CableUse
@@ -25,6 +26,16 @@ _WIDEST = 1400.0
 _LANE, _GUTTER_STEP, _PIN_STEP, _WIDEST_NAME = 26.0, 12.0, 14.0, 120.0
 _OVERHANG = 50.0
 """How far a label may reach into each site, if the sites then fit a page side by side."""
+_LINES_WITH_SWITCHES = {
+    Role.PRIMARY: msg_in("in a legend", "cables of switch {side}", side="A"),
+    Role.THIRD: msg_in("in a legend", "cables of switch {side}", side="B"),
+    Role.DIM: msg_in("in a legend", "peer link or uplink"),
+    Role.REPLICATION: msg_in("in a legend", "replication"),
+}
+_LINES_WITHOUT_SWITCHES = {
+    Role.PRIMARY: msg_in("in a legend", "link between the sites"),
+    Role.DIM: msg_in("in a legend", "connection of a node"),
+}
 
 
 @record
@@ -46,13 +57,19 @@ def network_items(frame: Frame) -> Iterator[SceneItem]:
     layout = _Layout(frame)
     if layout.row_width > _WIDEST:
         layout = _Layout(replace(frame, is_compact=True))
+    items: list[SceneItem] = []
     for site_id, plan in layout.plans.items():
-        yield frame.site_item(plan.site, layout.sites[site_id])
-        yield from plan.items(layout.content(site_id))
+        items += frame.site_item(plan.site, layout.sites[site_id]), *plan.items(layout.content(site_id))
     for lane, link in enumerate(layout.routes):
-        yield from layout.route_items(link, lane)
+        items += layout.route_items(link, lane)
+    yield from items
     whole = around(layout.sites.values())
-    yield from table_items(frame, whole.bottom + PADDING, max(whole.width, PAPER_WIDTH - 2 * _LANE))
+    table_top = whole.bottom + PADDING
+    meanings = _LINES_WITH_SWITCHES if frame.design.switches else _LINES_WITHOUT_SWITCHES
+    if frame.has_legend and (entries := line_entries(items, meanings)):
+        yield (legend := legend_item(entries, items, frame.lettering))
+        table_top = legend.bounds.bottom + PADDING / 2
+    yield from table_items(frame, table_top, max(whole.width, PAPER_WIDTH - 2 * _LANE))
 
 
 @dataclass(frozen=True)

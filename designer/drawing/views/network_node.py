@@ -13,7 +13,6 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
 from designer.drawing.graphics.marks import Mark, card, line
 from designer.drawing.graphics.scene import SceneItem, Spot
-from designer.drawing.symbols.link import cross
 from designer.drawing.views.frame import DIM, NAME, PLAIN, RADIUS, Frame, NodeSet
 from designer.model.link import Network
 from designer.model.node import Node
@@ -22,7 +21,8 @@ from designer.model.switch import Port, Teaming
 TAB_RISE = 9.0
 """How far a port stands above its card."""
 
-_INSET, _GAP, _ROW, _BAR, _FOOT = 10.0, 10.0, 17.0, 21.0, 44.0
+_INSET, _GAP, _ROW, _BAR, _FOOT = 10.0, 10.0, 17.0, 21.0, 50.0
+_FRONT_WIDTHS, _FRONT_HEIGHT, _FRONT_GAP = (48.0, 110.0), 20.0, 8.0
 _TAB_GAP, _WIDEST_TAB, _WIDEST_NAME, _LEAST_WIDTH = 4.0, 72.0, 130.0, 132.0
 _STRONG = Style(11, Face.MEDIUM)
 _TEAM_NAMES: Mapping[Teaming, Message | str] = {
@@ -66,7 +66,7 @@ class NodeCard:
             for row in (*self._shared, *self._dedicated)
         )
         team = measure(self._team_name, _STRONG) + _GAP if self.nodes.first.team else 0.0
-        name = min(measure(self.nodes.name, NAME), 1.5 * _WIDEST_NAME)
+        name = _FRONT_WIDTHS[0] + _FRONT_GAP + min(measure(self.nodes.name, NAME), _WIDEST_NAME)
         return max(_LEAST_WIDTH, 2 * _INSET + max(tabs, team, name, measure(self._facts, DIM), *rows))
 
     @property
@@ -93,11 +93,9 @@ class NodeCard:
             marks += [card(tab, 4, Role.PANEL, stroke), write(port.name, at, _STRONG, anchor="middle", room=tab.width)]
         marks += [
             _rule(box.bottom - _FOOT + 4, box),
-            write(self.nodes.name, Point(_INSET, box.bottom - 23), NAME, room=room),
+            *self._named_front(Rect(_INSET, box.bottom - _FOOT + 9, room, _FRONT_HEIGHT)),
             write(self._facts, Point(_INSET, box.bottom - 8), DIM, room=room),
         ]
-        if self.frame.is_down(self.nodes.first.id):
-            marks += cross(Point(box.right - 16, box.bottom - 27))
         item = self.frame.node_item(self.nodes, rect, marks)
         with_tabs = around((rect, *(tab.grown(1) for _, tab in self.tabs(rect))))
         outline, spots = rounded_rectangle(with_tabs, RADIUS), tuple(self._spots(rect))
@@ -123,6 +121,15 @@ class NodeCard:
                     width = self.frame.lettering.width(row.fact, DIM) + _INSET
                     yield Spot(Rect(whole.right - width, whole.y, width, _ROW), "vlan", network_id)
                 yield Spot(whole, adapters[network_id]) if network_id in adapters else Spot(whole, "name", network_id)
+
+    def _named_front(self, row: Rect) -> Iterator[Mark]:
+        """Draw the server's front as wide as the name beside it allows."""
+        lettering, (narrowest, widest) = self.frame.lettering, _FRONT_WIDTHS
+        spare = row.width - _FRONT_GAP - lettering.width(self.nodes.name, NAME)
+        front = replace(row, width=min(max(spare, narrowest), widest))
+        yield from self.frame.server(self.nodes, front)
+        at = Point(front.right + _FRONT_GAP, baseline(row.centre.y, NAME.size))
+        yield lettering.line(self.nodes.name, at, NAME, room=row.right - at.x + 1)
 
     def _team(self, box: Rect) -> Iterator[Mark]:
         if not self.nodes.first.team:

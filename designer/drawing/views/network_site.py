@@ -8,10 +8,11 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Curve, Point, Rect, joined, polyline
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import baseline
-from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
+from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of, card
 from designer.drawing.graphics.scene import LINE_Z, SceneItem, Spot, placed
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.link import LinkKind, cross, stroke_of
+from designer.drawing.symbols.link import LinkKind, stroke_of
+from designer.drawing.symbols.pictograms import switch_front
 from designer.drawing.views.frame import (
     DIM,
     NAME,
@@ -28,8 +29,9 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.planning.network.cables import PEER_CABLES, Cable, CableUse, core_id, ports_used
 
-_SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 44.0, (108.0, 168.0), 24.0
-_CABLE_DROP, _CARD_GAP = 62.0, 12.0
+_SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 60.0, (108.0, 168.0), 24.0
+_FRONT = Rect(10, 7, 88, 17)
+_CABLE_DROP, _CARD_GAP = 48.0, 12.0
 _PEER_STEP = 7.0
 _CORE_HEIGHT, _CORE_RISE, _CORE_INSET = 19.0, 9.0, 16.0
 
@@ -131,17 +133,17 @@ class SitePlan:
         marks = (
             self.frame.panel(switch.id, rect.width, rect.height, self.roles[switch.id]),
             *self._two_lines(switch.name, shown, rect, is_wrong=is_down or used > switch.ports),
-            *(cross(Point(rect.width - 13, 30)) if is_down else ()),
+            *switch_front(_FRONT, self.frame.condition.health_of(switch.id)),
         )
         hint = msg("{name} – {facts}", name=switch.name, facts=facts)
         item = placed(switch.id, marks, rect, RADIUS, hint=hint, title=switch.name)
-        ports = Spot(Rect(rect.x, rect.centre.y, rect.width, rect.height / 2), "ports")
+        ports = Spot(Rect(rect.x, rect.bottom - 18, rect.width, 18), "ports")
         return replace(item, is_alarming=is_down, spots=(ports,))
 
     def _two_lines(self, name: str, facts: Message, rect: Rect, *, is_wrong: bool = False) -> tuple[Mark, ...]:
         write, room = self.frame.lettering.line, rect.width - 18
         style = replace(DIM, role=Role.FAILED) if is_wrong else DIM
-        return write(name, Point(10, 19), NAME, room=room), write(facts, Point(10, 34), style, room=room)
+        return write(name, Point(10, 39), NAME, room=room), write(facts, Point(10, 53), style, room=room)
 
     def _cables(self, switch: Switch, rect: Rect, cards: list[tuple[NodeCard, Rect]]) -> Iterator[SceneItem]:
         """Yield a switch's cables to the nodes. One to a stack stands for a cable of each node, and is thicker."""
@@ -186,7 +188,8 @@ class SitePlan:
     def _plain_lan(self, rect: Rect, cards: list[tuple[NodeCard, Rect]]) -> Iterator[SceneItem]:
         """Yield what stands for the switches of a site that has none, with a line to each node."""
         outline = card(Rect(0, 0, rect.width, rect.height), RADIUS, Role.PANEL, Stroke(Role.DIM, 1.0, (3.0, 3.0)))
-        marks = (outline, *self._two_lines("LAN", msg("no switches designed"), rect))
+        faded = Group(switch_front(_FRONT), opacity=0.35)
+        marks = (outline, faded, *self._two_lines("LAN", msg("no switches designed"), rect))
         yield placed(f"{self.site.id}:lan", marks, rect, RADIUS, element_id=self.site.id)
         for node_card, place in cards:
             node = node_card.nodes.first

@@ -6,7 +6,7 @@ from itertools import zip_longest
 
 from designer.base.lazy import cached_property
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import sites_of_pool
@@ -17,10 +17,13 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style
 from designer.drawing.graphics.marks import Mark, bounds_of, card
 from designer.drawing.graphics.scene import LABEL_Z, SYMBOL_Z, SceneItem, Spot, placed
+from designer.drawing.symbols.legend import LegendEntry, drum_entry, kind_name, legend_item, line_entry
 from designer.drawing.symbols.link import CORNER, LinkKind, directed, stroke_of
+from designer.drawing.symbols.pictograms import scales
 from designer.drawing.symbols.pill import label, label_style
+from designer.drawing.symbols.store_sign import store_sign
 from designer.drawing.symbols.witness import mediator_card
-from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame
+from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame, line_entries
 from designer.drawing.views.host_paths import HostPathPainter, line_item
 from designer.drawing.views.volume_sets import VolumeSet, size_text, volume_sets
 from designer.model.array import Array, model_name
@@ -37,12 +40,18 @@ from designer.topology.carriers import carried_links, is_between_fabrics, is_on_
 
 _SITE_WIDTH, _GAP, _COMPACT_GAP = 410.0, 170.0, 128.0
 _STORE_HEAD, _STORE_GAP = 52.0, 30.0
+_SIGN_CORNER, _SIGN_HEIGHT = Point(10, 14), 32.0
 _INSET, _ROW_GAP, _LEADING = 8.0, 6.0, 14.0
 _REPLICA_Y = HEAD + 27.0
 _TILE_HEAD = 27.0
 """The height of a tile without its lines of facts."""
 _VOLUME = Style(12, Face.SEMIBOLD)
 _HEADING = Style(11, Face.SEMIBOLD, Role.REPLICATION)
+_CABLES = {
+    Role.PRIMARY: msg_in("in a legend", "storage path {side}", side="A"),
+    Role.THIRD: msg_in("in a legend", "storage path {side}", side="B"),
+    Role.DIM: kind_name(LinkKind.DRIVES),
+}
 
 
 @record
@@ -62,7 +71,11 @@ _Row = dict[_Shelf, VolumeSet]
 
 def storage_items(frame: Frame) -> Iterator[SceneItem]:
     """Yield the items of the storage view."""
-    return _StorageView(frame, HostPathPainter(frame)).items()
+    view = _StorageView(frame, HostPathPainter(frame))
+    items = list(view.items())
+    yield from items
+    if frame.has_legend and (entries := view.legend_entries(items)):
+        yield legend_item(entries, items, frame.lettering)
 
 
 @dataclass(frozen=True)
@@ -78,7 +91,7 @@ class _StorageView:
         for band in zip_longest(*map(self._shelves, self._boxes)):
             shelves = [shelf for shelf in band if shelf is not None]
             rows = self._rows(shelves)
-            height = _STORE_HEAD + sum(self._height(row) + _ROW_GAP for row in rows) + _INSET - _ROW_GAP
+            height = self._head + sum(self._height(row) + _ROW_GAP for row in rows) + _INSET - _ROW_GAP
             holders = [shelf for shelf in shelves if self._holds_witness(shelf)]
             height += _TILE_HEAD + _ROW_GAP if holders else 0
             for shelf in shelves:
@@ -97,6 +110,18 @@ class _StorageView:
             yield from self.paths.crossing_items(list(self._boxes.items())[:2])
         yield from self._mediator(cards, bottom)
         yield from self._replica_arrow()
+
+    def legend_entries(self, items: Sequence[SceneItem]) -> list[LegendEntry]:
+        """Explain the lines among the items and, if a store holds only copies, the two kinds of drum."""
+        design = self.frame.design
+        arrows = [item for item in items if item.z >= SYMBOL_Z]
+        entries = line_entries(items, _CABLES)
+        entries += line_entries(arrows, {Role.REPLICATION: msg_in("in a legend", "replication")})
+        if design.mediator and design.arrays:
+            entries.append(line_entry(LinkKind.MEDIATOR))
+        if not all(self._is_writable(shelf) for site in self._boxes for shelf in self._shelves(site)):
+            entries += drum_entry(is_writable=True), drum_entry(is_writable=False)
+        return entries
 
     # Layout
 
@@ -159,8 +184,14 @@ class _StorageView:
 
     # Stores and volumes
 
-    def _store(self, shelf: _Shelf, rect: Rect) -> SceneItem:
-        design, lettering, store = self._cluster_of(shelf), self.frame.lettering, shelf.store
+    def _is_writable(self, shelf: _Shelf) -> bool:
+        """Whether hosts write to the store, as its drum in the overview says."""
+        data = [volumes for volumes in self._sets if shelf.store.id in volumes.first.arrays and not volumes.is_log]
+        return not data or any(volumes.is_written_at(shelf.store.id) for volumes in data)
+
+    def _store_texts(self, shelf: _Shelf) -> tuple[Message | str, Message]:
+        """Return what the store is, and how full."""
+        design, store = self._cluster_of(shelf), shelf.store
         total = sum(copy.size_gib for lun in design.luns_on(store.id) for copy in lun.copies if copy.array == store.id)
         if isinstance(store, Array):
             facts: Message | str = model_name(store)
@@ -169,22 +200,48 @@ class _StorageView:
             drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in design.nodes_in(shelf.site.id)))
             facts = msg("{name} · {facts}", name=msg_n("{n} copy", "{n} copies", store.site_copies), facts=drives)
             usable = capacity_of(design, store).usable_gib
-        used = msg("{size} in volumes", size=size_text(total))
-        if usable is not None:
-            used = msg("{size} of {usable}", size=size_text(total), usable=size_text(usable))
-        left, right = _INSET + 4, rect.width - _INSET - 4
-        size = lettering.line(used, Point(right, 27), DIM, anchor="end")
+        if usable is None:
+            return facts, msg("{size} in volumes", size=size_text(total))
+        return facts, msg("{size} of {usable}", size=size_text(total), usable=size_text(usable))
+
+    def _sign(self, shelf: _Shelf) -> tuple[Rect, tuple[Mark, ...]]:
+        health, is_pool = self.frame.condition.health_of(shelf.store.id), isinstance(shelf.store, StoragePool)
+        return store_sign(
+            _SIGN_CORNER, _SIGN_HEIGHT, is_pool=is_pool, is_writable=self._is_writable(shelf), health=health
+        )
+
+    @cached_property
+    def _head(self) -> float:
+        """The height of the stores' headings. The size takes a third line if any name leaves it no room."""
+        measure = self.frame.lettering.width
+        for site, box in self._boxes.items():
+            for shelf in self._shelves(site):
+                (sign, _), (_, used) = self._sign(shelf), self._store_texts(shelf)
+                needed = sign.right + measure(shelf.store.name, NAME) + measure(used, DIM) + 3 * _INSET + 4
+                if needed > box.width - 2 * PADDING:
+                    return _STORE_HEAD + _LEADING
+        return _STORE_HEAD
+
+    def _store(self, shelf: _Shelf, rect: Rect) -> SceneItem:
+        write, store = self.frame.lettering.line, shelf.store
+        (facts, used), (place, sign) = self._store_texts(shelf), self._sign(shelf)
+        left, right = place.right + _INSET, rect.width - _INSET - 4
+        if self._head > _STORE_HEAD:
+            size = write(used, Point(left, 43 + _LEADING), DIM, room=right - left)
+        else:
+            size = write(used, Point(right, 27), DIM, anchor="end")
         marks = (
             self.frame.panel(store.id, rect.width, rect.height),
-            lettering.line(store.name, Point(left, 27), NAME, room=right - left - size.width - _INSET),
+            *sign,
+            write(store.name, Point(left, 27), NAME, room=right - left),
             size,
-            lettering.line(facts, Point(left, 43), DIM, room=right - left),
+            write(facts, Point(left, 43), DIM, room=right - left),
         )
         item = placed(shelf.key, marks, rect, RADIUS, element_id=store.id, title=store.name)
         return replace(item, members=() if store.site else (store.id,), is_alarming=self.frame.is_down(store.id))
 
     def _volumes(self, rows: Sequence[_Row], cards: dict[_Shelf, Rect], top: float) -> Iterator[SceneItem]:
-        y, has_heading = top + _STORE_HEAD, False
+        y, has_heading = top + self._head, False
         for row in rows:
             height = self._height(row)
             tiles = {shelf: Rect(cards[shelf].x + _INSET, y, cards[shelf].width - 2 * _INSET, height) for shelf in row}
@@ -238,8 +295,11 @@ class _StorageView:
         if witness is None:
             return
         rect = Rect(store.x + _INSET, store.bottom - _INSET - _TILE_HEAD, store.width - 2 * _INSET, _TILE_HEAD)
-        name = lettering.line(witness.name, Point(_INSET, 18), _VOLUME, room=rect.width - 2 * _INSET)
-        marks = self.frame.panel(witness.id, rect.width, rect.height, Role.THIRD), name
+        sign = Rect(_INSET, 4.5, 18, 18)
+        name = lettering.line(
+            witness.name, Point(sign.right + 6, 18), _VOLUME, room=rect.width - sign.right - 2 * _INSET
+        )
+        marks = self.frame.panel(witness.id, rect.width, rect.height, Role.THIRD), *scales(sign), name
         yield placed(f"{witness.id}@{shelf.key}", marks, rect, RADIUS, element_id=witness.id, part_of=shelf.key)
 
     # Between the sites

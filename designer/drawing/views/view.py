@@ -43,7 +43,8 @@ def compose_view(
     if view is View.OVERVIEW:
         return compose(design, ruler, translator, options=options, condition=condition)
     lettering = Lettering(ruler, translator, options.least_text)
-    frame = Frame(design, lettering.unweighted(), condition, lettering.is_brief, options.is_on_screen)
+    has_legend = options.legend and not options.is_on_screen
+    frame = Frame(design, lettering.unweighted(), condition, lettering.is_brief, options.is_on_screen, has_legend)
     return ordered(_ITEMS[view](frame))
 
 

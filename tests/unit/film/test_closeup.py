@@ -7,6 +7,8 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH, Translator
+from designer.base.units import duration_text
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import Scene
@@ -103,7 +105,8 @@ def test_every_step_changes_the_picture():
 def test_the_opening_is_the_healthy_start():
     opening = frames(film_of(article_design()))[0]
     assert [words(opening, f"resource:{name}")[-1] for name in RESOURCES] == ["Online"] * 4
-    assert words(opening, "stopwatch") == ["0.0 s", "VM running"]
+    assert words(opening, "clock:elapsed") == ["elapsed", "0 s"]
+    assert words(opening, "clock:blackout") + words(opening, "guest") == ["blackout", "0 s", "VM running"]
     assert words(opening, "network:label") == ["Live Migration · 1 Gbit/s", "over LAN"]
     assert words(opening, "p2")[0] == "P2"
 
@@ -145,11 +148,34 @@ def test_the_roles_swap_and_the_arrow_turns_while_cluster_enabler_comes_online()
     assert {words(scene, "resource:Cluster Enabler")[-1] for scene in swapping} == {"Online pending"}
 
 
-def test_the_stopwatch_ends_at_the_blackout_of_the_run():
+def test_the_elapsed_time_runs_through_the_copy_and_the_blackout_ends_at_that_of_the_run():
+    """The first round sends 28,800 MiB over 1 Gbit/s, which takes more than four minutes."""
     film = film_of(article_design())
-    readings = [float(words(scene, "stopwatch")[0].removesuffix(" s")) for scene in frames(film)]
-    assert readings == sorted(readings)
-    assert readings[-1] == round(film.timeline.blackout_us / 1e6, 1)
+    copied, last = film.frame(film.step_cue(step_of(film, Act.SEND))), frames(film)[-1]
+    minutes, unit = words(copied, "clock:elapsed")[1].split()
+
+    assert (4 < float(minutes) < 5, unit) == (True, "min")
+    assert words(copied, "clock:blackout") == ["blackout", "0 s"]
+    assert words(last, "clock:blackout") == ["blackout", f"{film.timeline.blackout_us / 1e6:.1f} s"]
+
+
+def test_a_drain_is_no_closeup_and_has_both_clocks_too():
+    design = build(Blueprint(2, 1, vms=4))
+    scenario = Scenario(id="drain", name="Drain", movement=Movement(kind=MovementKind.DRAIN, node="p1"))
+    film = Film(design, run(design, scenario), BundledRuler(), ENGLISH)
+    first, last = (film.frame(film.cue_at(screen_s)) for screen_s in (0, film.length_s))
+
+    assert not film.is_closeup
+    assert words(first, "overview:clock") == ["elapsed", "0 s", "blackout", "0 s"]
+    assert words(last, "overview:clock")[3].split() == str(duration_text(film.timeline.blackout_us)).split()
+
+
+def test_the_filled_drum_changes_sides_with_the_writable_copy():
+    def filled(scene: Scene) -> list[str]:
+        cards = {key: scene.by_key[key].marks for key in ("array-p", "array-s")}
+        return [key for key in cards if any(getattr(mark, "fill", None) is Role.REPLICATION for mark in cards[key])]
+
+    assert changes([filled(scene) for scene in frames(film_of(article_design()))]) == [["array-p"], ["array-s"]]
 
 
 def test_dirty_pages_follow_the_rounds():
@@ -227,7 +253,7 @@ def test_a_rollback_brings_the_stack_online_on_the_source():
 def test_a_restart_on_the_source_is_numbered_bottom_up():
     last = frames(film_of(article_design(), "s1", failure("node:s1", 313_000)))[-1]
     assert [words(last, f"resource:{name}")[0] for name in RESOURCES] == ["4", "3", "2", "1"]
-    assert words(last, "stopwatch")[1].startswith("downtime")
+    assert words(last, "clock:blackout")[0] == "downtime"
 
 
 @pytest.mark.parametrize("target", ["node:p2", "site:site-s"])

@@ -80,7 +80,7 @@ def test_run_begins_healthy(recovery):
 def test_counts_clock_and_votes_follow_the_recovery(recovery, seconds, clock, expected, votes):
     scene = frame_at(recovery, seconds)
 
-    assert (words(scene, "overview:clock")[0], counts(scene), partitions(scene)) == (clock, expected, [votes])
+    assert (words(scene, "overview:clock")[1], counts(scene), partitions(scene)) == (clock, expected, [votes])
 
 
 def test_lan_cut_shows_both_partitions():

@@ -8,7 +8,8 @@ import pytest
 from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.drawing.diagram.compose import PictureOptions
-from designer.drawing.graphics.marks import Path
+from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.marks import Path, flattened
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of
 from designer.drawing.views.frame import PAPER_WIDTH
@@ -200,3 +201,33 @@ def test_replication_on_the_routes_shows_their_bandwidth():
 
     assert words(scene, "link-replication")[:2] == ["over the LAN", "SMB · 2 Gbit/s"]
     assert not any("across" in key for key in scene.by_key)
+
+
+def fills(scene, key):
+    return [mark.fill for mark, _ in flattened(scene.by_key[key].marks) if isinstance(mark, Path)]
+
+
+@pytest.mark.parametrize("is_compact", [False, True])
+def test_servers_switches_and_arrays_have_their_pictograms(is_compact):
+    scene = drawn(design_on("srdf-ce", nodes=8, vms=1), is_compact=is_compact)
+
+    assert Role.BAY in fills(scene, "p1")
+    assert Role.ON_CHASSIS in fills(scene, "site-p:fabric-A")
+    assert Role.REPLICATION in fills(scene, "array-p")
+    assert Role.REPLICATION not in fills(scene, "array-s")
+
+
+def test_only_paper_has_a_legend_and_it_names_only_what_is_drawn():
+    design = design_on("s2d-campus")
+    on_screen = compose_view(design, View.STORAGE, RULER, translator("en"), options=PictureOptions(is_on_screen=True))
+
+    assert words(drawn(design), "legend") == ["drives in the pool", "replication"]
+    assert words(drawn(design_on("srdf-ce", vms=1)), "legend")[-2:] == ["read/write", "copy"]
+    assert "legend" not in on_screen.by_key
+
+
+def test_a_pool_keeps_its_whole_name_on_paper():
+    design = design_on("s2d-campus")
+    (pool,) = design.pools
+
+    assert words(drawn(design, is_compact=True), f"{pool.id}@site-p")[0] == pool.name

@@ -1,7 +1,9 @@
 """The film's frame on a canvas, with the caption of its beat below."""
 
+from collections.abc import Sequence
+
 from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtGui import QFont, QResizeEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
@@ -13,12 +15,12 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text
 from designer.drawing.diagram.legibility import PRESENTED_TEXT, SCREEN_TEXT
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Beat, Cue
+from designer.film.clocks import ClockReading, clock_readings
 from designer.film.film import Film
 from designer.film.overview_counts import counts_in
 
@@ -32,6 +34,27 @@ _USUAL_STAGE = QSize(1146, 600)
 """Caption and counters grow on a larger stage, as the picture does."""
 _LEAST_PRESENTED, _PRESENTED_SCALE, _MOST_SCALE = 1.6, 1.25, 2.2
 _DETAIL_LINES = 2
+
+
+class NamedClock(QWidget):
+    """A time below its name. The width is fixed, so that the caption beside it does not move."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.name, self.figure = QLabel(), QLabel()
+        self.name.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignBottom)
+        self.figure.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
+        self.setLayout(column(self.name, self.figure, spacing=0))
+
+    def set_fonts(self, figure: QFont, name: QFont) -> None:
+        self.figure.setFont(figure)
+        self.name.setFont(name)
+        self.setFixedWidth(self.figure.fontMetrics().horizontalAdvance("000 min"))
+
+    def show_reading(self, reading: ClockReading) -> None:
+        self.name.setText(self._context.text(reading.name))
+        self.figure.setText(self._context.text(reading.figure))
 
 
 class CaptionBar(QWidget):
@@ -54,8 +77,7 @@ class CaptionBar(QWidget):
         self.detail.setTextFormat(Qt.TextFormat.PlainText)
         self.detail.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.detail.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-        self.clock = QLabel()
-        self.clock.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.clocks = (NamedClock(context), NamedClock(context))
         self.open_steps = push_button(context, msg("Events"), icon="list")
         self.next_action = push_button(context, msg("Play"), icon="player-play", accent=True)
         self.next_action.setObjectName("nextAction")
@@ -66,7 +88,7 @@ class CaptionBar(QWidget):
         buttons = (self.open_steps, self.next_action)
         for button in buttons:
             button.hide()
-        self.setLayout(row(grows(texts), *buttons, self.clock, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING))
+        self.setLayout(row(grows(texts), *buttons, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING))
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.set_scale(1.0)
 
@@ -81,10 +103,16 @@ class CaptionBar(QWidget):
 
     def set_scale(self, scale: float) -> None:
         self.title.setFont(interface_font(_TITLE_POINTS * scale, Face.SEMIBOLD))
-        self.clock.setFont(self.title.font())
-        self.clock.setFixedWidth(self.clock.fontMetrics().horizontalAdvance("000 min"))
         self.detail.setFont(interface_font(_DETAIL_POINTS * scale))
+        for clock in self.clocks:
+            clock.set_fonts(self.title.font(), self.detail.font())
         self.detail.setFixedHeight(_DETAIL_LINES * self.detail.fontMetrics().lineSpacing() + 2)
+
+    def show_clocks(self, readings: Sequence[ClockReading]) -> None:
+        for place, clock in enumerate(self.clocks):
+            clock.setVisible(place < len(readings))
+        for clock, reading in zip(self.clocks, readings, strict=False):
+            clock.show_reading(reading)
 
     def show_beat(self, beat: Beat) -> None:
         if beat is not self._beat:
@@ -175,14 +203,13 @@ class FilmScreen(QWidget):
             self.caption.show_beat(film.beats[cue.beat])
 
     def _show_counts(self, film: Film, cue: Cue) -> None:
-        """Show the counters and the clock, except with a close-up, which has a stopwatch of its own."""
+        """Show the counters and the clocks, except with a close-up, which draws its own clocks."""
         timeline = film.timeline
         self.counters.show_counts(
             counts_in(timeline.steps[cue.step].state if cue.step >= 0 else timeline.start, timeline.planned_off)
         )
-        self.caption.clock.setText(self._context.text(duration_text(cue.time_us)))
-        for widget in (self.counters, self.caption.clock):
-            widget.setVisible(not film.is_closeup)
+        self.counters.setVisible(not film.is_closeup)
+        self.caption.show_clocks(() if film.is_closeup else clock_readings(timeline, cue.step, cue.time_us))
 
     def _fitting(self, film: Film) -> Film:
         """Return the film composed for the size of the canvas."""

@@ -33,6 +33,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
 from designer.film.chapters import told_phases
+from designer.film.clocks import blackout_so_far_us
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
@@ -137,9 +138,7 @@ class RunFacts:
 
     def _blackout(self, moment: Moment) -> StripMetric:
         vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off]
-        outages = [vm.outage_us for vm in vms]
-        outages += [moment.time_us - vm.down_since_us for vm in vms if vm.down_since_us is not None]
-        longest = max(outages, default=0)
+        longest = blackout_so_far_us(moment.state, moment.time_us, self.timeline.planned_off)
         is_down = any(vm.down_since_us is not None for vm in vms)
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")
