@@ -8,9 +8,9 @@ from designer.base.texts import Message, msg_n
 from designer.base.units import memory_text, rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.replica_arrow import interval_texts
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.marks import bounds_of, text_bounds, texts_of
-from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem
+from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, Scene, SceneItem
 from designer.drawing.views.san_switches import fabric_key
 from designer.drawing.views.volume_sets import size_text
 from designer.model.array import Array, LunPair, model_name
@@ -39,6 +39,8 @@ class ClickedPart:
     is_vm_count: bool = False
     is_replica_count: bool = False
     derived: str = ""
+    badge: str = ""
+    """The key of the item whose badge was clicked."""
 
     def is_name(self, name: str) -> bool:
         """Whether the text is this name, whole or elided."""
@@ -54,6 +56,8 @@ def loose_item_at(scene: Scene, point: Point) -> SceneItem | None:
 
 def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Message | str], str]) -> ClickedPart:
     """A spot names its field; any other text is recognised by its value, which ``shown`` words as the picture does."""
+    if item.z == BADGE_Z:
+        return ClickedPart(item.element_id, badge=item.key.removeprefix("badge:"))
     if not item.element_id:
         return ClickedPart("", derived=item.key)
     if spot := next((spot for spot in item.spots if spot.rect.holds(point)), None):
@@ -70,6 +74,18 @@ def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Mess
     words = f" {_plain(part.text)}"
     paths = (path for value, path in _values(element, item.key) if words.endswith(f" {_plain(shown(value))}"))
     return replace(part, path=next(paths, ""))
+
+
+def name_rect(item: SceneItem, name: str) -> Rect | None:
+    """Return where the item shows this name: whole, elided, or broken into lines."""
+    lines = []
+    for text, transform in texts_of(item.marks):
+        rect = transform.apply_to_rect(text_bounds(text))
+        if ClickedPart("", text=text.text).is_name(name) or (name and text.text.startswith(name + _SEPARATOR)):
+            return rect
+        if text.text.removesuffix("…") in name:
+            lines.append(rect)
+    return around(lines) if lines else None
 
 
 def fabric_switch_of(design: Design, part: ClickedPart) -> FabricSwitch | None:

@@ -38,6 +38,7 @@ class ProblemHandlers(WindowPart):
         self._canvas = canvas
         self._panels = panels
         panels.each.subjects_shown.connect(self.show_subjects)
+        canvas.host.badge_opened.connect(self.show_findings)
         panels.each.fix_asked.connect(self.show_fix)
         panels.each.waive_asked.connect(self.ask_waiver)
         panels.each.unwaive_asked.connect(self.unwaive)
@@ -52,6 +53,11 @@ class ProblemHandlers(WindowPart):
         """Select the subjects of a finding and scroll them into view."""
         self._controller.select(subjects)
         self._canvas.reveal(subjects)
+
+    def show_findings(self, findings: tuple[Finding, ...]) -> None:
+        """Open Problems with these findings at the top, and select the first."""
+        self._panels.show_panel("bottom", "problems")
+        self._panels.each.problems.show_first(findings)
 
     def show_fix(self, finding: Finding) -> None:
         """Show what a quick fix would change."""
@@ -85,9 +91,16 @@ class ProblemHandlers(WindowPart):
                 return
 
     def _step(self, *, back: bool) -> None:
+        """Go to the next or previous finding; from an element that the user selected, to those of its badge."""
         self._controller.set_mode(Mode.DESIGN)
         self._panels.show_panel("bottom", "problems")
-        self._panels.each.problems.step(back=back)
+        problems = self._panels.each.problems
+        is_stepping = problems.chosen is not None and set(self._controller.selection) <= set(problems.chosen.subjects)
+        badged = () if is_stepping else self._canvas.host.selected_findings()
+        if badged:
+            problems.show_first(badged)
+        else:
+            problems.step(back=back)
 
     def _fix(self, dialog: "FixDialog") -> None:
         apply_fix(self._controller, dialog.command, dialog.cost)

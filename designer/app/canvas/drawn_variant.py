@@ -1,5 +1,6 @@
 """Composes the diagram of the current variant, or of a tool's preview, with finding badges."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
 
@@ -17,7 +18,7 @@ from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.legibility import LARGEST_TEXT, PRESENTED_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.overlays.badges import findings_overlay
+from designer.drawing.overlays.badges import badges_of, findings_overlay
 from designer.drawing.views.view import View, compose_view
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.layout.slots import SHEET, is_on_sheet
@@ -86,6 +87,14 @@ class DrawnVariant(QObject):
         design = self.design if self.is_overview else None
         route = design.layout.route_of(chosen[0]) if design is not None and len(chosen) == 1 else None
         return () if route is None else tuple(Point(point.x, point.y) for point in route.waypoints)
+
+    def badged_findings(self, keys: Collection[str]) -> tuple[Finding, ...]:
+        """Return the findings in the badges of these scene items, gravest first."""
+        if self._composed is None:
+            return ()
+        badges = badges_of(self._composed, self._view.canvas.value, self._shown_findings)
+        badged = [finding for badge in badges if badge.key in keys for finding in badge.findings]
+        return tuple(finding for finding in self._shown_findings if finding in badged)
 
     def show_document(self, *, anew: bool = True) -> None:
         """End any preview and show the document; without ``anew``, recompose only if the design has changed."""

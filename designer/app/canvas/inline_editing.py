@@ -11,13 +11,16 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.base.texts import msg, msg_in
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.clicked_part import name_rect
+from designer.drawing.graphics.geometry import Rect, point_along
 from designer.drawing.graphics.scene import SceneItem
 from designer.editing.commands.elements import RenameElement
 from designer.editing.undo.command import Command
 from designer.model.note import Note
 
-_NAME_WIDTH, _WIDEST, _HEIGHT = 180, 320, 28
+_NAME_WIDTH, _WIDEST, _HEIGHT = 150, 320, 28
+_TEXT_INSET = 10
+"""How far the editor's text stands from its left edge, in pixels."""
 
 
 class InlineEditing(QObject):
@@ -61,20 +64,36 @@ class InlineEditing(QObject):
             editor.insertPlainText(typed)
 
     def _begin_name(self, element_id: str, item: SceneItem, name: str, typed: str) -> None:
-        """Open a name editor at the top of a symbol or in the middle of a link."""
+        """Open a name editor that covers the old name."""
         self.close()
-        box = item.bounds
-        start = box.centre if item.is_line else Point(box.x, box.y)
-        corner = self._view.mapFromScene(start.x, start.y)
-        roomy = max(_NAME_WIDTH, round(min(box.width, _WIDEST) * self._view.current_scale))
-        width = _NAME_WIDTH if item.is_line else roomy
         editor = NameEditor(self._view.viewport(), name, element_id)
-        editor.setGeometry(QRect(corner.x() - (width // 2 if item.is_line else 0), corner.y(), width, _HEIGHT))
+        editor.setGeometry(self._name_geometry(item, name))
         editor.setPlaceholderText("" if name else self._context.text(msg_in("arrow", "Label")))
         editor.abandoned.connect(self.close)
         self._open(editor)
         if typed:
             editor.insert(typed)
+
+    def _name_geometry(self, item: SceneItem, name: str) -> QRect:
+        """Return the editor's place: on a link's label or middle, on a symbol's name, or else at its top."""
+        box = item.outline.bounds()
+        if item.is_line:
+            label = self._view.canvas.value.by_key.get(f"{item.key}:label")
+            middle = point_along(item.outline.flattened()[0], 0.5)
+            covered = self._on_screen(label.outline.bounds() if label else Rect(*middle, 0, 0))
+        elif (text := name_rect(item, name)) is not None:
+            width = max(text.width, min(box.right - text.x, _WIDEST))
+            covered = self._on_screen(Rect(text.x, text.y, width, text.height)).adjusted(-_TEXT_INSET, -2, 0, 2)
+        else:
+            covered = self._on_screen(Rect(box.x, box.y, min(box.width, _WIDEST), 0))
+        geometry = QRect(0, 0, max(covered.width(), _NAME_WIDTH), max(covered.height(), _HEIGHT))
+        geometry.moveCenter(covered.center())
+        if not item.is_line:
+            geometry.moveLeft(covered.left())
+        return geometry
+
+    def _on_screen(self, rect: Rect) -> QRect:
+        return QRect(self._view.mapFromScene(rect.x, rect.y), self._view.mapFromScene(rect.right, rect.bottom))
 
     def close(self) -> None:
         """Close the editor and discard uncommitted text."""

@@ -4,6 +4,7 @@ from typing import Any
 
 from PySide6.QtCore import QElapsedTimer, QObject, Signal
 
+from designer.analysis.finding import Finding
 from designer.app.canvas.canvas_overlays import CanvasOverlays
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.drawn_variant import DrawnVariant
@@ -37,6 +38,8 @@ class CanvasToolHost(QObject):
     link_started = Signal(str, object)
     properties_asked = Signal()
     part_opened = Signal(object, bool)
+    badge_opened = Signal(object)
+    """The findings of the badge that was clicked, gravest first."""
     previewing_changed = Signal()
     tool_finished = Signal()
 
@@ -111,6 +114,11 @@ class CanvasToolHost(QObject):
         loose = None if self._drawn.is_overview else loose_item_at(self.picture, point)
         item = loose or self._view.canvas.pickable_at(point)
         return None if item is None or self.design is None else part_at(self.design, item, point, self._context.text)
+
+    def selected_findings(self) -> tuple[Finding, ...]:
+        """Return the findings in the badges of the selected elements, gravest first."""
+        keys = {item.key for element_id in self.selection for item in self.picture.items_of(element_id)}
+        return self._drawn.badged_findings(keys)
 
     # Editing
 
@@ -205,7 +213,10 @@ class CanvasToolHost(QObject):
         self.properties_asked.emit()
 
     def open_part(self, part: ClickedPart, *, edits: bool) -> None:
-        self.part_opened.emit(part, edits)
+        if part.badge:
+            self.badge_opened.emit(self._drawn.badged_findings((part.badge,)))
+        else:
+            self.part_opened.emit(part, edits)
 
     def trigger_key(self, keys: str) -> bool:
         return self._context.preferences.single_keys and self._actions.trigger_canvas_key(keys)

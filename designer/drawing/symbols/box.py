@@ -13,7 +13,7 @@ RADIUS = 8.0
 _INSET, _ICON = 10.0, 28.0
 _THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 18.0, 34.0
 _DETAIL = Style(12, role=Role.DIM)
-_ICONS = {
+BOX_ICONS = {
     BoxIcon.SERVER: icons.server_icon,
     BoxIcon.BACKUP: icons.archive_icon,
     BoxIcon.FIREWALL: icons.wall_icon,
@@ -39,13 +39,13 @@ def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -
         ]
 
     forms = [(start, most) for most in (1 if box.detail else lines, lines) for start in (left, _INSET)]
-    forms = forms[1::2] if box.icon not in _ICONS else forms if lettering.least > name.size else forms[::2]
+    forms = forms[1::2] if box.icon not in BOX_ICONS else forms if lettering.least > name.size else forms[::2]
     left, most = next((form for form in forms if ELLIPSIS not in "".join(broken(*form))), forms[-1])
     if lines > most and lettering.least > name.size and lettering.width(box.detail, _DETAIL) > right - left:
         left = _INSET
     if left > _INSET:
         scale, top = _ICON / icons.SIZE, (BOX_HEIGHT - _ICON) / 2
-        marks.append(Group(_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=top)))
+        marks.append(Group(BOX_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=top)))
     rows = [(text, name) for text in broken(left, most)] + [(box.detail, _DETAIL)] * bool(box.detail)
     rows, pitch = rows[: lines + (lettering.least <= _THREE_LINES_UP_TO)], 7 + 0.75 * lettering.size(name)
     for number, (text, style) in enumerate(rows):

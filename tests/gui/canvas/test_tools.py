@@ -383,8 +383,6 @@ def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     hand.click(hand.middle("array-s"))
 
     assert controller.commands == [Connect(DESIGN, "s1", "array-s")]
-    assert canvas.tool_name == "link", "the pen stays in the hand"
-    QTest.keyClick(canvas.view, Qt.Key.Key_Escape)
     assert canvas.tool_name == "select"
 
 

@@ -10,13 +10,14 @@ from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Point
 
 _CLICK_PIXELS = 5
+_REPEAT = Qt.KeyboardModifier.ShiftModifier
 _STEPS = {Qt.Key.Key_Tab, Qt.Key.Key_Backtab, Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down}
 _FIRST_END = msg("Click the two sites, nodes or arrays to connect. Esc cancels.")
 _ARROW_START = msg("Click where the arrow starts, or choose each end with Tab and Enter. Esc cancels.")
 
 
 class ConnectTool(CanvasTool):
-    """Creates a link with two clicks or a drag; invalid targets are dimmed and show the reason."""
+    """Creates one link or arrow, or several while Shift is held. Invalid targets are dimmed and show the reason."""
 
     cursor = Qt.CursorShape.CrossCursor
 
@@ -50,7 +51,7 @@ class ConnectTool(CanvasTool):
         elif source is None:
             source = chosen[-1]
         else:
-            self._pull.connect(chosen[-1])
+            self._pull.connect(chosen[-1], repeats=bool(modifiers & _REPEAT))
             return True
         if source and (item := self._host.picture.symbol_of(source)) and self._pull.begin(source, item.bounds.centre):
             self._host.show_hint(msg("Select the other end with Tab or the arrows, then press Enter."), beside=source)
@@ -62,7 +63,7 @@ class ConnectTool(CanvasTool):
             return
         self._pressed = pointer
         if self.is_busy:
-            self._pull.end(pointer.at)
+            self._pull.end(pointer.at, repeats=pointer.holds(_REPEAT))
             self._pressed = None
             return
         self.start_at(pointer.at)
@@ -86,7 +87,7 @@ class ConnectTool(CanvasTool):
         if pressed is None or not self.is_busy:
             return
         if (pointer.screen - pressed.screen).manhattanLength() > _CLICK_PIXELS:
-            self._pull.end(pointer.at)
+            self._pull.end(pointer.at, repeats=pointer.holds(_REPEAT))
 
     def cancel(self) -> None:
         self._pressed = None

@@ -90,7 +90,7 @@ class LinkDrag:
         self._host.adorn(wire=Wire(self._start, at, allowed), target=target, is_target_allowed=refusal is None)
         self._host.show_hint(refusal)
 
-    def end(self, at: Point) -> bool:
+    def end(self, at: Point, *, repeats: bool = False) -> bool:
         """Connect to the element here; return whether the drag is over. A refused target keeps it going."""
         design, source, target = self._host.design, self._source, self.target_at(at)
         if design is None or source is None:
@@ -102,10 +102,10 @@ class LinkDrag:
             if is_new:
                 self._host.offer_insert(at, connected_to=source)
             return True
-        return self.connect(target)
+        return self.connect(target, repeats=repeats)
 
-    def connect(self, target: str) -> bool:
-        """End at this element unless it is refused. A new arrow ends the tool and asks for its label."""
+    def connect(self, target: str, *, repeats: bool = False) -> bool:
+        """End at this element unless it is refused. Without ``repeats`` the tool ends, and an arrow is named."""
         design, source = self._host.design, self._source
         if design is None or source is None or target == source:
             return False
@@ -116,9 +116,10 @@ class LinkDrag:
         self.drop()
         if reconnected is None:
             is_done = self._host.commit_new((AddArrow if self._draws_arrows else Connect)(design.id, source, target))
-            if is_done and self._host.design and self._host.design.arrows != design.arrows:
+            if is_done and not repeats:
                 self._host.finish_tool()
-                self._host.rename(self._host.selection[0])
+                if self._host.design and self._host.design.arrows != design.arrows:
+                    self._host.rename(self._host.selection[0])
         elif target != reconnected[1]:
             self._host.commit(MoveEnd(design.id, *reconnected, target))
         return True

@@ -74,6 +74,8 @@ class ProblemsPanel(QWidget):
         """Cached heights by text and column width."""
         self._rows: tuple[ProblemRow, ...] = ()
         self._chosen_key: tuple[str, str, tuple[str, ...]] | None = None
+        self._lifted: frozenset[tuple[str, str, tuple[str, ...]] | None] = frozenset()
+        """The keys of the rows that a badge has opened. They stand first, whatever the filter and the grouping."""
         self._variants = VariantFindings(context.tasks, self)
         self._variants.arrived.connect(self._refresh)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
@@ -92,7 +94,7 @@ class ProblemsPanel(QWidget):
         self._when_seen = LazyRefresh(self)
         self._when_seen.due.connect(self._refresh)
         controller.findings_changed.connect(self._on_findings_changed)
-        controller.document_opened.connect(self._refresh)
+        controller.document_opened.connect(self._restore_order)
         self._refresh()
 
     @cached_property
@@ -117,6 +119,18 @@ class ProblemsPanel(QWidget):
             wanted = next((place for place in places if place > now), places[0])
         self.table.setCurrentCell(wanted, _SEVERITY)
         self.table.selectRow(wanted)
+
+    def show_first(self, findings: Sequence[Finding]) -> None:
+        """Put these findings of the shown variant at the top of the list, and select the first."""
+        if (design := self._controller.design) is None:
+            return
+        self._lifted = frozenset(ProblemRow(design, finding).key for finding in findings)
+        self._chosen_key = None
+        self._refresh()
+        if self._rows and self._rows[0].finding in findings:
+            self.table.setCurrentCell(0, _SEVERITY)
+            self.table.selectRow(0)
+            self.table.scrollToTop()
 
     @property
     def chosen(self) -> Finding | None:
@@ -160,7 +174,7 @@ class ProblemsPanel(QWidget):
         self._fit_rows()
 
     def _connect_signals(self) -> None:
-        self.bar.changed.connect(self._refresh)
+        self.bar.changed.connect(self._restore_order)
         self.bar.fix.clicked.connect(self.ask_fix)
         self.bar.wizard.clicked.connect(self.wizard_asked)
         self.bar.accept.clicked.connect(self.ask_accept)
@@ -196,6 +210,10 @@ class ProblemsPanel(QWidget):
         else:
             self._refresh()
 
+    def _restore_order(self) -> None:
+        self._lifted = frozenset()
+        self._refresh()
+
     def _refresh(self) -> None:
         judgement = self._controller.judgement
         if judgement.is_stale:
@@ -207,7 +225,9 @@ class ProblemsPanel(QWidget):
             return
         judged = self._findings_by_design()
         has_findings = any(findings for _, findings in judged)
-        self._rows = rows_of([(design, self._filtered(design, some)) for design, some in judged], self.bar.grouping)
+        lifted = (row for row in rows_of(judged, ProblemGrouping.NONE) if self._is_lifted(row))
+        others = rows_of([(design, self._filtered(design, some)) for design, some in judged], self.bar.grouping)
+        self._rows = (*lifted, *others)
         self.bar.setVisible(has_findings or self._shows_all)
         self._fill()
         if self._controller.design is None:
@@ -245,8 +265,12 @@ class ProblemsPanel(QWidget):
             return judged
         return tuple((variant, judgement.findings if variant is design else findings) for variant, findings in judged)
 
+    def _is_lifted(self, row: ProblemRow) -> bool:
+        return row.key in self._lifted and row.finding is not None and not row.finding.waived
+
     def _filtered(self, design: Design, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
-        ordered = sorted(findings, key=lambda finding: finding.waived)
+        others = (finding for finding in findings if not self._is_lifted(ProblemRow(design, finding)))
+        ordered = sorted(others, key=lambda finding: finding.waived)
         return tuple(finding for finding in ordered if self.bar.passes_filters(finding, _titles(design, finding)))
 
     def _fill(self) -> None:

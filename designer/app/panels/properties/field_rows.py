@@ -35,6 +35,7 @@ from designer.app.panels.fields.value_state import FieldState, ValueState
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
+from designer.app.widgets.box_icons import box_icon
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import restyle, show_or_hide, styled_label
 from designer.base.errors import EditRefused
@@ -42,6 +43,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
 from designer.model.note import Note
+from designer.model.surroundings import BoxIcon
 
 MIXED = "–"
 _HALF_WIDTH = 112
@@ -368,7 +370,10 @@ class ChoiceRow(FieldRow):
                 self._entries = entries
                 self._box.clear()
                 for text, value in entries:
-                    self._box.addItem(text, value)
+                    if self.spec.choices is BoxIcon:
+                        self._box.addItem(box_icon(BoxIcon(str(value)), self._context.ink), text, value)
+                    else:
+                        self._box.addItem(text, value)
             wanted = self._value.value if isinstance(self._value, Enum) else self._value
             self._box.setCurrentIndex(next((at for at, (_, value) in enumerate(entries) if value == wanted), -1))
             unlisted = self.spec.quantity.shown(wanted, self._context.translator) if isinstance(wanted, int) else ""
