@@ -225,6 +225,7 @@ _LABELS: dict[str, Message] = {
     "link_limbo_ms": msg("Link limbo period"),
     "local_restart_ms": msg("Restart on the same node"),
     "locked": msg("Position locked"),
+    "sized_by_hand": msg("Sized by hand"),
     "logo": msg("Logo"),
     "looks_alive_ms": msg("LooksAlive interval"),
     "lun": msg("LUN"),

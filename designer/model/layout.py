@@ -9,7 +9,10 @@ _MAX_COORDINATE = 1_000_000
 
 
 class Place(Frozen):
-    """Top left corner of an element's symbol, and its size if the user set one (sites, notes)."""
+    """Top left corner of an element's symbol, and its size if it has one of its own (sites, notes).
+
+    A site is at least this large, and encloses its members. It shrinks with them unless it is ``sized_by_hand``.
+    """
 
     element: IdText
     x: int = Field(ge=-_MAX_COORDINATE, le=_MAX_COORDINATE)
@@ -17,6 +20,7 @@ class Place(Frozen):
     width: int | None = Field(default=None, ge=1, le=_MAX_COORDINATE)
     height: int | None = Field(default=None, ge=1, le=_MAX_COORDINATE)
     locked: bool = False
+    sized_by_hand: bool = False
 
 
 class Waypoint(Frozen):

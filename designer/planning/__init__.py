@@ -4,7 +4,7 @@
 2. ``structure`` makes the elements that the choices call for.
 3. ``network`` cables and addresses them.
 4. ``generate`` places the VMs and gives every automatic value, with the steps in ``sizing``.
-5. ``auto_layout`` and ``layout_update`` position the symbols.
+5. ``auto_layout`` and ``carried_layout`` position the symbols.
 
 ``blueprint`` takes these steps for a new design, with the values of ``advice``. ``variants`` takes them for another
 shape or product of an existing one; ``reshape`` does so without step 4. No step calls these four.

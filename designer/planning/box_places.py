@@ -45,7 +45,9 @@ def box_places(design: Design) -> list[Place]:
         plan.put_outside(max(waiting, key=lambda box: any(key in plan.rects for key in plan.partners(box))))
     places = []
     for key, rect in plan.rects.items():
-        if rect != before.get(key):
+        # A site that is sized by hand encloses the boxes too, but keeps its own size for when they have gone.
+        is_enlarged_by_hand = key in plan.sized and rect.around(before[key]) == rect
+        if rect != before.get(key) and not is_enlarged_by_hand:
             size = {"width": rect.width, "height": rect.height} if key in plan.members else {}
             places.append(known.get(key, Place(element=key, x=0, y=0)).evolve(x=rect.x, y=rect.y, **size))
     return places
@@ -58,6 +60,7 @@ class _BoxPlan:
         self.design, self.arrows = design, design.shown_arrows
         self.members = {site.id: site_members(design, site.id) for site in design.sites}
         self.locked = {key for key, place in known.items() if place.locked}
+        self.sized = {key for key, place in known.items() if place.sized_by_hand}
         self.rects = {key: footprint(design.by_id[key], place) for key, place in known.items()}
         stored = {box.id: self.rects.pop(box.id) for box in design.boxes if box.id in known}
         self._enclose()
@@ -95,7 +98,7 @@ class _BoxPlan:
                 self._put(box, ((x, y) for y in count(top, step) for _, x in order))
         self._enclose()
         new = bounding_box(self._of(level))
-        for key in set(level) - self.locked:
+        for key in set(level) - self.locked - self.sized:
             self.rects[key] = Box(self.rects[key].x, new.y, self.rects[key].width, new.height)
         drop = (new.bottom - old.bottom) * any(map(new.meets, below.values()))
         for key, rect in below.items():

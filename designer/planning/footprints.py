@@ -18,6 +18,7 @@ from designer.planning.auto_layout import (
     ARRAY_WIDTH,
     BOX_HEIGHT,
     BOX_WIDTH,
+    COLUMN_GAP,
     EMPTY_HEIGHT,
     EMPTY_WIDTH,
     MEDIATOR_HEIGHT,
@@ -28,6 +29,7 @@ from designer.planning.auto_layout import (
     NOTE_WIDTH,
     SITE_HEAD,
     SITE_PADDING,
+    STORAGE_GAP,
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
@@ -65,8 +67,20 @@ class Box:
         x, y = min(self.x, other.x), min(self.y, other.y)
         return Box(x, y, max(self.right, other.right) - x, max(self.bottom, other.bottom) - y)
 
+    def moved(self, dx: int, dy: int) -> "Box":
+        return Box(self.x + dx, self.y + dy, self.width, self.height)
+
     def grown(self, margin: int) -> "Box":
         return Box(self.x - margin, self.y - margin, self.width + 2 * margin, self.height + 2 * margin)
+
+
+NEW_SITE = Box(
+    0,
+    0,
+    2 * SITE_PADDING + 2 * NODE_WIDTH + COLUMN_GAP,
+    SITE_HEAD + NODE_HEIGHT + STORAGE_GAP + ARRAY_HEIGHT + 2 * SITE_PADDING,
+)
+"""A new site has room for two nodes and an array, so it need not grow while they are added."""
 
 
 def padded(inner: Box) -> Box:

@@ -25,7 +25,6 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.advice import products_for, usual_witness_of, witnesses_for
 from designer.planning.arithmetic.packing import local_owners
-from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import (
     QUORUM_MODES,
     Blueprint,
@@ -34,6 +33,7 @@ from designer.planning.blueprint import (
     design_id_of,
     site_misfit,
 )
+from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import main_sites, node_counts, oldest_era
 from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_following_network
@@ -132,7 +132,7 @@ def witness_place(design: Design) -> WitnessPlace:
 
 
 def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
-    """Return the design in another configuration, with a new layout and the matching blueprint id and label.
+    """Return the design in another configuration, arranged alike, with the matching blueprint id and label.
 
     Existing nodes are kept in order; added ones copy the last of their site. VMs stay at their site and are distributed
     round-robin; owner lists follow, local nodes first. Raises ``DesignerError`` unless its sites have nodes and the
@@ -186,13 +186,14 @@ def witness_after(design: Design, shape: Shape) -> WitnessPlace:
 
 def _restructured(design: Design, shape: Shape, product: StorageProduct, words: DefaultNames) -> Design:
     """Reshape a design that is not stretched, or will not be. A site comes before its nodes, and storage after them."""
+    drawn = design
     design = _on_product(design, product, words) if design.is_single_site and shape.secondary else with_roles(design)
     present = shape_of(design)
     design = _with_nodes(design, Shape(shape.primary, shape.secondary or present.secondary, present.witness))
     design = _with_witness_and_votes(_on_product(design, product, words), shape, words)
     if is_unstretched(design):
         design = with_following_network(design, with_own_disks(design))
-    return design.evolve(layout=arrange(design))
+    return design.evolve(layout=carried_layout(drawn, design))
 
 
 def _with_nodes(design: Design, shape: Shape) -> Design:
@@ -215,7 +216,7 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
     )
     notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
     reshaped = with_following_network(design, with_fitting_pools(design, reshaped))
-    return reshaped.evolve(notes=notes, layout=arrange(reshaped, design.layout))
+    return reshaped.evolve(notes=notes, layout=carried_layout(design, reshaped))
 
 
 def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
@@ -242,7 +243,7 @@ def with_witness_at(design: Design, place: WitnessPlace, words: DefaultNames = E
     changed = design.evolve(notes=notes, layout=design.layout.evolve(places=(), routes=()), **parts)
     notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
     changed = with_following_network(design, changed)
-    return changed.evolve(notes=notes, layout=arrange(changed, design.layout))
+    return changed.evolve(notes=notes, layout=carried_layout(design, changed))
 
 
 def _product_for(design: Design, product_id: str) -> StorageProduct:

@@ -7,11 +7,10 @@ from designer.model.design import Design
 from designer.model.products import product_named
 from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import StorageProduct
-from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import with_advised_settings
+from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import node_counts
 from designer.planning.generate import generate, with_known_set_values
-from designer.planning.layout_update import updated_layout
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape, shape_of, with_witness_at, witness_after
 from designer.planning.sizing.votes import with_all_votes_set, with_fewest_votes_set
@@ -22,7 +21,7 @@ from designer.planning.structure.storage_change import with_storage
 def variant_of(
     design: Design, shape: Shape, *, words: DefaultNames = ENGLISH_NAMES, exact_votes: bool = False
 ) -> Design:
-    """Return the design in another shape, generated for it.
+    """Return the design in another shape, generated for it and arranged like the original.
 
     Its votes are automatic, unless the shape removes some or ``exact_votes`` asks for the shape's in any case.
     """
@@ -34,7 +33,7 @@ def variant_of(
         variant = with_fewest_votes_set(generate(with_all_votes_set(variant)))
     else:
         variant = generate(variant)
-    return variant.evolve(layout=arrange(variant, design.layout))
+    return variant.evolve(layout=carried_layout(design, variant))
 
 
 def with_product(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
@@ -56,7 +55,7 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
     changed = _with_defaults_of(design, changed, choice.product)
     changed = generate(changed, rebalances=has_new_architecture or design.cluster.spreads_vms)
-    return changed.evolve(layout=updated_layout(design, changed))
+    return changed.evolve(layout=carried_layout(design, changed))
 
 
 def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -> Design:

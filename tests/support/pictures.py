@@ -1,15 +1,15 @@
 """Designs to draw: every shape of the blueprint and every shipped sample, and questions asked of a scene."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import combinations, pairwise
 
 from designer.assets.loader import sample_names
 from designer.base.texts import ENGLISH
-from designer.drawing.diagram.compose import compose
+from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.geometry import Point, Rect, crosses
 from designer.drawing.graphics.marks import Text, flattened, text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.graphics.scene import Scene, SceneItem
+from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, Scene, SceneItem
 from designer.model.design import Design
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.shipped import sample_project
@@ -53,3 +53,17 @@ def line_crosses(points: Sequence[Point], rect: Rect) -> bool:
 def words_of(scene: Scene) -> list[str]:
     """All texts of a scene in drawing order."""
     return [mark.text for mark, _ in flattened(scene.marks) if isinstance(mark, Text)]
+
+
+def overlapping_symbols(design: Design, least_text: float = 0.0) -> list[tuple[str, str]]:
+    """The keys of the cards, labels and sites that cover each other. Labels and pools may cross the edge of a site."""
+    scene = drawn(design, options=PictureOptions(least_text=least_text, legend=False))
+    solid = [(item, item.outline.bounds()) for item in scene.items if not item.is_line and not item.part_of]
+    pools = {pool.id for pool in design.pools}
+    overlaps = []
+    for (lower, lower_rect), (upper, upper_rect) in combinations(solid, 2):
+        may_cross = upper.z == LABEL_Z or upper.element_id in pools
+        is_on_site = lower.z == SITE_Z != upper.z and (may_cross or lower_rect.grown(1).contains(upper_rect))
+        if lower_rect.overlaps(upper_rect, -1) and not is_on_site:
+            overlaps.append((lower.key, upper.key))
+    return overlaps

@@ -11,7 +11,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.layout.bounds import Box, boxes, site_at
-from designer.editing.layout.slots import card_slot
+from designer.editing.layout.slots import dropped_card
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.new_elements import ElementKind
@@ -37,6 +37,7 @@ from designer.planning.auto_layout import (
     NODE_WIDTH,
     NOTE_HEIGHT,
     NOTE_WIDTH,
+    SITE_GAP,
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
@@ -87,12 +88,12 @@ class Placeable:
     def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> AddElement | MacroCommand:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
 
-        Sites go to their usual places, and a node or array to the free place in its site that is nearest to the point.
-        With ``settles``, the point only selects the site. The first node or array of an empty design also creates its
-        site. A point on the outline of a missing host also creates that host. A box joins its site's bottom row.
+        A site, node or array that is dropped near its usual place lines up with the others. With ``settles``, the
+        point only selects the site. The first node or array of an empty design also creates its site. A point on the
+        outline of a missing host also creates that host.
         """
         if self.kind in _SITED and all(site.role is SiteRole.THIRD for site in design.sites):
-            return self._with_host(design, PLACEABLES[0].command(design, x, y), x, y)
+            return self._with_host(design, PLACEABLES[0].command(design, x, y, settles=True), x, y)
         if (offered := self._offered_host(design, x, y)) is not None:
             return self._with_host(design, offered, x, y)
         host = self._host(design, x, y)
@@ -112,12 +113,24 @@ class Placeable:
 
     def _corner(self, design: Design, host: str | None, x: int, y: int) -> tuple[int | None, int | None]:
         if self.kind in _SITED and host is not None:
-            slot = card_slot(design, host, Node if self.kind is ElementKind.NODE else Array, near=(x, y))
+            slot = dropped_card(design, host, Node if self.kind is ElementKind.NODE else Array, (x, y))
             return slot.x, slot.y
-        if not self.has_own_position or self.kind is ElementKind.SITE or (self.kind is ElementKind.BOX and host):
+        if self.kind is ElementKind.SITE:
+            return self._site_corner(design, x, y)
+        if not self.has_own_position:
             return None, None
-        width, height = _SIZES[self.kind]
-        return round((x - width // 2) / 8) * 8, round((y - height // 2) / 8) * 8
+        return _centred_on(x, y, *_SIZES[self.kind])
+
+    def _site_corner(self, design: Design, x: int, y: int) -> tuple[int | None, int | None]:
+        """Leave a site to its usual place if it is the first, or is dropped near that place or on another site."""
+        if not design.sites or site_at(design, x, y) is not None:
+            return None, None
+        project, adding = Project(designs=(design,)), AddElement(design.id, self.kind, role=self.role, wired=True)
+        try:
+            usual = boxes(adding.apply(project).design(design.id))[adding.new_id(project)]
+        except EditRefused:
+            return None, None
+        return (None, None) if usual.grown(SITE_GAP).holds(x, y) else _centred_on(x, y, usual.width, usual.height)
 
     def _offered_host(self, design: Design, x: int, y: int) -> AddElement | None:
         """Return the command that adds the missing site at the point, or the first node or array of the site there."""
@@ -182,6 +195,11 @@ class Placeable:
     @property
     def _is_share(self) -> bool:
         return self.kind is ElementKind.WITNESS and self.witness_kind is WitnessKind.FILE_SHARE
+
+
+def _centred_on(x: int, y: int, width: int, height: int) -> tuple[int, int]:
+    """Return the corner, on the grid, of a symbol of this size whose middle is at the point."""
+    return round((x - width // 2) / 8) * 8, round((y - height // 2) / 8) * 8
 
 
 def _role(kind: WorkloadKind, text: Message, action: str) -> Placeable:

@@ -19,8 +19,8 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.storage.product import StorageProduct
-from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import node_counts, oldest_era
 from designer.planning.labels import label_beside
 from designer.requirements.inheritance import as_new_variant
@@ -125,6 +125,8 @@ def _placed(
     staying = [design for design in project.designs if design not in earlier]
     named = project.evolve(designs=tuple(staying), scenarios=(), recommended=None)
     taken_ids = {design.id for design in project.designs}
+    # A proposal is arranged like the user's own drawing, preferably one that has both sites.
+    drawn = max(designs, key=lambda design: (not design.is_proposal, len(node_counts(design))))
 
     proposal = []
     for product, result in results.items():
@@ -136,7 +138,7 @@ def _placed(
         is_new = design not in project.designs
         if is_new and not (design.is_proposal and any(_continues(design, each) for each in old)):
             design = as_new_variant(design, designs, keeps_stated=False)
-            design = design.evolve(description="", layout=arrange(design), is_proposal=True)
+            design = design.evolve(description="", layout=carried_layout(drawn, design), is_proposal=True)
             design = design.evolve(label=label_beside(design, (*staying, *found), words))
             keeps_shape = bool(old) and node_counts(old[0]) == node_counts(design)
             design = design.evolve(id=old[0].id if keeps_shape else free_id(design.id, taken_ids))

@@ -10,8 +10,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import pinned, with_places
-from designer.editing.layout.slots import kept_level, kept_over_gap
-from designer.editing.layout.spacing import uncovered, with_free_positions
+from designer.editing.layout.slots import kept_level, kept_over_gap, slot_of
+from designer.editing.layout.spacing import dropped, uncovered, with_free_positions
 from designer.editing.support import allowed_connections, auto_wiring, new_elements
 from designer.editing.support.auto_storage import with_volumes_at_own_site, with_volumes_following
 from designer.editing.support.cabling import cabled
@@ -120,7 +120,7 @@ class AddElement(BaseCommand):
         if self.x is None or self.y is None:
             return after
         placed = pinned(design, with_places(after, [Place(element=box_id, x=self.x, y=self.y)]))
-        return kept_level(design, uncovered(placed, box_id))
+        return kept_level(design, dropped(placed, box_id))
 
     def _placed(self, design: Design) -> Design:
         after, new_id = self._create(design)
@@ -128,7 +128,12 @@ class AddElement(BaseCommand):
             return after
         if self.x is None or self.y is None:
             return with_free_positions(after, (new_id,))
-        placed = pinned(design, with_places(after, [Place(element=new_id, x=self.x, y=self.y)]))
+        place = Place(element=new_id, x=self.x, y=self.y)
+        if self.kind is ElementKind.SITE and self.wired and (usual := slot_of(after, new_id)):
+            place = place.evolve(width=usual.width, height=usual.height)
+        placed = pinned(design, with_places(after, [place]))
+        if self.kind in {ElementKind.WITNESS, ElementKind.MEDIATOR}:
+            return dropped(placed, new_id)
         return placed if self.kind is ElementKind.SITE else uncovered(placed, new_id)
 
     def _create(self, design: Design) -> tuple[Design, str | None]:

@@ -92,7 +92,7 @@ class MoveIntoSite(DesignCommand):
 
 @record
 class ResizeSite(DesignCommand):
-    """Set the position and size of a site's frame, which always encloses its members."""
+    """Set the position and size of a site's frame, which always encloses its members and no longer shrinks."""
 
     site_id: str
     x: int
@@ -454,7 +454,8 @@ def _with_box(design: Design, element_id: str, box: Box) -> Design:
     place = bounds.places(design)[element_id]
     if place.locked:
         raise _locked_error(design, (element_id,))
-    return with_places(design, [place.evolve(x=box.x, y=box.y, width=box.width, height=box.height)])
+    place = place.evolve(x=box.x, y=box.y, width=box.width, height=box.height)
+    return with_places(design, [place.evolve(sized_by_hand=isinstance(design.by_id[element_id], Site))])
 
 
 def _movable_boxes(design: Design, element_ids: tuple[str, ...], *, least: int) -> dict[str, Box]:

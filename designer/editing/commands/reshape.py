@@ -36,7 +36,7 @@ class AddDerivedDesign(BaseCommand):
 
 @record
 class AddShape(BaseCommand):
-    """Append the design in another topology as a variant, with the same VMs and settings and a new layout."""
+    """Append the design in another topology as a variant, with the same VMs, settings and arrangement."""
 
     design_id: str
     shape: Shape

@@ -3,6 +3,10 @@
 Symbols without a stored position use that of the automatic layout. Units are points; y grows downwards.
 """
 
+from collections.abc import Mapping
+from operator import is_
+
+from designer.base.memoize import memoize
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.layout import Place
@@ -57,6 +61,11 @@ def is_sizable(element: Element) -> bool:
 
 def places(design: Design) -> dict[str, Place]:
     """Return the position of every symbol by id, in listing order."""
+    return dict(_places(design))
+
+
+@memoize(same=is_)  # every step of an edit asks for them
+def _places(design: Design) -> dict[str, Place]:
     known = {place.element: place for place in (*design.layout.places, *box_places(design))}
     standing = positioned_ids(design)
     if any(element_id not in known for element_id in standing):
@@ -80,6 +89,11 @@ def is_fully_locked(design: Design) -> bool:
 
 def boxes(design: Design) -> dict[str, Box]:
     """Return the bounding box of every symbol. A site always encloses its members."""
+    return dict(_boxes(design))
+
+
+@memoize(same=is_)
+def _boxes(design: Design) -> dict[str, Box]:
     by_id = {key: footprint(design.by_id[key], place) for key, place in places(design).items()}
     for site in design.sites:
         inner = contents(design, site.id, by_id)
@@ -98,7 +112,7 @@ def frame_without(design: Design, site_id: str, gone: tuple[str, ...]) -> Box:
     return frame
 
 
-def contents(design: Design, site_id: str, found: dict[str, Box]) -> Box | None:
+def contents(design: Design, site_id: str, found: Mapping[str, Box]) -> Box | None:
     """Return the frame that a site needs for its members, with header and padding; None for an empty site."""
     inside = [found[member] for member in members_of(design, site_id)]
     if not inside:

@@ -27,18 +27,13 @@ from designer.planning.auto_layout import (
     WITNESS_WIDTH,
     witness_site,
 )
+from designer.planning.footprints import NEW_SITE
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
 _FIRST_ROW = SITE_HEAD + SITE_PADDING
 """How far below the top of a site its nodes begin, which leaves room for the LAN."""
 _THIRD_SITE = bounds.padded(Box(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT))
-_FIRST_SITE = Box(
-    0,
-    _THIRD_SITE.height + MARGIN,
-    2 * SITE_PADDING + _COLUMN + NODE_WIDTH,
-    _FIRST_ROW + NODE_HEIGHT + STORAGE_GAP + ARRAY_HEIGHT + SITE_PADDING,
-)
-"""A new site has room for two nodes and an array, so it need not grow while they are added."""
+_FIRST_SITE = NEW_SITE.moved(0, _THIRD_SITE.height + MARGIN)
 _ARBITER_ROW = WITNESS_HEIGHT + SITE_PADDING
 SHEET = Box(0, 0, 2 * _FIRST_SITE.width + SITE_GAP, _FIRST_SITE.bottom + MARGIN)
 """The area in which a drawing starts: two sites, and the witness above them."""
@@ -108,6 +103,32 @@ def card_slot(
     return next(slot for column in count(inside.stop) for slot in free(range(column, column + 1), rows))
 
 
+def offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:
+    """Return the least offset at which a card lies within a site's frame, so that the site need not grow for it."""
+    needed = bounds.padded(card)
+    dx = max(min(0, frame.right - needed.right), frame.x - needed.x)
+    dy = max(min(0, frame.bottom - needed.bottom), frame.y - needed.y)
+    return dx, dy
+
+
+def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre: tuple[int, int]) -> Box:
+    """Return the place for a node or an array that is dropped into a site.
+
+    It lines up with the others of its kind. It stays where it is dropped if that place is free, and lining up would
+    take it far away or make the site grow.
+    """
+    boxes, slot = bounds.boxes(design), card_slot(design, site_id, kind, near=centre)
+    frame, (x, y) = boxes[site_id], centre
+    is_slot_inside = frame.around(bounds.padded(slot)) == frame
+    if (is_slot_inside and slot.grown(_COLUMN + SITE_PADDING).holds(x, y)) or not frame.holds(x, y):
+        return slot
+    card = Box((x - slot.width // 2) // 8 * 8, (y - slot.height // 2) // 8 * 8, slot.width, slot.height)
+    card = card.moved(*offset_into_frame(card, frame))
+    is_free = not any(card.grown(COLUMN_GAP // 2).meets(boxes[key]) for key in bounds.members_of(design, site_id))
+    has_pool = any(pool.site in {None, site_id} for pool in design.pools)
+    return card if is_free and not has_pool and frame.around(bounds.padded(card)) == frame else slot
+
+
 def kept_level(before: Design, after: Design) -> Design:
     """If the two sites were level and equally tall, stretch one to follow the other's growth."""
     lanes = _lane_ids(before)
@@ -117,7 +138,8 @@ def kept_level(before: Design, after: Design) -> Design:
     if len({(old[key].y, old[key].height) for key in lanes}) > 1:
         return after
     row = new[lanes[0]].around(new[lanes[1]])
-    short = (key for key in lanes if new[key].height < row.height and not known[key].locked)
+    free = (key for key in lanes if not (known[key].locked or known[key].sized_by_hand))
+    short = (key for key in free if new[key].height < row.height)
     return with_places(after, [known[key].evolve(y=row.y, height=row.height) for key in short])
 
 

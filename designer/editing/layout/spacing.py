@@ -8,7 +8,8 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import FreeSpace, free_space_for
 from designer.editing.layout.shifting import shifted, with_places
-from designer.editing.layout.slots import slot_of
+from designer.editing.layout.shrinking import shrunk
+from designer.editing.layout.slots import offset_into_frame, slot_of
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import Site, SiteRole
@@ -24,7 +25,7 @@ _SIDEWAYS_PREFERENCE = 4
 
 
 def kept_apart(before: Design, after: Design) -> Design:
-    """Push sites apart after an edit that made them overlap or grow too close.
+    """Push sites apart after an edit that made them overlap or grow too close, once those that can have shrunk.
 
     The site that grew or moved stays. Its neighbour moves with its members to the side it was on, restoring the
     previous distance, and pushes the next one in turn. A site moved past another's centre swaps sides with it. A new
@@ -36,7 +37,7 @@ def kept_apart(before: Design, after: Design) -> Design:
     if _same_geometry(before, after):
         return after
     old = bounds.boxes(before)
-    return _kept_outside(_sites_apart(after, old), old)
+    return _kept_outside(_sites_apart(shrunk(before, after), old), old)
 
 
 def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
@@ -73,7 +74,7 @@ def _pull_back_cards(design: Design, site_id: str, other: str, old: Mapping[str,
                 _keep_out_zone(old[site_id], frame_box)[1] for frame_box in others if not frame_box.meets(old[site_id])
             )
             # A site's frame extends this far beyond its cards.
-            obstacles += [bounds.padded(half.around(_translated(half, 0, SITE_HEAD))) for half in halves]
+            obstacles += [bounds.padded(half.around(half.moved(0, SITE_HEAD))) for half in halves]
             design = shifted(design, {key: free_offset(box, obstacles, frame)})
     return design
 
@@ -126,7 +127,7 @@ def free_offset(block: Box, obstacles: Sequence[Box], frame: Box | None) -> tupl
     near = (way for way in product(across, down) if max(map(abs, way)) < _FAR // 2)
     offsets = sorted(near, key=lambda way: _offset_cost(block, way[0], way[1], frame))
     for dx, dy in offsets:
-        moved = _translated(block, dx, dy)
+        moved = block.moved(dx, dy)
         if not any(_overlap(moved, box, COLUMN_GAP) for box in obstacles):
             return dx, dy
     return 0, 0
@@ -183,6 +184,15 @@ def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
             place = place.evolve(width=box.width, height=box.height)
         design = with_places(design, [place])
     return design
+
+
+def dropped(design: Design, element_id: str) -> Design:
+    """Settle a symbol that was just dropped: within the frame of its site if it has one, and off other symbols."""
+    for site in design.sites:
+        if element_id in bounds.members_of(design, site.id):
+            frame = bounds.frame_without(design, site.id, (element_id,))
+            design = shifted(design, {element_id: offset_into_frame(bounds.boxes(design)[element_id], frame)})
+    return uncovered(design, element_id)
 
 
 def uncovered(design: Design, element_id: str) -> Design:
@@ -259,7 +269,7 @@ def _new_site_offset(design: Design, site_id: str) -> tuple[int, int]:
     if nearest == (0, 0) or not is_lane or abs(dx) > _SIDEWAYS_PREFERENCE * hypot(*nearest):
         return nearest
     top = next(other.y for other in others if _overlap(own, other))
-    in_line = _translated(own, dx, top - own.y)
+    in_line = own.moved(dx, top - own.y)
     return dx, 0 if any(_overlap(in_line, other) for other in others) else top - own.y
 
 
@@ -329,10 +339,6 @@ def _is_inside(box: Box, frame: Box) -> bool:
     return frame.around(box) == frame
 
 
-def _translated(box: Box, dx: int, dy: int) -> Box:
-    return Box(box.x + dx, box.y + dy, box.width, box.height)
-
-
 def _beside(low: int, high: int, from_low: int, from_high: int) -> tuple[int, int]:
     """Return the offsets that put a span after and before another one."""
     return from_high + COLUMN_GAP - low, from_low - COLUMN_GAP - high
@@ -340,7 +346,7 @@ def _beside(low: int, high: int, from_low: int, from_high: int) -> tuple[int, in
 
 def _offset_cost(block: Box, dx: int, dy: int, frame: Box | None) -> tuple[bool, bool, int, bool, int, int, int]:
     """Return the sort key of a candidate offset; lower is better."""
-    growth = _resize_penalty(_translated(block, dx, dy), frame)
+    growth = _resize_penalty(block.moved(dx, dy), frame)
     strays, goes_back = dx != 0 and dy != 0, dx < 0 or dy < 0
     return growth > 0, growth > 0 and strays, growth, growth > 0 and goes_back, abs(dx) + abs(dy), -dx, -dy
 

@@ -8,8 +8,8 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.reference import limits
 from designer.planning.carried_writes import with_writes_of
-from designer.planning.layout_update import with_parts
 from designer.planning.platforms import platform_of
+from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_plans import plan_for, without_drives
 from designer.planning.structure.storage_change import with_enough_drives, with_fitting_pools
 from designer.replica.sizing import disks_gib

@@ -341,6 +341,7 @@ class _Restoration:
                     width=size[0],
                     height=size[1],
                     locked=shape.fact("locked") == "true",
+                    sized_by_hand=shape.fact("sized_by_hand") == "true",
                 )
             )
         routes = (

@@ -24,7 +24,7 @@ from designer.planning.arithmetic.packing import (
     weights,
 )
 from designer.planning.extent import main_sites
-from designer.planning.layout_update import with_parts
+from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import LOCAL_CSV_PREFIX, USUAL_VOLUMES, local_csvs
 from designer.planning.storage_plans import free_ids, plan_of
 from designer.planning.structure.local_vms import local_vms, without_local_csvs

@@ -5,7 +5,7 @@ from collections.abc import Set as AbstractSet
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.extent import main_sites
-from designer.planning.layout_update import with_parts
+from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import local_csvs
 from designer.planning.structure.volumes import enlarged
 from designer.replica.clusters import each_cluster

@@ -28,9 +28,9 @@ from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.arithmetic.packing import drives_for, drives_needed, mirrored_drives_for
+from designer.planning.carried_layout import carried_layout
 from designer.planning.carried_writes import with_writes_of
 from designer.planning.extent import node_counts, oldest_era
-from designer.planning.layout_update import updated_layout
 from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_choice import (
     MAX_VOLUMES,
@@ -68,7 +68,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
     start = structure.with_sites(design, words)
     changed = structure.converted(design, start, choice, lambda ready: _Change(ready, choice, words).result())
     changed = with_following_network(start, with_enough_drives(changed))
-    return changed.evolve(layout=updated_layout(design, changed))
+    return changed.evolve(layout=carried_layout(design, changed))
 
 
 def with_enough_drives(design: Design) -> Design:

@@ -20,10 +20,10 @@ from designer.model.workload import ResourceGroup
 from designer.model.write_load import entered_change_percent
 from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at
 from designer.planning.carried_writes import with_writes_of
-from designer.planning.layout_update import with_parts
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
+from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import StorageChoice
 from designer.replica.clusters import clusters_of, on_nodes
 from designer.replica.links import site_links

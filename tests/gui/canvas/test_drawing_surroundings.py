@@ -1,14 +1,21 @@
 """Drawing boxes and arrows with the mouse and the keyboard."""
 
+from itertools import combinations
+
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QComboBox
 
 from designer.app.canvas.inline_editing import NameEditor
 from designer.app.search.command_palette import matching
 from designer.drawing.views.view import View
+from designer.editing.commands.elements import RemoveElements
+from designer.editing.commands.placement import ResizeSite
+from designer.editing.layout import bounds
 from tests.gui.canvas.test_first_drawing import drop, on
 from tests.support.builders import project_of, two_plus_one
+from tests.support.pictures import texts_in
 from tests.support.surroundings import BACKUP, COPY, surrounded
 
 _LEFT = Qt.MouseButton.LeftButton
@@ -61,6 +68,49 @@ def test_dragging_a_box_sets_its_site(window):
     assert window.canvas.design.find(BACKUP.id).site is None
     drag(window, on(window, BACKUP.id), on(window, "site-s"))
     assert window.canvas.design.find(BACKUP.id).site == "site-s"
+
+
+@pytest.mark.slow
+def test_a_box_lands_at_the_pointer_under_an_editor_that_covers_its_name(window, workspace):
+    workspace.controller.run(ResizeSite(window.canvas.design.id, "site-s", *_site_corner(window), 800, 520))
+    frame, view = bounds.boxes(window.canvas.design)["site-s"], window.canvas.view
+    drop(window, "box", view.mapFromScene(frame.x + 600, frame.y + 160))
+    box, boxes = window.canvas.design.boxes[-1], bounds.boxes(window.canvas.design)
+    assert boxes[box.id].holds(frame.x + 600, frame.y + 160)
+    assert boxes["site-s"] == frame
+    ((_, name),) = texts_in(window.canvas.picture.by_key[box.id])
+    editor = window.findChild(NameEditor).geometry()
+    assert editor.contains(view.mapFromScene(name.x, name.y))
+    assert editor.contains(view.mapFromScene(name.right, name.bottom))
+
+
+def _site_corner(window):
+    frame = bounds.boxes(window.canvas.design)["site-s"]
+    return frame.x, frame.y
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("modifier", [Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier])
+@pytest.mark.parametrize("tool", ["link", "arrow"])
+def test_link_and_arrow_end_after_one_use_unless_shift_is_held(window, workspace, tool, modifier):
+    design = window.canvas.design
+    workspace.controller.run(RemoveElements(design.id, tuple(link.id for link in design.replication_links)))
+    before = window.canvas.design
+    window.canvas.use_link(tool)
+    for end in ("array-p", "array-s"):
+        corner = window.canvas.picture.by_key[end].outline.bounds()
+        at = window.canvas.view.mapFromScene(corner.x + 12, corner.y + 8)
+        QTest.mouseClick(window.canvas.view.viewport(), _LEFT, modifier, at)
+    assert window.canvas.design != before
+    assert window.canvas.tool_name == (tool if modifier is Qt.KeyboardModifier.ShiftModifier else "select")
+
+
+@pytest.mark.slow
+def test_the_list_of_icons_shows_them(window, workspace):
+    workspace.controller.select((BACKUP.id,))
+    choices = next(box for box in window.findChildren(QComboBox) if box.findData("firewall") >= 0)
+    images = [choices.itemIcon(row).pixmap(18).toImage() for row in range(choices.count())]
+    assert not any(first == second for first, second in combinations(images, 2))
 
 
 def test_the_search_finds_the_box_by_what_it_shows(open_window, project):

@@ -17,6 +17,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.graphics.geometry import Point, corners_of, distance
+from designer.drawing.graphics.scene import BADGE_Z
 from designer.drawing.routes.waypoints import bend_at, bent_at_corner, bent_at_piece, is_level, piece_at
 from designer.editing.commands.connections import ends_of
 from designer.editing.commands.placement import MoveElements, MoveIntoSite, SetWaypoints
@@ -25,7 +26,7 @@ from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
 from designer.editing.layout.collision import FreeSpace, free_space_for
-from designer.editing.layout.slots import card_slot
+from designer.editing.layout.slots import dropped_card, offset_into_frame
 from designer.editing.support import allowed_connections
 from designer.editing.undo.command import Command
 from designer.model.array import Array
@@ -118,7 +119,9 @@ class SelectTool(SelectingTool):
         if handled is not None and self._pull.begin(handled, pointer.at):
             self._gesture = _Gesture.WIRING
             return
-        self._corner = corner_at(self._host, pointer)
+        part = self._host.part_at(pointer.at)
+        # A site's badge stands on the corner by which it is resized.
+        self._corner = None if part is not None and part.badge else corner_at(self._host, pointer)
         if self._corner is not None:
             self._element, self._gesture = self._corner.element_id, _Gesture.RESIZING
             return
@@ -193,6 +196,8 @@ class SelectTool(SelectingTool):
         """Return whether the part is a note, or the name or the blank area of a card."""
         element = self._find(part.element_id)
         name = getattr(element, "name", None)
+        if part.badge:
+            return False
         if name is None or part.is_vm_count or self._is_line(part.element_id):
             return isinstance(element, Note | Arrow)
         return not part.text or part.is_name(name)
@@ -330,7 +335,8 @@ class SelectTool(SelectingTool):
 
     def _cursor_at(self, pointer: Pointer, under: str | None) -> Qt.CursorShape:
         """Return the cursor that shows what a press here would start."""
-        if self._end_at(pointer) is not None:
+        badges = (item for item in self._host.picture.upper if item.z == BADGE_Z)
+        if self._end_at(pointer) is not None or any(badge.bounds.holds(pointer.at) for badge in badges):
             return Qt.CursorShape.PointingHandCursor
         if self._handle_at(pointer) is not None:
             return Qt.CursorShape.CrossCursor
@@ -530,12 +536,15 @@ def _leaves_sites(around: _DragContext, at: Point) -> bool:
 
 
 def _offset_into_row(design: Design, around: "_DragContext", site_id: str, offset: tuple[int, int]) -> tuple[int, int]:
-    """Correct the offset of a single node or array so that it lines up with those of its new site."""
+    """Correct the offset of a single card: a node or array lines up in its new site, any other stays in the frame."""
     card, frame = design.find(around.chosen[0]), around.frame
-    if around.chosen[1:] or not isinstance(card, Node | Array):
+    if around.chosen[1:]:
         return offset
+    if not isinstance(card, Node | Array):
+        dx, dy = offset_into_frame(frame.moved(*offset), dict(around.sites)[site_id])
+        return offset[0] + dx, offset[1] + dy
     centre = frame.x + offset[0] + frame.width // 2, frame.y + offset[1] + frame.height // 2
-    slot = card_slot(design, site_id, type(card), near=centre)
+    slot = dropped_card(design, site_id, type(card), centre)
     return slot.x - frame.x, slot.y - frame.y
 
 
