@@ -213,7 +213,7 @@ def _names(button: QAbstractButton) -> tuple[str, ...]:
 
 
 def drawing(user: User) -> None:
-    user.click("Empty project")
+    user.click("Draw a cluster")
     for label, across in (("Site", 0.2), ("Site", 0.8), ("Node", 0.1), ("Node", 0.3), ("Node", 0.7), ("VM", 0.1)):
         user.place(label, across, 0.4)
     user.confirm()

@@ -18,7 +18,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import BeatKind, Cue
 from designer.film.caption_bar import bar_rect, caption_bar
 from designer.film.closeup import CloseUp, has_closeup
-from designer.film.finale import finale_caption, finale_scene
+from designer.film.finale import finale_caption, finale_scene, has_visible_difference
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
 from designer.film.overview import FilmOverview
@@ -127,7 +127,7 @@ class Film:
     @cached_property
     def finale(self) -> Scene | None:
         """The closing frame of a live migration to the other site, which compares it with one within the site."""
-        if self.comparison is None:
+        if self.comparison is None or not has_visible_difference(self.comparison):
             return None
         lettering = Lettering(self.ruler, self.translator)
         return finale_scene(self.comparison, self.bounds, lettering, is_copy_assumed=saving_percent(self.design) > 0)

@@ -21,12 +21,16 @@ _LEFT, _RIGHT = 22.0, 738.0
 _BAR_LEFT, _BAR_WIDTH, _BAR_HEIGHT = 200.0, 466.0, 20.0
 _LOWER, _ROW = 218.0, 20.0
 _COLUMNS = (318.0, 392.0, 462.0)
+_WIDE_COLUMNS = (498.0, 618.0, _RIGHT)
+"""The right edges of the table's columns, beside the chart of rounds and without it."""
 _CHART = Rect(500.0, 248.0, 238.0, 112.0)
 _ROUNDS_LABELLED = 6
 _NUMBERED_FROM = 11.0
 """The narrowest segment that has room for its number."""
 _TENS_OF_SECONDS_US = 10 * US_PER_S
 _NOTICEABLE_US = 5_000
+_VISIBLE_US = 100_000
+"""The bars give their times to a tenth of a second."""
 
 _HEADING = Style(13, Face.SEMIBOLD)
 _TEXT = Style(12)
@@ -66,6 +70,12 @@ def _parts(comparison: MigrationComparison, *, in_blackout: bool = False) -> lis
     return [replace(part, number=n) for n, part in enumerate(used, 1) if part in _BLACKOUT or not in_blackout]
 
 
+def has_visible_difference(comparison: MigrationComparison) -> bool:
+    """Whether some part takes a different time across sites; otherwise the last frame would have nothing to show."""
+    differences = (part.time_us(comparison.across) - part.time_us(comparison.within) for part in _PARTS)
+    return any(abs(difference) >= _VISIBLE_US for difference in differences)
+
+
 def finale_caption(comparison: MigrationComparison) -> Caption:
     """Say what crossing sites costs; only a difference below ten seconds is called small."""
     across, within = comparison.across, comparison.within
@@ -89,12 +99,15 @@ def finale_scene(
     comparison: MigrationComparison, bounds: Rect, lettering: Lettering, *, is_copy_assumed: bool
 ) -> Scene:
     """Draw the comparison as large as fits ``bounds``. ``is_copy_assumed`` marks the memory copy as assumed too."""
+    rounds = comparison.across.rounds
+    has_chart = len(rounds) > 1
+    columns = _COLUMNS if has_chart else _WIDE_COLUMNS
     marks = (
         card(Rect(1, 1, _WIDTH - 2, _HEIGHT - 2), 10, Role.PANEL, Stroke(Role.LINE)),
         *_bars(comparison, lettering, msg("Whole migration of {vm}", vm=comparison.vm), _parts(comparison), top=32),
         *_bars(comparison, lettering, msg("Blackout, magnified"), _parts(comparison, in_blackout=True), top=122),
-        *_table(comparison, lettering, is_copy_assumed=is_copy_assumed),
-        *_rounds(comparison.across.rounds, lettering),
+        *_table(comparison, lettering, columns, is_copy_assumed=is_copy_assumed),
+        *(_rounds(rounds, lettering) if has_chart else ()),
         lettering.line(_footnote(comparison), Point(_LEFT, _HEIGHT - 16), _SMALL, room=_RIGHT - _LEFT),
     )
     scale = min(bounds.width / _WIDTH, bounds.height / _HEIGHT)
@@ -143,13 +156,15 @@ def _segment(part: _Part, rect: Rect, lettering: Lettering) -> Iterator[Mark]:
         yield lettering.line(str(part.number), at, _NUMBER, anchor="middle")
 
 
-def _table(comparison: MigrationComparison, lettering: Lettering, *, is_copy_assumed: bool) -> Iterator[Mark]:
+def _table(
+    comparison: MigrationComparison, lettering: Lettering, columns: Sequence[float], *, is_copy_assumed: bool
+) -> Iterator[Mark]:
     """List the parts with both times; the one that differs most is emphasized."""
     yield lettering.line(msg("Where the difference arises"), Point(_LEFT, _LOWER), _HEADING)
     y = _LOWER + _ROW
-    for x, head in zip(_COLUMNS, (msg("Same site"), msg("Other site"), msg("Difference")), strict=True):
+    for x, head in zip(columns, (msg("Same site"), msg("Other site"), msg("Difference")), strict=True):
         yield lettering.line(head, Point(x, y), _SMALL, anchor="end", room=70)
-    yield line(polyline((Point(_LEFT, y + 6), Point(_COLUMNS[-1], y + 6))), Role.LINE)
+    yield line(polyline((Point(_LEFT, y + 6), Point(columns[-1], y + 6))), Role.LINE)
     parts = _parts(comparison)
     times = [(part.time_us(comparison.within), part.time_us(comparison.across)) for part in parts]
     largest = max(_NOTICEABLE_US, *(across - within for within, across in times))
@@ -160,8 +175,8 @@ def _table(comparison: MigrationComparison, lettering: Lettering, *, is_copy_ass
         is_assumed = is_copy_assumed or Phase.MEMORY not in part.phases
         name = lettering.shown(part.name) + (" *" if is_assumed else "")
         yield from _segment(part, Rect(_LEFT, y - 11.5, 14, 14), lettering)
-        yield lettering.line(name, Point(_LEFT + 21, y), style, room=_COLUMNS[0] - _LEFT - 84)
-        for x, cell in zip(_COLUMNS, (_seconds(within), _seconds(across), _difference(across - within)), strict=True):
+        yield lettering.line(name, Point(_LEFT + 21, y), style, room=columns[0] - _LEFT - 84)
+        for x, cell in zip(columns, (_seconds(within), _seconds(across), _difference(across - within)), strict=True):
             yield lettering.line(cell, Point(x, y), style, anchor="end")
 
 
@@ -173,8 +188,6 @@ def _difference(time_us: int) -> Message | str:
 
 def _rounds(rounds: Sequence[SentRound], lettering: Lettering) -> Iterator[Mark]:
     """Draw a column for each memory round; of many rounds, only the first and the last are labelled."""
-    if not rounds:
-        return
     yield lettering.line(msg("Memory sent per round"), Point(_CHART.x, _LOWER), _HEADING, room=_CHART.width)
     pitch = _CHART.width / max(len(rounds), _ROUNDS_LABELLED)
     largest = max(1, *(sent.volume_kib for sent in rounds))

@@ -8,7 +8,6 @@ from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtWidgets import QAbstractButton, QGraphicsView, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
-from designer.analysis.finding import Severity
 from designer.app.document.document_controller import Mode
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
@@ -17,10 +16,11 @@ from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.steps import STEPS
 from designer.app.window.shell import Shell
 from designer.app.window.workspace import Workspace
-from designer.model.era import Era
+from designer.engine.kernel.state import Phase
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
+from tests.support.shipped import sample_project
 
 _WAIT_MS = 60_000
 
@@ -51,50 +51,48 @@ def _seen(shell: Shell) -> Workspace:
 
 
 @pytest.mark.slow
-def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: Shell, qtbot: QtBot) -> None:
+def test_ctrl_enter_walks_through_the_sample_and_the_last_card_waits_for_the_film(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     shell.offer_tour()
     window, controller = _seen(shell).window, _seen(shell).controller
     window.resize(1366, 768)
     qtbot.waitUntil(window.isActiveWindow)
+    card, ring = window.findChild(TourCard), window.findChild(Ring)
 
-    for place, step in enumerate(STEPS):
+    for place, step in enumerate(STEPS[:-1]):
         qtbot.waitUntil(lambda place=place: window.tour.step == place, timeout=_WAIT_MS)
-        card, ring = window.findChild(TourCard), window.findChild(Ring)
         if step.target:
-            qtbot.waitUntil(ring.isVisible)  # the step's target exists
-            assert not card.geometry().intersects(ring.geometry()), step.target
-        if controller.design is not None:
-            _seen(shell).checks.check_now()
-            qtbot.waitUntil(lambda: not controller.judgement.is_stale, timeout=_WAIT_MS)
-            assert Severity.ERROR not in {finding.severity for finding in controller.judgement.findings}
-        if controller.mode is Mode.SIMULATE:
-            stage = next(view for view in window.pages.simulate.findChildren(QGraphicsView) if view.isVisible())
-            assert not card.geometry().intersects(_area(stage))
+            qtbot.waitUntil(ring.isVisible, timeout=_WAIT_MS)  # the step's target exists
         qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
+    page = window.pages.simulate
+    qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
+    window.tour.look()
+    assert (window.tour.step, card.isVisible()) == (len(STEPS) - 2, False)
+    assert controller.project == sample_project("three-variants")
+    assert page.request.scenario.movement.to == "s1"
+    assert Phase.ROLE_CHANGE in {step.phase for step in controller.timeline.steps}
+    assert len(controller.timeline.rounds) > 2
+
+    page.playback.to_end()
+    qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 1, timeout=_WAIT_MS)
+    stage = next(view for view in page.findChildren(QGraphicsView) if view.isVisible())
+    assert card.isVisible()
+    assert not card.geometry().intersects(_area(stage))
+    card.button.click()
     assert window.tour.step is None
-    assert controller.mode is Mode.SIMULATE
-    qtbot.waitUntil(lambda: window.pages.simulate.playback.cursor.time_us > 0, timeout=_WAIT_MS)
-    assert {node.os for node in controller.design.nodes} == {Era.W2025}
-    _seen(shell).checks.check_now()
-    qtbot.waitUntil(lambda: not controller.judgement.is_stale, timeout=_WAIT_MS)
-    assert [finding.rule for finding in controller.judgement.findings if finding.severity is Severity.ERROR] == []
 
 
 @pytest.mark.slow
-def test_what_a_person_does_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot) -> None:
+def test_opening_the_sample_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     window = _seen(shell).window
     window.pages.welcome.tour.click()
     assert window.tour.step == 0
 
-    window.pages.welcome.empty.click()
-    qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
-    for _ in range(2):
-        window.canvas.insert(window.canvas.placer.find("site"), window.canvas.view.middle())
+    window.pages.welcome.samples[0].click()
 
-    qtbot.waitUntil(lambda: window.tour.step == 2, timeout=_WAIT_MS)
+    qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
 
 
 @pytest.mark.slow
@@ -147,7 +145,7 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     shell.open_all(())
     window = _seen(shell).window
     qtbot.waitUntil(window.isActiveWindow)
-    first = window.pages.welcome.empty
+    first = window.pages.welcome.samples[0]
     assert first.hasFocus()
 
     shell.offer_tour()
@@ -156,7 +154,7 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     assert first.hasFocus()
 
     qtbot.keyClick(first, Qt.Key.Key_Return)
-    assert _seen(shell).controller.design.sites == ()
+    assert _seen(shell).controller.project == sample_project("three-variants")
 
 
 @pytest.mark.slow
@@ -175,8 +173,6 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
 
     assert [part for part in shown if _area(part).intersects(card.geometry())] == []
     assert [part for part in shown if part.property("kind") == "primary"] == []
-    window.tour.end()
-    assert [part for part in shown if part.property("kind") == "primary"] == [window.pages.welcome.empty]
 
 
 @pytest.mark.slow
@@ -190,7 +186,7 @@ def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
     qtbot.wait(1)
     page = window.pages.welcome
     parts = page.empty, page.cards[0], page.samples[0]
-    qtbot.waitUntil(lambda: page.samples[0].height() == page.cards[0].height())  # the page is laid out
+    qtbot.waitUntil(lambda: page.samples[0].height() == page.empty.height())  # the page is laid out
     without_card = [_area(part).top() for part in parts]
 
     shell.offer_tour()
@@ -216,16 +212,27 @@ def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: S
 
 
 @pytest.mark.slow
-def test_the_card_waits_outside_compare(shell: Shell) -> None:
+def test_the_card_waits_outside_the_requirements(shell: Shell) -> None:
     shell.open_all(())
     window = _seen(shell).window
-    window.files.new_blank()
+    window.files.open_sample("three-variants")
     window.tour.begin()
 
-    for mode in (Mode.COMPARE, Mode.DESIGN):
+    for mode in (Mode.REQUIREMENTS, Mode.DESIGN):
         _seen(shell).controller.set_mode(mode)
         window.tour.look()
         assert window.findChild(TourCard).isVisible() is (mode is Mode.DESIGN)
+
+
+@pytest.mark.slow
+def test_the_toolbar_comes_with_a_project(shell: Shell) -> None:
+    shell.open_all(())
+    window = _seen(shell).window
+    assert not window.tool_bar.isVisible()
+
+    window.pages.welcome.empty.click()
+
+    assert window.tool_bar.isVisible()
 
 
 @pytest.mark.slow

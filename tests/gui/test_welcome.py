@@ -2,11 +2,13 @@
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QLabel, QPushButton, QScrollArea
 
+from designer.analysis.run import analyse
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard
+from designer.assessment.assess import assess
 from designer.assets.samples import SAMPLES
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
@@ -36,6 +38,39 @@ def test_a_card_begins_a_project_of_its_shape(qtbot, page, label, nodes):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("label", "missed"), [("2+1", []), ("2+2", []), ("1+1", ["restart-on-site"])])
+def test_a_card_creates_a_sound_design(workspace, label, missed):
+    """With one node at its site, a VM cannot restart there."""
+    workspace.controller.close()
+
+    workspace.window.pages.welcome.findChild(DesignCard, f"start:{label}").click()
+
+    design = workspace.controller.design
+    assert design.label == label
+    assert [finding.rule for finding in analyse(design) if finding.severity != "info" and not finding.waived] == []
+    assert [check.id for check in assess(design, workspace.controller.project).missed_targets] == missed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["cs", "en"])
+def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, workspace, preferences, language):
+    preferences.language = language
+    workspace.rebuild()
+    workspace.controller.close()
+    window = workspace.window
+    window.resize(1366, 700)  # 768, less the title bar and the task bar
+    window.show()
+    page = window.pages.welcome
+    qtbot.wait(1)
+
+    area = page.findChild(QScrollArea)
+    assert (area.horizontalScrollBar().maximum(), area.verticalScrollBar().maximum()) == (0, 0)
+    for card in page.findChildren(DesignCard):
+        for label in card.findChildren(QLabel):
+            assert label.heightForWidth(label.width()) <= label.height(), label.text()
+
+
+@pytest.mark.slow
 def test_arrows_and_space_choose_a_card(qtbot, page):
     page.cards[0].setFocus()
     qtbot.keyClick(page.cards[0], Qt.Key.Key_Right)
@@ -43,7 +78,7 @@ def test_arrows_and_space_choose_a_card(qtbot, page):
     with qtbot.waitSignal(page.new_requested) as asked:
         qtbot.keyClick(page.cards[2], Qt.Key.Key_Space)
 
-    assert asked.args[0].label == "2+1"
+    assert asked.args[0].label == "2+2"
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from designer.app.document.file_names import plain_stem
 from designer.app.document.window_part import WindowPart
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_saver import ProjectSaver, add_to_recent
+from designer.app.files.start_shapes import with_shape_accepted
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import sample_bytes
@@ -120,6 +121,8 @@ class ProjectLoader(WindowPart):
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
+        reason = self._context.text(msg("This follows from the chosen numbers of nodes."))
+        design = with_shape_accepted(design, reason)
         self._start(new_project(design.label, self._context.wording, (design,)))
 
     def _start(self, project: Project, *, is_clean: bool = False) -> None:

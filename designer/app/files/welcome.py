@@ -1,12 +1,11 @@
-"""The welcome page: new project, recent projects, samples and the crash recovery banner."""
+"""The welcome page: a sample, drawing and importing, each above its quieter relatives, and the recovery banner."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer, QUrl, Signal
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, QUrl, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -21,51 +20,32 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.files.start_shapes import SHAPES, shape_blueprint
 from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
 from designer.app.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
-from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, StartTemplateChoice
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.design_card import DesignCard
+from designer.app.widgets.design_card import DesignCard, DesignThumbnail, icon_picture, variants_picture
 from designer.app.widgets.parts import (
     PADDING,
+    UNIT,
     Panel,
     filter_field,
-    label_for,
     named,
     page_style,
     plain_label,
     push_button,
     section_head,
 )
-from designer.app.widgets.preview import scene_of
-from designer.assets.samples import SAMPLES, Sample
+from designer.assets.samples import ARTICLE, SAMPLES, THREE_VARIANTS, Sample
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
-from designer.drawing.graphics.scene import Scene
+from designer.model.project import Project
 from designer.persistence.codec import decode
-from designer.planning.advice import advised, todays_blueprint, usual_choice
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import build
 
-_STARTS: tuple[tuple[tuple[int, int], Message], ...] = (
-    (
-        (1, 1),
-        msg("One node per site. Any node failure causes a failover to the other site."),
-    ),
-    (
-        (2, 2),
-        msg("Local failover after a node failure, at both sites. Four servers and licences."),
-    ),
-    (
-        (2, 1),
-        msg("Local restart at the primary site; one node at the secondary temporarily runs all VMs."),
-    ),
-)
-_START_VMS = 12
 _PATH = Qt.ItemDataRole.UserRole
-_SAMPLES_PER_ROW = 4
-_LARGE_SAMPLE_BYTES, _AFTER_FIRST_PAINT_MS = 200_000, 150
 _FEW = 4
 """Up to this many recent projects, the filter is hidden until the user types."""
 _ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
@@ -125,13 +105,15 @@ class WelcomePage(QWidget):
         self._scroll.setWidget(inside)
         body = QWidget()
         body.setMaximumWidth(1360)
-        inside.setLayout(row(body, margins=(2 * PADDING, 2 * PADDING, 2 * PADDING, PADDING)))
-        cells = grid(spacing=(2 * PADDING, PADDING), shares=(3, 1))
+        inside.setLayout(row(body, margins=(2 * PADDING, 4 * UNIT, 2 * PADDING, PADDING)))
+        cells = grid(spacing=(4 * UNIT, 4 * UNIT), shares=(1, 1, 1))
         body.setLayout(cells)
-        cells.addLayout(self._build_head(), 0, 0, 1, 2)
-        cells.addLayout(self._build_starts(), 1, 0)
-        cells.addLayout(self._build_recent(), 1, 1)
-        cells.addLayout(self._build_samples(), 2, 0, 1, 2)
+        cells.addLayout(self._build_head(), 0, 0, 1, 3)
+        for place, card in enumerate(self._build_first_choices()):
+            cells.addWidget(card, 1, place)
+        cells.addLayout(self._build_samples(), 2, 0)
+        cells.addLayout(self._build_starts(), 2, 1)
+        cells.addLayout(self._build_recent(), 2, 2)
         cells.setRowStretch(3, 1)
         context.preferences.changed.connect(self._on_preference)
         self.show_recent()
@@ -139,16 +121,13 @@ class WelcomePage(QWidget):
     def focus_default(self) -> None:
         """Focus the first action."""
         self.build()
-        self.empty.setFocus(Qt.FocusReason.OtherFocusReason)
+        self.samples[0].setFocus(Qt.FocusReason.OtherFocusReason)
 
     def make_room_for_tour(self, size: QSize | None) -> None:
-        """Keep a place free for the tour's first card, whose button is then the page's one highlighted action."""
+        """Keep a place free for the tour's first card."""
         self.build()
         self._tour_room.setVisible(size is not None)
         self._tour_room.setMinimumSize(size or QSize(0, 0))
-        self.empty.setProperty("kind", "primary" if size is None else None)
-        self.empty.setIcon(self._context.icon("file", Role.ON_SOLID if size is None else Role.DIM))
-        self.empty.style().polish(self.empty)
 
     def set_recovered(self, name: str) -> None:
         """Show the recovery banner for ``name``; an empty name hides it."""
@@ -200,34 +179,63 @@ class WelcomePage(QWidget):
             spacing=2,
         )
         self.tour = push_button(self._context, msg("Guided tour"), self.tour_requested, icon="flag")
-        return row(grows(head), aligned(self.tour, TOP))
+        self.open = push_button(self._context, msg("Open…"), self.open_requested, icon="folder-open")
+        return row(grows(head), aligned(self.tour, TOP), aligned(self.open, TOP), spacing=2 * UNIT)
+
+    def _build_first_choices(self) -> tuple[DesignCard, ...]:
+        context = self._context
+        project = _project_of(THREE_VARIANTS)
+        variants = variants_picture(context, project.designs, project.recommended)
+        title = msg("Explore a sample")
+        first_sample = DesignCard(context, title, THREE_VARIANTS.shows, variants, is_large=True)
+        self.samples: list[QAbstractButton] = []
+        self._offer_sample(first_sample, THREE_VARIANTS)
+
+        text = msg("Drag sites, nodes and storage onto the canvas. Each edit shows what a failure would do.")
+        self.empty = DesignCard(context, msg("Draw a cluster"), text, icon_picture(context, "pencil"), is_large=True)
+        self.empty.setObjectName("start:empty")
+        self.empty.clicked.connect(partial(self.new_requested.emit, None))
+
+        title = msg("Import an inventory…")
+        text = msg("Size a new cluster from an RVTools export or a list of VMs. You can also drop the file here.")
+        self.inventory = DesignCard(context, title, text, icon_picture(context, "file-import"), is_large=True)
+        self.inventory.clicked.connect(self.import_requested)
+        return first_sample, self.empty, self.inventory
+
+    def _build_samples(self) -> QVBoxLayout:
+        """List the other samples: the article as a card, and the rest by their titles."""
+        context = self._context
+        design = _project_of(ARTICLE).main_design()
+        picture = QWidget() if design is None else DesignThumbnail(context, design)
+        text = msg("A real cluster on Windows Server 2008 R2, from a published article.")
+        article = DesignCard(context, ARTICLE.title, text, picture)
+        self._offer_sample(article, ARTICLE)
+        links = column(spacing=UNIT)
+        for sample in SAMPLES:
+            if sample not in {THREE_VARIANTS, ARTICLE}:
+                link = push_button(context, sample.title, tip=sample.shows)
+                link.setProperty("kind", "link")
+                self._offer_sample(link, sample)
+                extend(links, aligned(link, LEFT))
+        return column(section_head(context, msg("More samples")), article, links, STRETCH, spacing=2 * UNIT)
+
+    def _offer_sample(self, button: QAbstractButton, sample: Sample) -> None:
+        button.setObjectName(f"sample:{sample.name}")
+        button.clicked.connect(partial(self.sample_requested.emit, sample.name))
+        self.samples.append(button)
 
     def _build_starts(self) -> QVBoxLayout:
+        context = self._context
         self.cards: list[DesignCard] = []
-        words = self._context.wording
-        for counts, text in _STARTS:
-            blueprint = _start_blueprint(*counts)
-            picture = scene_of(self._context, build(replace(blueprint, wording=words)))
-            card = DesignCard(self._context, blueprint.label, text, picture)
+        for counts, text in SHAPES.items():
+            blueprint = shape_blueprint(*counts)
+            card = DesignCard(context, blueprint.label, text, DesignThumbnail(context, build(blueprint)))
             card.setObjectName(f"start:{blueprint.label}")
             card.clicked.connect(partial(self.new_requested.emit, blueprint))
             self.cards.append(card)
-        self.open = push_button(self._context, msg("Open…"), self.open_requested, icon="folder-open")
-        tip = msg("Size a new cluster from an RVTools export or a list of VMs")
-        self.inventory = push_button(
-            self._context, msg("Import an inventory…"), self.import_requested, icon="file-import", tip=tip
-        )
-        self.generate = push_button(self._context, msg("New cluster wizard…"), self._generate, icon="wand")
-        start_empty = partial(self.new_requested.emit, None)
-        self.empty = push_button(self._context, msg("Empty project"), start_empty, icon="file", accent=True)
-        self.empty.setObjectName("start:empty")
-        drop = plain_label(self._context, msg("or drop a file here"), points=9.0, role=Role.FAINT)
-        buttons = row(self.empty, self.generate, self.inventory, self.open, STRETCH, drop, spacing=8)
-        cards = row(*map(grows, self.cards), spacing=PADDING)
-        head = section_head(self._context, msg_in("welcome", "New project"))
-        self.template = StartTemplateChoice(self._context)
-        name = label_for(self.template, plain_label(self._context, FOR_NEW_PROJECTS, role=Role.DIM))
-        return column(row(head, STRETCH, name, self.template, spacing=8), buttons, cards, STRETCH, spacing=PADDING)
+        self.generate = push_button(context, msg("New cluster wizard…"), self._generate, icon="wand")
+        head = section_head(context, msg("Start from a ready cluster"))
+        return column(head, *self.cards, aligned(self.generate, LEFT), STRETCH, spacing=2 * UNIT)
 
     def _build_recent(self) -> QVBoxLayout:
         panel = Panel()
@@ -255,33 +263,7 @@ class WelcomePage(QWidget):
             panel.column, self.recent_filter, grows(self.recent), grows(self._no_recent), aligned(self.discarded, LEFT)
         )
         head = section_head(self._context, msg("Recent projects"))
-        return column(self._tour_room, head, grows(panel), spacing=PADDING)
-
-    def _build_samples(self) -> QVBoxLayout:
-        cells = grid(spacing=(PADDING, PADDING))
-        self.samples: list[DesignCard] = []
-        for place, sample in enumerate(SAMPLES):
-            card = DesignCard(self._context, sample.title, sample.shows, None)
-            if len(sample.content) > _LARGE_SAMPLE_BYTES:
-                QTimer.singleShot(_AFTER_FIRST_PAINT_MS, card, partial(self._draw_sample, card, sample))
-            else:
-                self._draw_sample(card, sample)
-            card.setObjectName(f"sample:{sample.name}")
-            card.clicked.connect(partial(self.sample_requested.emit, sample.name))
-            self.samples.append(card)
-            cells.addWidget(card, *divmod(place, _SAMPLES_PER_ROW))
-        return column(section_head(self._context, msg("Samples")), cells, spacing=PADDING)
-
-    def _draw_sample(self, card: DesignCard, sample: Sample) -> None:
-        card.show_scene(self._sample_scene(sample))
-
-    def _sample_scene(self, sample: Sample) -> Scene | None:
-        """Return the scene of the sample's main design, or None if the sample cannot be read."""
-        try:
-            design = decode(sample.content, sample.name).main_design()
-        except DesignerError:
-            return None
-        return None if design is None else scene_of(self._context, design)
+        return column(self._tour_room, head, grows(panel), spacing=2 * UNIT)
 
     def _recent_item(self, path: Path, now: datetime) -> QListWidgetItem:
         item = QListWidgetItem(path.stem)
@@ -305,7 +287,7 @@ class WelcomePage(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move between cards with the arrow keys and activate with Enter, which not every desktop does."""
         moves = {Qt.Key.Key_Right: 1, Qt.Key.Key_Down: 1, Qt.Key.Key_Left: -1, Qt.Key.Key_Up: -1}
-        everything = [self.empty, *self.cards, *self.samples]
+        everything = [self.samples[0], self.empty, self.inventory, *self.samples[1:], *self.cards]
         present = next((place for place, card in enumerate(everything) if card.hasFocus()), None)
         step = moves.get(Qt.Key(event.key()))
         focused = self.focusWidget()
@@ -413,12 +395,12 @@ class WelcomePage(QWidget):
             self.show_recent()
 
 
-def _start_blueprint(primary: int, secondary: int) -> Blueprint:
-    """Return today's usual cluster with these nodes and a few VMs."""
-    usual = todays_blueprint()
-    storage = None if usual.storage is None else usual_choice(usual.storage.product, primary, secondary)
-    spread = primary == secondary
-    return advised(replace(usual, primary=primary, secondary=secondary, vms=_START_VMS, storage=storage, spread=spread))
+def _project_of(sample: Sample) -> Project:
+    """Return the sample's project, or an empty one if it cannot be read; opening it then says why."""
+    try:
+        return decode(sample.content, sample.name)
+    except DesignerError:
+        return Project()
 
 
 def _is_command(event: QKeyEvent) -> bool:

@@ -44,6 +44,7 @@ class LazyPanels(QObject):
     migration_asked = Signal(str)
     vms_asked = Signal()
     replicas_asked = Signal()
+    move_played = Signal()
     canvas_clicked = Signal()
 
     def __init__(
@@ -64,6 +65,7 @@ class LazyPanels(QObject):
         panel.vms_asked.connect(self.vms_asked)
         panel.replicas_asked.connect(self.replicas_asked)
         self.canvas_clicked.connect(panel.follow_click)
+        self.move_played.connect(panel.tick_last_step)
         return panel
 
     @cached_property

@@ -4,14 +4,18 @@ from PySide6.QtCore import QPoint, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QKeySequence, QPainter, QPaintEvent, QPen, QShortcut
 from PySide6.QtWidgets import QLabel, QWidget
 
+from designer.app.document.document_controller import Mode
 from designer.app.layouts import STRETCH, column, gap, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import icon_button, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
-_WIDTH, _RADIUS, _EDGE, _TOP, _RING = 360, 10, 12, 80, 6
-_NARROW, _SLIM_EDGE = 212, 2
+_WIDTH, _NARROW, _RADIUS, _RING = 300, 212, 10, 6
+_BESIDE_WITNESS, _ON_SCENARIOS = QPoint(12, 84), QPoint(2, 160)
+"""The card's upper left corner in Design and in Simulate, from that of the page."""
+_ABOVE_BUTTONS = QPoint(-16, -76)
+"""The card's lower right corner in Compare, from that of the page."""
 _NEXT_KEYS = "Ctrl+Return"
 
 
@@ -92,11 +96,15 @@ class TourCard(QWidget):
         self._done.setVisible(done)
         self.button.setEnabled(not done)
 
-    def reposition(self, within: QRect, *, is_playing: bool) -> None:
-        """Go to the upper left corner of ``within``; while a film plays, onto the list of scenarios beside it."""
-        self._fit(_NARROW if is_playing else _WIDTH)
-        corner = QPoint(_SLIM_EDGE, 2 * _TOP) if is_playing else QPoint(_EDGE, _TOP)
-        self._stand_at(within.topLeft() + corner)
+    def reposition(self, within: QRect, mode: Mode) -> None:
+        """Go to the place in ``within`` at which the card hides least in this mode."""
+        self._fit(_NARROW if mode is Mode.SIMULATE else _WIDTH)
+        if mode is Mode.COMPARE:
+            self._stand_at(within.bottomRight() + _ABOVE_BUTTONS - self.rect().bottomRight())
+        elif mode is Mode.SIMULATE:
+            self._stand_at(within.topLeft() + _ON_SCENARIOS)
+        else:
+            self._stand_at(within.topLeft() + _BESIDE_WITNESS)
 
     def stand_in(self, room: QRect) -> None:
         """Go to a place that is kept free."""

@@ -4,6 +4,7 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QMainWindow
 
+from designer.app.document.document_controller import Mode
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.tour.card import Ring, TourCard
@@ -11,13 +12,15 @@ from designer.app.tour.stage import TourStage
 from designer.app.tour.steps import STEPS
 from designer.base.texts import msg
 
+_MODES = frozenset({Mode.DESIGN, Mode.COMPARE, Mode.SIMULATE})
+"""In the other modes the card waits, as it does while a film plays."""
 _POLL_MS = 100
 _TICK_MS = 700
 """How long a completed step shows its tick."""
 
 
 class Tour(QObject):
-    """Polls the window for progress; changes the design only through the buttons of the cards."""
+    """Polls the window for progress, and changes no design."""
 
     ended = Signal()
     """The card is gone, and focus must be restored."""
@@ -70,10 +73,11 @@ class Tour(QObject):
         """Track the step's target and check whether the step is complete."""
         if self._card is None or self._ring is None:
             return
-        if self._index == 0 and self._stage.has_nodes():  # the user has imported or opened a design instead
+        if self._stage.is_open() and not self._stage.shows_sample():  # the user has opened something else
             self.end()
             return
-        self._card.setHidden(self._stage.is_elsewhere())
+        is_elsewhere = self._stage.is_open() and self._stage.mode not in _MODES
+        self._card.setHidden(is_elsewhere or self._stage.is_playing())
         if self._card.isHidden():
             self._ring.hide()
             return
@@ -83,7 +87,7 @@ class Tour(QObject):
         if (room := self._stage.area_of("start:tour")) is not None:
             self._card.stand_in(room)
         else:
-            self._card.reposition(within.geometry(), is_playing=self._stage.is_simulating())
+            self._card.reposition(within.geometry(), self._stage.mode)
         if self._is_ticked or step.is_done is None or self._stage.is_held():
             return
         if step.is_done(self._stage):
@@ -110,13 +114,13 @@ class Tour(QObject):
         """Show the first incomplete step from index ``at``."""
         while at < len(STEPS) and (done := STEPS[at].is_done) is not None and done(self._stage):
             at += 1
-        if self._card is None or at >= len(STEPS) or (at and not self._stage.is_fit()):
+        if self._card is None or at >= len(STEPS) or (at and not self._stage.shows_sample()):
             self.end()
             return
         self._index, self._is_ticked = at, False
         step = STEPS[at]
-        if step.is_done is not None:  # the last step only tells, and leaves the animation playing
-            self._stage.show_canvas()
+        if step.mode is not None:
+            self._stage.show_mode(step.mode)
         self._card.set_text(msg("{step} of {n}", step=at + 1, n=len(STEPS)), step.title, step.text, step.button)
         self._stage.make_room(None if self._stage.is_open() else self._card.size())
         announce(self._window, self._card.accessibleName())

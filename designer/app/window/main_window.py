@@ -175,7 +175,8 @@ class MainWindow(QMainWindow):
         from designer.app.tour.stage import TourStage  # noqa: PLC0415 - the tour is rarely run
         from designer.app.tour.tour import Tour  # noqa: PLC0415 - the tour is rarely run
 
-        tour = Tour(self._context, TourStage(self._controller, self._context, self.actions_set, self), self)
+        stage = TourStage(self._controller, self.actions_set, files=self.files, pages=self.pages, window=self)
+        tour = Tour(self._context, stage, self)
         tour.ended.connect(self._modes.focus_page)
         return tour
 
@@ -332,6 +333,7 @@ class MainWindow(QMainWindow):
         self.rail.chosen.connect(self.canvas.use_place)
         self.each.play_asked.connect(self._run.play_event)
         self.each.migration_asked.connect(self._run.move_role)
+        self.pages.move_played.connect(self.each.move_played)
         self.canvas.view.pressed.connect(self.each.canvas_clicked)
         self.canvas.view_shown.connect(self.each.canvas_clicked)
         self.each.rename_asked.connect(self.canvas.rename)

@@ -29,6 +29,7 @@ class Pages(QStackedWidget):
     """The :class:`ComparePage`, likewise."""
     subject_changed = Signal()
     """Another view, run or film is shown."""
+    move_played = Signal()
     vms_asked = Signal()
     import_asked = Signal()
     update_asked = Signal()
@@ -79,6 +80,7 @@ class Pages(QStackedWidget):
 
         page = SimulatePage(self._controller, self._context)
         page.requested.connect(self.subject_changed)
+        page.move_played.connect(self.move_played)
         self.addWidget(page)
         return page
 

@@ -25,6 +25,7 @@ from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
+from designer.assets.samples import THREE_VARIANTS
 from designer.base.texts import msg
 from designer.persistence.discarded import purge_discarded
 from designer.persistence.process_lock import Presence
@@ -186,9 +187,9 @@ class Shell(QObject):
             self._shown.window.tour.begin()
 
     def start_tour(self) -> None:
-        """Start the tour, on an empty canvas in a new tab if a project is open."""
+        """Start the tour, on its sample in a new tab if a project is open."""
         if self._shown is not None and self._shown.controller.is_open:
-            self.open_beside(LoadRequest(Wanted.BLANK))
+            self.open_beside(LoadRequest(Wanted.SAMPLE, name=THREE_VARIANTS.name))
         if self._shown is not None:
             self._shown.window.tour.begin()
 

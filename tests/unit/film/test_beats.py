@@ -14,6 +14,8 @@ from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.storage.catalogue import ACTIVECLUSTER
+from tests.support.product_designs import design_on
 from tests.support.shipped import sample_project
 
 PROJECT = sample_project("article")
@@ -155,6 +157,21 @@ def test_the_finale_closes_a_migration_to_the_other_site(migration: Film) -> Non
     assert "Memory copy *" not in words(scene)
     assert "takes only" in words(scene)
     assert ELLIPSIS not in words(scene)
+
+
+def test_a_migration_that_takes_no_longer_across_sites_ends_on_the_picture() -> None:
+    """On active-active arrays no storage changes roles, so every part takes as long as within the site."""
+    film = film_of(move(), design=design_on(ACTIVECLUSTER))
+
+    assert film.comparison is not None
+    assert film.finale is None
+
+
+@pytest.mark.parametrize(("dirty_mib_s", "has_chart"), [(0.0, False), (20.0, True)])
+def test_a_single_round_gets_no_chart(dirty_mib_s: float, *, has_chart: bool) -> None:
+    design = DESIGN.evolve(vms=tuple(vm.evolve(dirty_mib_s=dirty_mib_s) for vm in DESIGN.vms))
+
+    assert ("Memory sent per round" in words(film_of(move(), design=design).finale)) is has_chart
 
 
 def test_a_site_with_one_node_is_compared_with_an_assumed_twin() -> None:

@@ -171,6 +171,7 @@ class ComparePage(QWidget):
         self._bar = container(self._build_bar())
         left = column(self._bar, self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP)
         self.card = RecommendationCard(self._controller, self._context)
+        self.card.setObjectName("recommendation")
         self.card.play_requested.connect(self.play_requested)
         self.card.prices_asked.connect(self.prices_asked)
         self.overview.table.heads.add_clicked.connect(self.card.add_suggestion)

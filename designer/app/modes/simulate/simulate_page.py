@@ -48,6 +48,8 @@ class RunRequest:
 
 
 class SimulatePage(QWidget):
+    move_played = Signal()
+    """The film of a planned move, such as a live migration, has begun to play."""
     requested = Signal()
     """Another run is being computed."""
 
@@ -127,7 +129,7 @@ class SimulatePage(QWidget):
 
         Returns False if there is nothing more in that direction.
         """
-        if self._stack.currentWidget() is self._waiting:
+        if self.is_computing:
             return True
         cue = self.playback.cue if self.shows_run else None
         if cue is not None and back and cue.beat > 0:
@@ -198,6 +200,10 @@ class SimulatePage(QWidget):
         return self.view.moment
 
     @property
+    def is_computing(self) -> bool:
+        return self._stack.currentWidget() is self._waiting
+
+    @property
     def shows_run(self) -> bool:
         """Whether a run is on screen, as opposed to a message."""
         return self._stack.currentWidget() is self.view
@@ -221,6 +227,7 @@ class SimulatePage(QWidget):
     def _connect(self) -> None:
         self.scenarios.chosen.connect(self.run_scenario)
         self.scenarios.rows.installEventFilter(self.view)
+        self.playback.playing_changed.connect(self._report_move)
         view = self.view
         view.film_screen.caption.next_action.clicked.connect(self._take_next_action)
         view.branch_list.chosen.connect(self._show_branch)
@@ -341,6 +348,10 @@ class SimulatePage(QWidget):
             self.view.focus_default()
 
     # Events and signals
+
+    def _report_move(self, is_playing: bool) -> None:
+        if is_playing and self._request is not None and self._request.scenario.movement is not None:
+            self.move_played.emit()
 
     def _follow_project(self) -> None:
         """List the variant's scenarios, and simulate again if the design has changed since the last attempt.

@@ -51,6 +51,7 @@ class GuidePanel(QStackedWidget):
         self._fixed: dict[str, NextStep] = {}
         """The fixes taken keep their rows, so that no other button moves under the pointer."""
         self.failures, self.steps = FailureCards(context), StepList(context)
+        self.failures.setObjectName("failureCards")
         self.summary = DesignSummary(controller, context)
         self.settings = push_button(context, msg("All cluster settings…"), self._show_cluster_settings)
         self.add_network = push_button(context, msg("Add switches and VLANs"), self._add_network)
@@ -92,6 +93,17 @@ class GuidePanel(QStackedWidget):
     def follow_click(self) -> None:
         """Return to the page of the selection after a click on the canvas, which need not change the selection."""
         self._follow_selection()
+
+    def tick_last_step(self) -> None:
+        """End the list of a design that has just been drawn, however its migration was started."""
+        design = self._controller.design
+        if design is None or not self._is_drawing:
+            return
+        *parts, play = next_steps(design, self._context.wording)
+        if not any(step.is_due for step in parts):
+            self._is_drawing = False
+            self._fixed = {play.id: replace(play, is_done=True)}
+            self._refresh.ask()
 
     def _connect_summary(self) -> None:
         self.summary.buttons["workload"].clicked.connect(self.vms_asked)
@@ -172,9 +184,7 @@ class GuidePanel(QStackedWidget):
             self._controller.break_merging()
             self._controller.run(step.command)
         else:
-            self._is_drawing = False
-            self._fixed.clear()
-            self._refresh.ask()
+            self.tick_last_step()
             self.migration_asked.emit(next((vm for vm in design.vms if vm.is_vm), design.vms[0]).id)
 
     def _show_cluster_settings(self) -> None:
