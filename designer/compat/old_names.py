@@ -457,6 +457,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Flow": "MemoryTransfer",
         "VmCondition": "VmDisplayState",
     },
+    "drawing.symbols.icons": {
+        "array_icon": "compat.icons:array_icon",
+        "disk_icon": "compat.icons:disk_icon",
+        "server_icon": "compat.icons:server_icon",
+    },
     "editing.commands.comparison": {"SetWeight": "compat.weights:SetWeight", "SetWeights": "compat.weights:SetWeights"},
     "editing.commands.connections": {
         "AttachLun": "compat.link_commands:AttachLun",

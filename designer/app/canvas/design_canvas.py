@@ -10,6 +10,7 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion, joinable
 from designer.app.canvas.navigator import Navigator
+from designer.app.canvas.picture_view import FIT_UP_TO
 from designer.app.canvas.placer import ARROW_ID, LINK_ID, PLACEABLES, Placeable
 from designer.app.canvas.tool_host import CanvasToolHost
 from designer.app.canvas.tools.connect import ConnectTool
@@ -129,7 +130,7 @@ class DesignCanvas(QWidget):
 
     def set_presenting(self, *, presenting: bool) -> None:
         """Leave the diagram alone on the canvas, as large as it fits, or bring the editor back."""
-        self.view.fits_up_to = _PRESENTED_MAX_ZOOM if presenting else 1.0
+        self.view.fits_up_to = _PRESENTED_MAX_ZOOM if presenting else FIT_UP_TO
         for buttons in (self.overlays.view_switch, self.overlays.zoom_buttons):
             buttons.setVisible(not presenting)
         self.overlays.show_selection(() if presenting else self._controller.selection)

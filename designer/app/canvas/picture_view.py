@@ -23,6 +23,8 @@ LEAST_SCALE, MOST_SCALE = 0.1, 6.0
 """Zoom limits; a diagram that does not fit at the minimum can be zoomed out until it does."""
 ZOOM_STEP = 1.25
 FIT_MARGIN = 32.0
+FIT_UP_TO = 1.4
+"""A small diagram is enlarged to fill the view, up to this scale."""
 _SCROLL_MARGIN = 10_000.0
 """Minimum scrollable margin around the elements, large enough that users never reach the edge."""
 _MIN_FIT_SCALE = 0.005
@@ -77,7 +79,7 @@ class PictureView(QGraphicsView):
         self._shows_minimap = False
         self._is_fitted = True
         self._lent_height = 0
-        self.fits_up_to = 1.0
+        self.fits_up_to = FIT_UP_TO
         """The largest scale at which a fitted picture is shown."""
         self.fit_margin = FIT_MARGIN
         self.is_composed_for_scale = False

@@ -16,14 +16,14 @@ from designer.drawing.graphics.marks import card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.site import RADIUS, title_text
-from designer.drawing.symbols.witness import kind_name, mediator_facts
+from designer.drawing.symbols.witness import arbiter_sign, kind_name, mediator_facts
 from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH, site_members, witness_site
+from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH, site_members, witness_site
 
-_LEAST_WIDTH = WITNESS_WIDTH + 2 * SITE_PADDING
+_LEAST_WIDTH = WITNESS_WIDTH
 _INSET = 12.0
 _FACTS = Style(11, role=Role.DIM)
 _FAILED = msg_in("state of an element", "failed")
@@ -80,6 +80,7 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
     anchor, style = placing.cards[box.arbiters[0].id], _name_style(lettering)
     words = sum(lettering.width(text, style) + _space(lettering) for text in _words(box))
     width = min(max(_LEAST_WIDTH, words + 2 * _INSET), 2 * _LEAST_WIDTH * lettering.weight)
+    width += _sign_room(lettering)
     height = max(WITNESS_HEIGHT + 8, 2.6 * style.size + 2 * _INSET)
     rect = Rect(anchor.centre.x - width / 2, anchor.bottom - height, width, height)
     sites = placing.sites | ({box.site.id: rect} if box.site else {})
@@ -101,11 +102,13 @@ def box_items(
     texts: tuple[Message | str, ...] = (place,)
     if state is not None:
         texts = (msg("{name} · {facts}", name=place, facts=state), state) if box.ids[1:] else (state,)
-    style, room = replace(_FACTS, role=Role.FAILED) if failed else _FACTS, rect.width - _INSET
-    at = Point(rect.width / 2, baseline(0.7 * rect.height, lettering.size(style)))
+    indent, side = _sign_room(lettering), _sign_room(lettering) - _INSET / 2
+    style, room = replace(_FACTS, role=Role.FAILED) if failed else _FACTS, rect.width - indent - _INSET
+    at = Point((indent + rect.width) / 2, baseline(0.7 * rect.height, lettering.size(style)))
     tint = Role.FAILED_TINT if role is Role.FAILED else TINT_OF[role]
     frame = (
         card(Rect(0, 0, rect.width, rect.height), RADIUS, tint, Stroke(role, lettering.weight)),
+        *arbiter_sign(Rect(_INSET, (rect.height - side) / 2, side, side), role),
         lettering.line(lettering.fitting(texts, style, room), at, style, anchor="middle", room=room),
     )
     first, *others = _names(box, rect, [arbiter.id for arbiter in failed], lettering)
@@ -122,8 +125,10 @@ def box_items(
 def _names(box: ArbiterBox, rect: Rect, failed: Sequence[str], lettering: Lettering) -> Iterator[SceneItem]:
     """Set the names in one centred line. The first stands for the whole box, and the second for itself."""
     style, words, space = _name_style(lettering), _words(box), _space(lettering)
-    widths = [min(lettering.width(text, style), rect.width - 2 * _INSET) for text in words]
-    left, middle = rect.x + (rect.width - sum(widths) - space * (len(words) - 1)) / 2, rect.y + 0.34 * rect.height
+    room = rect.width - _sign_room(lettering)
+    widths = [min(lettering.width(text, style), room - 2 * _INSET) for text in words]
+    left = rect.right - (room + sum(widths) + space * (len(words) - 1)) / 2
+    middle = rect.y + 0.34 * rect.height
     for number, (arbiter, text, width) in enumerate(zip(box.arbiters, words, widths, strict=True)):
         part = Rect(left, middle - 0.6 * style.size, width, 1.2 * style.size) if number else rect
         own = replace(style, role=Role.FAILED) if arbiter.id in failed else style
@@ -153,6 +158,11 @@ def _facts(arbiter: Witness | Mediator) -> Message:
 
 def _name_style(lettering: Lettering) -> Style:
     return Style(max(13.0, 1.08 * lettering.least), Face.SEMIBOLD, Role.THIRD)
+
+
+def _sign_room(lettering: Lettering) -> float:
+    """Return the width that the scales take at the left of the box."""
+    return 20 + 1.7 * _name_style(lettering).size
 
 
 def _space(lettering: Lettering) -> float:

@@ -9,11 +9,12 @@ from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, Path, bounds_of
+from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.link import LinkKind, stroke_of
-from designer.drawing.symbols.pill import label, label_height, label_style
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
+from designer.drawing.symbols.pill import label_height, label_style
 from designer.drawing.symbols.site import RADIUS
 from designer.model.design import Design
 from designer.model.node import Node
@@ -23,6 +24,7 @@ from designer.replica.clusters import clusters_of
 
 _MEMBERS = Style(11.5, role=Role.DIM)
 _LAN_ROOM, _NAME_MARGIN = 11.0, 6.0
+_DISKS_HEIGHT, _DISKS_INSET = 48.0, 8.0
 
 
 def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
@@ -77,12 +79,25 @@ def own_disks_texts(host: Node) -> tuple[Message, ...]:
 
 
 def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
-    """Yield a label below each host that uses its own disks."""
+    """Yield a drum with a few words below each host that uses its own disks."""
     for host in architecture_look(design).hosts_on_own_disks():
-        card, half = placing.cards[host.id], label_height(lettering) / 2
-        at = Point(card.centre.x, min(card.bottom + SITE_PADDING + half, placing.sites[host.site].bottom - half - 2))
-        stem = Path(polyline((Point(at.x, card.bottom), at)), None, stroke_of(LinkKind.DRIVES, weight=lettering.weight))
-        text = lettering.fitting(own_disks_texts(host), label_style(Role.REPLICATION), card.width - 2 * half)
-        pill = label(lettering, text, at, role=Role.REPLICATION)
-        marks, outline = (stem, *pill.marks), rounded_rectangle(pill.rect, half)
+        node = placing.cards[host.id]
+        floor = placing.sites[host.site].bottom - 2
+        height = max(label_height(lettering), min(_DISKS_HEIGHT, floor - node.bottom - SITE_PADDING))
+        top = min(node.bottom + SITE_PADDING, floor - height)
+        drum_height = 0.76 * height
+        indent = 2 * _DISKS_INSET + DRUM_ASPECT * drum_height
+        style, room = label_style(Role.REPLICATION), node.width - indent - _DISKS_INSET
+        text = lettering.fitting(own_disks_texts(host), style, room)
+        width = indent + min(lettering.width(text, style), room) + _DISKS_INSET
+        box = Rect(node.centre.x - width / 2, top, width, height)
+        stem = polyline((Point(node.centre.x, node.bottom), box.centre))
+        at = Point(box.x + indent, baseline(box.centre.y, lettering.size(style)))
+        marks = (
+            Path(stem, None, stroke_of(LinkKind.DRIVES, weight=lettering.weight)),
+            card(box, RADIUS, Role.PANEL, Stroke(Role.LINE, lettering.weight)),
+            *drum(Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)),
+            lettering.line(text, at, style, room=room + 0.1),
+        )
+        outline = rounded_rectangle(box, RADIUS)
         yield SceneItem(f"{host.id}:disks", host.id, SYMBOL_Z, marks, outline, bounds_of(marks), part_of=host.id)

@@ -19,10 +19,11 @@ from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.diagram.surroundings import surrounding_items
-from designer.drawing.graphics.geometry import Rect
-from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.geometry import Rect, around
+from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import bounds_of
+from designer.drawing.graphics.marks import card as rounded_box
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene, SceneItem, ordered, placed
 from designer.drawing.symbols import legend
@@ -40,9 +41,8 @@ from designer.drawing.symbols.display_state import (
 )
 from designer.drawing.symbols.legend import LegendEntry
 from designer.drawing.symbols.link import LinkKind
-from designer.drawing.symbols.node_group import GroupLook, group_card
 from designer.drawing.symbols.note import leader, note_card
-from designer.drawing.symbols.vm_tally import replica_marks, replica_texts, tally_marks
+from designer.drawing.symbols.vm_tally import replica_marks, tally_marks
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
@@ -77,6 +77,8 @@ _LEGEND_ORDER = (
     LinkKind.MEDIATOR,
 )
 _CACHE_SIZE = 4096
+_COUNTED_UP_TO = 30.0
+"""The text size up to which a node counts its VMs; in a simulation it always does."""
 _CHIP_NAME = Style(11)
 _WITHOUT_MEMORY = frozenset({VmStatus.OFFLINE, VmStatus.FAILED})
 
@@ -119,9 +121,11 @@ def compose(
     """
     placing, lettering = places_of(design), Lettering(ruler, translator, options.least_text)
     groups = node_groups(design, placing, lettering) if options.vms and condition is AS_DESIGNED else {}
-    placing = boxed(grouped(placing, groups, lettering), arbiter_box(design), lettering)
+    placing = boxed(placing, arbiter_box(design), lettering)
     artist = _SceneBuilder(design, placing, condition, lettering, options, groups)
-    wiring = wired(design, placing, condition, lettering, revealed=details_among(design, options.revealed))
+    revealed = details_among(design, options.revealed)
+    wiring = wired(design, grouped(placing, groups), condition, lettering, revealed=revealed)
+    wiring.placing = placing  # arrows end at a node itself, also in a group
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += (*disk_items(design, placing, lettering), *arrow_items(wiring, condition))
     dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
@@ -175,6 +179,7 @@ class _SceneBuilder:
                 configured=self._votes_at(site, self.configured),
                 health=self._site_health(site),
                 caption=self.condition.captions.get(site.id) or architecture_look(self.design).site_caption(site),
+                hardware=self._group_texts(site),
             )
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
@@ -187,11 +192,9 @@ class _SceneBuilder:
     def cards(self) -> Iterator[SceneItem]:
         """Yield nodes with their VMs, the storage, the witness and notes."""
         tenants = self._vms_by_node()
+        yield from map(self._group_panel, self.groups.values())
         for node in self.design.nodes:
-            if node.id in self.groups:
-                yield self._group(self.groups[node.id], tenants)
-            elif node.id in self.placing.cards:
-                yield from self._node(node, tenants.get(node.id, []))
+            yield from self._node(node, tenants.get(node.id, []))
         yield from (item for item in self._storage.items() if item.key not in self._boxed)
         witness = self.design.witness
         if (box := arbiter_box(self.design)) is not None:
@@ -274,10 +277,15 @@ class _SceneBuilder:
     def _node(self, node: Node, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
         rect = self.placing.cards[node.id]
         site = self.design.site(node.site)
-        taken, health = self._memory_used(node, tenants), self.condition.health_of(node.id)
+        health = self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if node.id in self.design.pool_by_node else 0, self.condition.failed_drives.get(node.id, 0)
-        yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering)
+        if self._is_front_only(node):
+            yield _node_item(node, site, rect, None, votes, drives, health, self.lettering)
+            return
+        is_empty = not tenants and not self._replicas[node.id]
+        taken = self._memory_used(node, tenants)
+        yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty)
         is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
         if self._replicas[node.id] and health is not Health.DOWN and is_calm and (self.options.vms or not tenants):
             yield from self._replica_count(node, rect, tenants)
@@ -294,23 +302,28 @@ class _SceneBuilder:
         marks = replica_marks(self._replicas[node.id], running, area, self.lettering)
         yield placed(f"{node.id}:replicas", marks, area, 5, part_of=node.id, element_id=node.id)
 
-    def _group(self, members: tuple[Node, ...], tenants: Mapping[str, list[_HostedVm]]) -> SceneItem:
-        """Build the card of equal nodes; a click on it selects their site."""
-        first, rect = members[0], self.placing.cards[members[0].id]
-        vms = [vm for node in members for vm, _ in tenants.get(node.id, ())]
-        replicas = sum(self._replicas[node.id] for node in members)
-        look = GroupLook(
-            name=f"{first.name}–{members[-1].name}",
-            facts=msg("{n}\u00a0× {facts}", n=len(members), facts=_hardware_text(first)),
-            vms=replica_texts(replicas, vms_text(vms) if vms else None)[0] if replicas else vms_text(vms),
-            used_mib=sum(self._memory_used(node, tenants.get(node.id, [])) for node in members),
-            available_mib=sum(node.available_mib for node in members),
-            width=rect.width,
-            height=rect.height,
-        )
-        marks, hint = group_card(look, self.lettering), msg("Zoom in to see each node")
-        item = placed(f"{first.id}:group", marks, rect, nodes.RADIUS, element_id=first.site, hint=hint, title=look.name)
-        return replace(item, members=tuple(node.id for node in members))
+    def _is_front_only(self, node: Node) -> bool:
+        """Whether the node is drawn as a front with its name, and without VMs."""
+        if self.design.nodes_in(node.site)[0].id in self.groups:
+            return True
+        return self.lettering.least > _COUNTED_UP_TO and self.options.vms and self.condition is AS_DESIGNED
+
+    def _group_panel(self, members: tuple[Node, ...]) -> SceneItem:
+        """Build the panel behind the fronts of a large site; a click on it selects the site."""
+        first, rect = members[0], around(self.placing.cards[node.id] for node in members)
+        outline = Stroke(Role.LINE, self.lettering.weight)
+        panel = rounded_box(Rect(0, 0, rect.width, rect.height), nodes.RADIUS, Role.PANEL, outline)
+        item = placed(f"{first.id}:group", (panel,), rect, nodes.RADIUS, z=SITE_Z + 1, element_id=first.site)
+        return replace(item, bounds=rect.grown(outline.width))
+
+    def _group_texts(self, site: Site) -> tuple[Message, ...]:
+        """``8 × 32 cores · 512 GiB · 56 VMs`` and without the VMs, if the site's nodes are grouped."""
+        members = self.design.nodes_in(site.id)
+        if not members or members[0].id not in self.groups:
+            return ()
+        hardware = msg("{n}\u00a0× {facts}", n=len(members), facts=_hardware_text(members[0]))
+        vms = [vm for node in members for vm in self.design.vms_on(node.id)]
+        return (msg("{name} · {facts}", name=hardware, facts=vms_text(vms)), hardware) if vms else (hardware,)
 
     def _chips(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
         widest = widest_chip(
@@ -428,25 +441,31 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
     node: Node,
     site: Site,
     rect: Rect,
-    used_mib: int,
+    used_mib: int | None,
     votes: tuple[int, int],
     drives: tuple[int, int],
     health: Health,
     lettering: Lettering,
+    *,
+    is_empty: bool = False,
 ) -> SceneItem:
-    """Build a node's card without its VMs; cached, since an edit leaves most cards unchanged."""
+    """Build a node's card without its VMs, or without ``used_mib`` only its front and name.
+
+    Cached, since an edit leaves most cards unchanged.
+    """
     sizes = msg(
         "{memory} · {sockets}×{cores} cores",
         memory=memory_text(node.memory_mib),
         sockets=node.sockets,
         cores=node.cores_per_socket,
     )
-    # The site header already shows the site name, so the card shows only the location.
-    facts = msg("{place} · {facts}", place=site.place, facts=sizes) if site.place else sizes
+    facts = _hardware_text(node)
+    if drives[0]:
+        facts = msg("{name} · {facts}", name=facts, facts=msg_n("{n} drive", "{n} drives", drives[0]))
     look = nodes.NodeLook(
         name=node.name,
         facts=facts,
-        used_mib=used_mib,
+        used_mib=used_mib or 0,
         available_mib=node.available_mib,
         votes=votes[0],
         configured=votes[1],
@@ -454,10 +473,12 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         drives=drives[0],
         failed_drives=drives[1],
         brief_facts=(_hardware_text(node), memory_text(node.memory_mib)),
+        is_empty=is_empty,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)
-    return placed(node.id, nodes.node_card(look, lettering), rect, nodes.RADIUS, hint=hint, title=node.name)
+    marks = nodes.node_front(look, lettering) if used_mib is None else nodes.node_card(look, lettering)
+    return placed(node.id, marks, rect, nodes.RADIUS, hint=hint, title=node.name)
 
 
 def _hardware_text(node: Node) -> Message:

@@ -147,6 +147,9 @@ def _bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[tuple[Poi
     levels = [gate.point.y if number == 0 else top - BUS_RISE for number, (top, _) in enumerate(rows)]
     pieces: list[tuple[Point, ...]] = []
     for level, (_, cards) in zip(levels, rows, strict=True):
+        if pieces and (drops := _drops_between(wiring, pieces[0], cards)):
+            pieces += drops
+            continue
         middles = [card.centre.x for card in cards]
         far = min(middles) if gate.side == "right" else max(middles)
         bus = _from_gate(gate, level, far, _top_at(cards, far))
@@ -163,6 +166,19 @@ def _bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[tuple[Poi
             else:
                 pieces.append(_detour(wiring, gate, card, levels))
     return tuple(pieces)
+
+
+def _drops_between(wiring: LinkPainter, bus: Sequence[Point], cards: Sequence[Rect]) -> list[tuple[Point, ...]]:
+    """Return straight drops from the top bus to a lower row, if all of them pass between the cards above it."""
+    start, end = bus[0], bus[1]
+    left, right = sorted((start.x, end.x))
+    drops: list[tuple[Point, ...]] = []
+    for card in cards:
+        drop = (Point(card.centre.x, start.y), Point(card.centre.x, card.y))
+        if start.y != end.y or not left <= card.centre.x <= right or not wiring.router.is_free(drop):
+            return []
+        drops.append(drop)
+    return drops
 
 
 def _detour(wiring: LinkPainter, gate: LinkAnchor, card: Rect, levels: Iterable[float]) -> tuple[Point, ...]:

@@ -1,4 +1,7 @@
-"""Level of detail: when zoomed out, draw a symbol's shape without text, and its name at a readable size."""
+"""Level of detail: when zoomed out, draw a symbol's outline and pictogram, and its name at a readable size.
+
+The pictogram of a card or a site is the first group among its marks.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,7 +9,7 @@ from math import log2
 
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role
-from designer.drawing.graphics.marks import ASCENT, Group, Mark, Path, Text, bounds_of
+from designer.drawing.graphics.marks import ASCENT, Group, Mark, Path, Text, bounds_of, texts_of
 from designer.drawing.graphics.ruler import TextRuler, elided
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SceneItem
 
@@ -15,8 +18,7 @@ READABLE = 10.5
 LEAST = 7.5
 """Size in pixels to which a name shrinks before it is shortened; names often differ only at the end."""
 _HEAD = 46.0
-"""Height in points available for the name at the top of a card."""
-_MOST_SHARE = 0.72
+"""Height in points available for a name."""
 _LINE = 0.8
 """Text size as a fraction of the line height."""
 _INSET = 8.0
@@ -34,7 +36,7 @@ def stepped(scale: float) -> float:
 def is_tiny(scale: float) -> bool:
     """Whether a card's header is too small for text at this scale.
 
-    The name then fills the whole card, and the view draws site names outside their frames.
+    The name then fills what the pictogram leaves of the card, and the view draws site names outside their frames.
     """
     return stepped(scale) * _HEAD * _LINE < LEAST
 
@@ -49,26 +51,49 @@ def far_marks(item: SceneItem, marks: tuple[Mark, ...], scale: float, ruler: Tex
         return ()
     if not item.title or (is_small and item.z == SITE_Z):
         return tuple(_without_text(marks))
+    if len(marks) == 1 and isinstance(placed := marks[0], Group):
+        return (Group(far_marks(item, placed.marks, scale, ruler), placed.transform, placed.opacity),)
     box = bounds_of(marks)
-    room = _HEAD if box.height > 2 * _HEAD else box.height * _MOST_SHARE
-    if is_small:
-        room = box.height
-    size = min(READABLE / scale, room * _LINE)
-    face = Face.BOLD if item.z == SITE_Z else Face.SEMIBOLD
+    pictogram = next((mark for mark in marks if isinstance(mark, Group)), None)
+    room = _name_room(box, pictogram, is_small=is_small)
+    if item.z == SITE_Z:
+        return (*_without_text(marks), *_name(item, room, _role_of(marks), scale, ruler=ruler))
+    outlines = [mark for mark in marks if isinstance(mark, Path) and bounds_of((mark,)).height > 0.8 * box.height]
+    kept = _without_text(() if pictogram is None else (pictogram,))
+    return (*outlines, *kept, *_name(item, room, Role.TEXT, scale, ruler=ruler))
+
+
+def _name_room(box: Rect, pictogram: Group | None, *, is_small: bool) -> Rect:
+    """Return the room for the name: below a wide pictogram, and beside any other."""
+    left, top = box.x, box.y
+    if pictogram is not None and pictogram.marks:
+        sign = bounds_of((pictogram,))
+        if sign.right > box.centre.x:
+            top = sign.bottom - _TINY_INSET  # a line of text has air above its capitals
+        else:
+            left = sign.right
+    height = box.bottom - top
+    if not is_small and height > 1.75 * _HEAD:  # a tall card keeps the rest for its VMs or volumes
+        height = _HEAD
     inset = _TINY_INSET if is_small else _INSET
-    width = box.width - 2 * inset
-    size = max(min(size, size * width / max(ruler.width(item.title, size, face), 1.0)), min(size, LEAST / scale))
+    return Rect(left + inset, top, max(box.right - left - 2 * inset, 0.0), height)
+
+
+def _name(item: SceneItem, room: Rect, role: Role, scale: float, *, ruler: TextRuler) -> tuple[Text, ...]:
+    """Write the name at a readable size; if it is too long, smaller, and then with fewer words."""
+    size = min(READABLE / scale, room.height * _LINE)
+    face = Face.BOLD if item.z == SITE_Z else Face.SEMIBOLD
+    fitting_size = size * room.width / max(ruler.width(item.title, size, face), 1.0)
+    size = max(min(size, fitting_size), min(size, LEAST / scale))
     forms = _leading_words(item.title) if item.z == SITE_Z else _short_forms(item.title)
-    text = next((form for form in forms if ruler.width(form, size, face) <= width + 1e-6), "")
-    if not text and not is_small:
-        text = elided(ruler, item.title, width, size=size, face=face, is_name=True)
-    left = box.centre.x - ruler.width(text, size, face) / 2 if is_small else box.x + inset
-    baseline = Point(left, box.y + room / 2 + size * 0.36)
-    shape = _without_text(marks) if item.z == SITE_Z else _below(_without_text(marks), box, room)
-    if not text:
-        return tuple(shape)
-    role = _role_of(marks) if item.z == SITE_Z else Role.TEXT
-    return (*shape, Text(baseline, text, ruler.width(text, size, face), size, face, role))
+    text = next((form for form in forms if ruler.width(form, size, face) <= room.width + 1e-6), "")
+    if not text and not is_tiny(scale):
+        text = elided(ruler, item.title, room.width, size=size, face=face, is_name=True)
+    if not text or size <= 0:
+        return ()
+    width = ruler.width(text, size, face)
+    left = room.centre.x - width / 2 if is_tiny(scale) else room.x
+    return (Text(Point(left, room.centre.y + size * 0.36), text, width, size, face, role),)
 
 
 def site_names(
@@ -142,19 +167,6 @@ def _without_text(marks: Iterable[Mark]) -> Iterator[Mark]:
             yield mark
 
 
-def _below(marks: Iterable[Mark], box: Rect, room: float) -> Iterator[Mark]:
-    """Yield the card's outline and the marks below the name."""
-    for mark in marks:
-        own = bounds_of((mark,))
-        if own.y >= box.y + room or own.height > box.height * 0.8:
-            yield mark
-
-
 def _role_of(marks: Iterable[Mark]) -> Role:
     """Return the colour role of the first text."""
-    for mark in marks:
-        if isinstance(mark, Text):
-            return mark.role
-        if isinstance(mark, Group):
-            return _role_of(mark.marks)
-    return Role.TEXT
+    return next((text.role for text, _ in texts_of(marks)), Role.TEXT)

@@ -1,4 +1,8 @@
-"""Group the equal nodes of a large site, when the diagram is shown small."""
+"""Group the nodes of a large site, when the diagram is shown small.
+
+The group is a panel with a grid of servers' fronts. Each node keeps its place and can be selected, but the LAN and the
+SAN end at the panel, and the site's header says once what the nodes are.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -6,39 +10,40 @@ from dataclasses import replace
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import around
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.symbols.node_group import group_rect
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 _GROUPED_ABOVE = 16.0
 """The least text size above which nodes are grouped."""
+_LEAST_NODES = 5
 
 NodeGroups = Mapping[str, tuple[Node, ...]]
 """The nodes of each group, by the id of the first."""
 
 
 def node_groups(design: Design, placing: Placing, lettering: Lettering) -> NodeGroups:
-    """Return the sets of equal nodes that are longer than a row and have no other card among them."""
+    """Return the nodes of each large site, if they are of one size and have no other card among them."""
     if lettering.least <= _GROUPED_ABOVE:
         return {}
-    equals: dict[tuple[object, ...], list[Node]] = {}
-    for node in design.nodes:
-        spec = (node.site, node.memory_mib, node.sockets, node.cores_per_socket, node.votes, node.drives)
-        equals.setdefault(spec, []).append(node)
-    large = (nodes for nodes in equals.values() if len(nodes) > 4)
-    return {nodes[0].id: tuple(nodes) for nodes in large if _form_block(nodes, placing)}
+    groups = {}
+    for site in design.sites:
+        nodes = tuple(design.nodes_in(site.id))
+        sizes = {(node.sockets * node.cores_per_socket, node.memory_mib) for node in nodes}
+        if len(nodes) >= _LEAST_NODES and len(sizes) == 1 and _form_block(nodes, placing):
+            groups[nodes[0].id] = nodes
+    return groups
 
 
-def grouped(placing: Placing, groups: NodeGroups, lettering: Lettering) -> Placing:
-    """Give the first node of each group the group's card, and the others none."""
+def grouped(placing: Placing, groups: NodeGroups) -> Placing:
+    """Give the first node of each group the group's panel, at which its lines end, and the others no card."""
     cards = dict(placing.cards)
     for first, nodes in groups.items():
-        cards[first] = group_rect(around([cards.pop(node.id) for node in nodes]), lettering)
+        cards[first] = around([cards.pop(node.id) for node in nodes])
     return replace(placing, cards=cards)
 
 
-def _form_block(nodes: list[Node], placing: Placing) -> bool:
+def _form_block(nodes: tuple[Node, ...], placing: Placing) -> bool:
     own = {node.id for node in nodes}
     block = around(placing.cards[node_id] for node_id in own)
     has_room = block.width >= 2 * NODE_WIDTH and block.height >= 2 * NODE_HEIGHT

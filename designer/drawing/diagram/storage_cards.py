@@ -19,12 +19,12 @@ from designer.drawing.symbols import pool as pools
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.volume_look import look_of
 from designer.drawing.symbols.witness import mediator_card, mediator_facts
-from designer.model.array import Array, LunPair
+from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -41,11 +41,13 @@ class StorageCards:
     placing: Placing
     condition: DisplayState
     lettering: Lettering
+    is_standby: bool = False
+    """The design is a cluster that runs no VM, so that its storage holds only the replicas of another's."""
 
     def items(self) -> Iterator[SceneItem]:
         clusters = each_cluster(self.design)
         for cluster in clusters:
-            cards = self if cluster is self.design else replace(self, design=cluster)
+            cards = self._of_cluster(cluster)
             stores = (
                 *(cards.array_items(it, self.design) for it in cluster.arrays),
                 *map(cards.pool_items, cluster.pools),
@@ -67,14 +69,22 @@ class StorageCards:
         """Return which drums the diagram has: True for a writable one, and False for a copy."""
         shown = set()
         for cluster in each_cluster(self.design):
-            cards = replace(self, design=cluster)
+            cards = self._of_cluster(cluster)
             shown |= {cards.is_writable(store.id) for store in (*cluster.arrays, *cluster.pools)}
         return shown
 
     def is_writable(self, store_id: str) -> bool:
         """Whether hosts write to the store; one that holds nothing but copies is not writable."""
         data = [lun for lun in self.design.luns_on(store_id) if lun.id not in self._logs]
-        return not data or any(lun.r2 is None or self._is_written_at(lun, store_id) for lun in data)
+        return any(self._is_written_at(lun, store_id) for lun in data) if data else not self.is_standby
+
+    def _of_cluster(self, cluster: Design) -> "StorageCards":
+        if cluster is self.design:
+            return self
+        clusters, nodes = clusters_of(self.design), cluster.node_ids
+        has_replicas = bool(clusters.replicated) and nodes == clusters.standby.node_ids
+        runs_vms = any((self.condition.vms.get(vm.id) or vm).node in nodes for vm in self.design.vms)
+        return replace(self, design=cluster, is_standby=has_replicas and not runs_vms)
 
     @cached_property
     def _fills(self) -> Mapping[str, float]:
@@ -98,7 +108,10 @@ class StorageCards:
             facts, volumes = arrays.with_model(array, csvs), csvs
         is_even = all(look_of(self.design, lun).is_two_way for lun in data)
         role = "" if is_even else role_label(self.design, array.id, self.condition)
-        look = arrays.ArrayLook(array.name, facts, role, health, volumes)
+        is_writable = self.is_writable(array.id)
+        is_mixed = is_writable and not all(self._is_written_at(lun, array.id) for lun in data)
+        brief_facts = model_name(array) or volumes
+        look = arrays.ArrayLook(array.name, facts, role, health, brief_facts, is_writable, is_mixed)
         if health is Health.UP and (halt := self._halt(array.id, luns)) is not None:
             look = replace(look, role=halt, health=Health.PENDING)
         hint = msg("{name} – {facts}", name=array.name, facts=facts)
@@ -115,11 +128,13 @@ class StorageCards:
                 slot.moved(rect.x, rect.y),
                 health,
                 writable=self._is_written_at(lun, array.id),
-                copied=self.condition.pair_of(lun).is_replicating,
+                copied=self.is_standby or self.condition.pair_of(lun).is_replicating,
                 fill=self._fills.get(lun.id),
             )
 
     def _is_written_at(self, lun: LunPair, store_id: str) -> bool:
+        if lun.r2 is None:
+            return not self.is_standby
         return store_id in look_of(self.design, lun).written_at(self.condition.pair_of(lun))
 
     def _halt(self, array_id: str, luns: Sequence[LunPair]) -> Message | None:
@@ -137,14 +152,24 @@ class StorageCards:
         racks = sorted(sites_of_pool(self.design, pool), key=lambda site: self.placing.sites[site.id].x)[:2]
         health = self.condition.health_of(pool.id)
         facts = pool_facts(self.design, pool)
-        captions = tuple(self._rack_caption(pool, rack) for rack in racks)
         shelves = pools.shelves_of(rect, [self.placing.sites[rack.id] for rack in racks], self.lettering)
-        look = pools.PoolLook(pool.name, facts, captions, self._pool_state(pool), rect.width, shelves, health)
+        halves = tuple(self._rack_look(pool, rack, shelf) for rack, shelf in zip(racks, shelves, strict=True))
+        state, is_writable = self._pool_state(pool), self.is_writable(pool.id)
+        look = pools.PoolLook(pool.name, facts, halves, state, rect.width, health, is_writable)
         hint = msg("{name} – {facts}", name=pool.name, facts=facts)
         yield placed(pool.id, pools.pool_band(look, self.lettering), rect, arrays.RADIUS, hint=hint, title=pool.name)
-        for shelf, rack in zip(shelves, racks, strict=True):
-            state = health if health is Health.DOWN else self.condition.health_of(path_key(pool.id, rack.id))
-            yield from self._shelf(pool, rack, shelf, state)
+        if pools.has_volumes(self.lettering):
+            for half, rack in zip(halves, racks, strict=True):
+                yield from self._shelf(pool, rack, half.shelf, half.health)
+
+    def _rack_look(self, pool: StoragePool, rack: Site, shelf: Rect) -> pools.RackLook:
+        cards = self.placing.cards
+        members = (node for node in self.design.nodes_in(rack.id) if node.drives)
+        columns = tuple(cards[node.id].centre.x - cards[pool.id].x for node in members)
+        health = self.condition.health_of(pool.id)
+        if health is not Health.DOWN:
+            health = self.condition.health_of(path_key(pool.id, rack.id))
+        return pools.RackLook(shelf, columns, self._rack_caption(pool, rack), health)
 
     def _shelf(self, pool: StoragePool, rack: Site, shelf: Rect, state: Health) -> Iterator[SceneItem]:
         rect, luns = self.placing.cards[pool.id], self.design.luns_on(pool.id)
@@ -156,7 +181,7 @@ class StorageCards:
             place, names = shelf.moved(rect.x, rect.y), msg("{items}", items=tuple(lun.name for lun in volumes))
             yield placed(f"{pool.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=pool.id, hint=names)
         for lun, slot in zip(volumes, slots, strict=False):
-            fill, writable = self._fills.get(lun.id), lun.r2 is None or self._is_written_at(lun, pool.id)
+            fill, writable = self._fills.get(lun.id), self._is_written_at(lun, pool.id)
             marks = pools.volume_tile(lun.name, slot, health=state, lettering=self.lettering, writable=writable)
             place, words = slot.moved(rect.x, rect.y), _volume_hint(lun.name, fill)
             yield placed(f"{lun.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=lun.id, hint=words)
@@ -169,12 +194,12 @@ class StorageCards:
             return msg("repair {share}", share=percent_text(done * 100))
         return _copies(pool.copies) if health is Health.UP else msg_in("state of a pool", "degraded")
 
-    def _rack_caption(self, pool: StoragePool, rack: Site) -> Message:
+    def _rack_caption(self, pool: StoragePool, rack: Site) -> tuple[Message | str, ...]:
         drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in self.design.nodes_in(rack.id)))
         role = role_label(self.design, pool.id, self.condition)
         if pool.site and not role:  # the state gives the copies
-            return drives
-        return msg("{name} · {facts}", name=role or _copies(pool.site_copies), facts=drives)
+            return (drives,)
+        return role or _copies(pool.site_copies), drives
 
 
 def pool_facts(design: Design, pool: StoragePool) -> Message:

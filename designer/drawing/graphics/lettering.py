@@ -12,6 +12,7 @@ from designer.drawing.graphics.ruler import TextRuler, elided, printable, wrappe
 
 Anchor = Literal["start", "middle", "end"]
 USUAL_SIZE = 11.0
+_CARDS_UP_TO = 22.0
 
 
 @record
@@ -35,6 +36,11 @@ class Lettering:
     def is_brief(self) -> bool:
         """Whether the text is too large for a symbol's full detail."""
         return self.least > USUAL_SIZE
+
+    @property
+    def is_bare(self) -> bool:
+        """Whether the text is too large for a node's card, which leaves the server's front and its name."""
+        return self.least > _CARDS_UP_TO
 
     @property
     def weight(self) -> float:

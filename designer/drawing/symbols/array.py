@@ -1,28 +1,27 @@
-"""Storage arrays: a card with name, model, the strip of LUNs and the role pill."""
+"""Storage arrays: a card with a drum, the name, the model, the role in words and the strip of LUNs."""
 
 from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.graphics.geometry import Point, Rect, Transform, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, card
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.icons import array_icon
-from designer.drawing.symbols.pill import pill
+from designer.drawing.symbols.legend import access_name
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.model.array import Array, model_name
 from designer.planning.auto_layout import ARRAY_HEIGHT, ARRAY_WIDTH
 
 RADIUS = 9.0
-_PADDING = 12.0
-_TEXT_LEFT = 38.0
-_STRIP = Rect(_PADDING, 51, ARRAY_WIDTH - 2 * _PADDING, 9)
+_DRUM = Rect(10, 10, 52 * DRUM_ASPECT, 52)
+_STRIP = Rect(66, 56, ARRAY_WIDTH - 76, 8)
 _MOST_SEGMENTS = 48
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
-_STRIP_UP_TO, _FACTS_UP_TO = 18.0, 28.0
-"""The text sizes up to which the card shows its LUNs, and a second line."""
+_FACTS_UP_TO, _STRIP_UP_TO, _ROLE_UP_TO = 14.0, 18.0, 28.0
+"""The text sizes up to which the card shows its model, its LUNs and its role."""
 
 
 @record
@@ -33,41 +32,28 @@ class ArrayLook:
     facts: Message
     role: Message | str
     health: Health = Health.UP
-    volumes: Message | str = ""
-    """The shortest form of ``facts``."""
+    brief_facts: Message | str = ""
+    """The model alone, or else the count of LUNs."""
+    is_writable: bool = True
+    is_mixed: bool = False
+    """Some of its LUNs are writable, and some are copies."""
 
 
 @lru_cache(maxsize=512)
 def array_card(look: ArrayLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of an array without its LUNs, corner at the origin."""
-    box = Rect(0, 0, ARRAY_WIDTH, ARRAY_HEIGHT)
-    down = look.health is Health.DOWN
+    is_down = look.health is Health.DOWN
+    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if is_down else Stroke(Role.LINE, lettering.weight)
     marks: list[Mark] = [
-        card(
-            box,
-            RADIUS,
-            Role.PANEL,
-            Stroke(Role.FAILED, 1.6 * lettering.weight) if down else Stroke(Role.LINE, lettering.weight),
-        )
+        card(Rect(0, 0, ARRAY_WIDTH, ARRAY_HEIGHT), RADIUS, Role.PANEL, outline),
+        Group(drum(_DRUM, is_writable=look.is_writable, health=look.health)),
     ]
-    words = msg_in("state of an element", "failed") if down else look.role
-    role, tint = (Role.FAILED, Role.FAILED_TINT) if down else (Role.REPLICATION, Role.REPLICATION_TINT)
-    if look.health is Health.PENDING:
-        role, tint = Role.PENDING, Role.BACKGROUND
-    right = ARRAY_WIDTH - _PADDING
-    shown = pill(lettering, words, Point(right + 2, 19), role=role, ground=tint) if words else None
-    if lettering.is_brief:
-        left = _PADDING + lettering.width(look.name, _NAME) + 4
-        if shown is not None and has_strip(lettering) and left <= shown.rect.x:
-            return (*marks, *shown.marks, *_brief_lines(look, "", role, lettering))
-        return (*marks, *_brief_lines(look, words, role, lettering))
-    marks.append(Group(array_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=9)))
-    if shown is not None:
-        marks.extend(shown.marks)
-        right = shown.rect.x - 6
-    marks.append(lettering.line(look.name, Point(_TEXT_LEFT, 22.5), _NAME, room=right - _TEXT_LEFT))
-    facts_room = ARRAY_WIDTH - _TEXT_LEFT - _PADDING
-    marks.append(lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=facts_room))
+    rows = _rows(look, lettering)
+    top, bottom = 5, (_STRIP.y - 2 if has_strip(lettering) else ARRAY_HEIGHT - 6)
+    for number, (texts, style) in enumerate(rows):
+        middle = top + (number + 0.5) * (bottom - top) / len(rows)
+        at = Point(_STRIP.x, baseline(middle, lettering.size(style)))
+        marks.append(lettering.line(lettering.fitting(texts, style, _STRIP.width), at, style, room=_STRIP.width))
     return tuple(marks)
 
 
@@ -76,19 +62,27 @@ def has_strip(lettering: Lettering) -> bool:
     return lettering.least <= _STRIP_UP_TO
 
 
-def _brief_lines(look: ArrayLook, state: Message | str, role: Role, lettering: Lettering) -> tuple[Mark, ...]:
-    """Draw the name and, below it, as much of the role or state and of the facts as fits."""
-    size, room = lettering.least, _STRIP.width
-    if size > _FACTS_UP_TO:
-        at = Point(ARRAY_WIDTH / 2, baseline(ARRAY_HEIGHT / 2, size))
-        return (lettering.line(look.name, at, _NAME, anchor="middle", room=room),)
-    first, second = (baseline(19, size), 31 + 0.75 * size) if has_strip(lettering) else (31, 61)
-    texts = (msg("{name} · {facts}", name=state, facts=look.volumes), state) if state else (look.facts, look.volumes)
-    style = Style(size, role=role) if state else _FACTS
-    return (
-        lettering.line(look.name, Point(_PADDING, first), _NAME, room=room),
-        lettering.line(lettering.fitting(texts, style, room), Point(_PADDING, second), style, room=room),
-    )
+def _rows(look: ArrayLook, lettering: Lettering) -> list[tuple[tuple[Message | str, ...], Style]]:
+    """Return the lines beside the drum, each with its forms from the longest to the shortest."""
+    # A name too long for large text keeps its last word, by which the arrays of two sites differ.
+    names = (look.name, look.name.rpartition(" ")[2]) if lettering.is_bare else (look.name,)
+    rows: list[tuple[tuple[Message | str, ...], Style]] = [(names, _NAME)]
+    if lettering.least <= _FACTS_UP_TO:
+        rows.append(((look.facts, look.brief_facts or look.facts), _FACTS))
+    if lettering.least <= _ROLE_UP_TO:
+        role = {Health.UP: Role.REPLICATION, Health.DOWN: Role.FAILED}.get(look.health, Role.PENDING)
+        rows.append((_role_texts(look), Style(11, Face.MEDIUM, role)))
+    return rows
+
+
+def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:
+    """``R1 · read/write`` and its shorter form, or what is wrong with the array."""
+    if look.health is Health.DOWN:
+        return (msg_in("state of an element", "failed"),)
+    if look.role and (look.is_mixed or look.health is not Health.UP):
+        return (look.role,)
+    access = access_name(is_writable=look.is_writable)
+    return (msg("{name} · {facts}", name=look.role, facts=access), access) if look.role else (access,)
 
 
 def lun_slots(count: int) -> tuple[Rect, ...]:
@@ -102,15 +96,15 @@ def lun_slots(count: int) -> tuple[Rect, ...]:
 
 
 def lun_segment(width: float, *, writable: bool, replicating: bool, health: Health) -> tuple[Mark, ...]:
-    """Draw a LUN on the strip: solid if writable, pale if read-only, dashed if also not replicating."""
+    """Draw a LUN on the strip: solid if writable, outlined if a copy, dashed if also not replicating."""
     box = Rect(0, 0, width, _STRIP.height)
     radius = min(2.0, width / 3)
-    role = Role.OFFLINE if not writable or health is Health.DOWN else Role.REPLICATION
+    role = Role.OFFLINE if health is Health.DOWN else Role.REPLICATION
     if not replicating and not writable:
         return (card(box.grown(-0.5), radius, Role.PANEL, Stroke(role, 1.0, (2.0, 1.5))),)
     if writable:
         return (area(rounded_rectangle(box, radius), role),)
-    return (card(box.grown(-0.5), radius, Role.TRACK, Stroke(role, 1.0)),)
+    return (card(box.grown(-0.5), radius, Role.PANEL, Stroke(role, 1.0)),)
 
 
 def array_facts(array: Array, luns: int, logs: int = 0) -> Message:

@@ -1,4 +1,4 @@
-"""The card of a box, which stands for something around the cluster."""
+"""The card of a box, which stands for something around the cluster and is quieter than it."""
 
 from designer.drawing.graphics.geometry import Point, Rect, Transform
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -6,15 +6,16 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols import icons
+from designer.drawing.symbols.pictograms import small_server
 from designer.model.surroundings import BoxIcon, ExternalBox
 from designer.planning.auto_layout import BOX_HEIGHT, BOX_WIDTH
 
 RADIUS = 8.0
 _INSET, _ICON = 10.0, 28.0
 _THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 18.0, 34.0
-_DETAIL = Style(12, role=Role.DIM)
+_DETAIL = Style(11, role=Role.FAINT)
 BOX_ICONS = {
-    BoxIcon.SERVER: icons.server_icon,
+    BoxIcon.SERVER: small_server,
     BoxIcon.BACKUP: icons.archive_icon,
     BoxIcon.FIREWALL: icons.wall_icon,
     BoxIcon.ROUTER: icons.router_icon,
@@ -25,10 +26,10 @@ BOX_ICONS = {
 
 def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -> tuple[Mark, ...]:
     """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail."""
-    name, weight = Style(13.5, Face.SEMIBOLD, Role.DIM if is_dark else Role.TEXT), lettering.weight
-    outline = Stroke(Role.DIM, weight**0.5, (4 * weight, 3 * weight) if is_dark else ())
+    name, weight = Style(12.5, Face.MEDIUM, Role.DIM), lettering.weight
+    outline = Stroke(Role.DIM if is_dark else Role.LINE, weight, (4 * weight, 3 * weight) if is_dark else ())
     marks: list[Mark] = [
-        card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.FAILED_TINT if is_dark else Role.PANEL, outline)
+        card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.FAILED_TINT if is_dark else Role.CANVAS, outline)
     ]
     left, right = 2 * _INSET + _ICON, BOX_WIDTH - _INSET / 2
     lines = 2 if lettering.least <= _TWO_LINES_UP_TO else 1

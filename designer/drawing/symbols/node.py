@@ -1,35 +1,39 @@
-"""The node card: name, hardware summary, memory bar, vote pill and slots for VM chips."""
+"""The node card: the server's front, then name and size, the memory bar, and room for the VMs.
 
-from collections.abc import Iterator
+As the text grows, the facts go first. Then the card goes too, and leaves a larger front with the name below it.
+"""
 
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import MIB_PER_GIB
-from designer.drawing.graphics.geometry import Point, Rect, Transform, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
-from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.lettering import Anchor, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, card
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.icons import server_icon
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, label_end, server_front
 from designer.drawing.symbols.pill import Pill, pill
 from designer.drawing.symbols.vm import CHIP_HEIGHT, chip_height
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 RADIUS = 9.0
 PADDING = 12.0
-CHIPS_TOP = 74.0
+CHIPS_TOP = 78.0
 CHIP_GAP = 4.0
-_TEXT_LEFT = 38.0
+_ROOM = NODE_WIDTH - 2 * PADDING
+_FRONT = Rect(PADDING, 10, _ROOM, 28)
+_BARE_FRONT_HEIGHT = 54.0
+_GAP = 8.0
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _FIGURES = Style(10.5, role=Role.DIM)
 _FULL = Style(10.5, Face.SEMIBOLD, Role.FAILED)
-_BAR = Rect(PADDING, 47, NODE_WIDTH - 2 * PADDING, 7)
-_DRIVE = Rect(PADDING, 58, 4.5, 10)
-_DRIVE_STEP = 6.5
-_MOST_DRIVES = 8
-_FACTS_UP_TO = 27.0
-"""The text size up to which a brief card shows the hardware."""
+_STATES = {
+    Health.DOWN: (msg_in("state of an element", "failed"), Role.FAILED, Role.FAILED_TINT),
+    Health.PENDING: (msg_in("state of an element", "stopped"), Role.PENDING, Role.PANEL),
+    Health.ISOLATED: (msg_in("state of an element", "isolated"), Role.PENDING, Role.PANEL),
+}
+_NO_VMS = msg_in("on a node", "no VMs")
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 
 
@@ -51,33 +55,39 @@ class NodeLook:
     failed_drives: int = 0
     brief_facts: tuple[Message, ...] = ()
     """Shorter forms of ``facts``, longest first."""
+    is_empty: bool = False
+    """The node has neither VMs nor replicas."""
 
 
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a node without its VMs, corner at the origin."""
-    box = Rect(0, 0, NODE_WIDTH, NODE_HEIGHT)
-    down = look.health is Health.DOWN
-    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if down else Stroke(Role.LINE, lettering.weight)
-    marks: list[Mark] = [card(box, RADIUS, Role.PANEL, outline)]
-    if lettering.is_brief:
-        return (*marks, *_brief_contents(look, lettering))
-    right = None if _is_ordinary(look) else _corner_pill(look, lettering, 19)
-    room = (NODE_WIDTH - PADDING if right is None else right.rect.x - 6) - _TEXT_LEFT
-    marks.append(Group(server_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=10)))
-    marks.append(lettering.line(look.name, Point(_TEXT_LEFT, 23), _NAME, room=room))
-    marks.append(lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=NODE_WIDTH - _TEXT_LEFT - PADDING))
-    marks.extend(_memory(look, lettering))
-    marks.extend(_drives(look, lettering))
-    marks.extend(() if right is None else right.marks)
-    return tuple(marks)
+    if lettering.is_bare:
+        front = Rect(_GAP, 0, NODE_WIDTH - 2 * _GAP, _bare_front_height(lettering))
+        return (*_named_front(look, front, lettering), *_no_vms(look, lettering))
+    is_down = look.health is Health.DOWN
+    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if is_down else Stroke(Role.LINE, lettering.weight)
+    return (
+        card(Rect(0, 0, NODE_WIDTH, NODE_HEIGHT), RADIUS, Role.PANEL, outline),
+        *_name_and_facts(look, lettering),
+        *_memory(look, lettering),
+        *_server(look, _FRONT, lettering),
+        *_no_vms(look, lettering),
+    )
+
+
+def node_front(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
+    """The marks of a node in the grid of a large site: its front and its name, in the middle of its place."""
+    top = (NODE_HEIGHT - _BARE_FRONT_HEIGHT - 1.2 * lettering.least) / 2
+    return _named_front(look, Rect(PADDING, top, _ROOM, _BARE_FRONT_HEIGHT), lettering)
 
 
 def vm_area(lettering: Lettering) -> Rect:
     """Return the part of the card that shows its VMs."""
-    top = CHIPS_TOP
-    if lettering.is_brief:
-        top = max(_brief_bar(lettering.least).bottom + 7, CHIPS_TOP - 2 * (chip_height(lettering) - CHIP_HEIGHT))
-    return Rect(PADDING, top, NODE_WIDTH - 2 * PADDING, NODE_HEIGHT - 6 - top)
+    if lettering.is_bare:
+        top = _bare_front_height(lettering) + 1.12 * lettering.least
+        return Rect(0, top, NODE_WIDTH, NODE_HEIGHT - top)
+    top = _bar(lettering).bottom + 6 if lettering.is_brief else CHIPS_TOP
+    return Rect(PADDING, top, _ROOM, NODE_HEIGHT - 5 - top)
 
 
 def chip_slots(count: int, widest: float, lettering: Lettering | None = None) -> tuple[Rect, ...]:
@@ -85,6 +95,8 @@ def chip_slots(count: int, widest: float, lettering: Lettering | None = None) ->
 
     There are at most two rows, so there may be fewer slots than ``count``. A brief card has none that cut a name.
     """
+    if lettering is not None and lettering.is_bare:
+        return ()
     columns, rows, top, height = 3 if widest <= _chip_width(3) else 2, 2, CHIPS_TOP, CHIP_HEIGHT
     if lettering is not None and lettering.is_brief:
         room, height = vm_area(lettering), chip_height(lettering)
@@ -125,80 +137,89 @@ def _gib(mib: int) -> Decimal:
 
 
 def _chip_width(columns: int) -> float:
-    return (NODE_WIDTH - 2 * PADDING - (columns - 1) * CHIP_GAP) / columns
+    return (_ROOM - (columns - 1) * CHIP_GAP) / columns
 
 
-def _brief_bar(size: float) -> Rect:
-    """Return the memory bar of a brief card: below the name and, while there is room for them, the facts."""
-    return Rect(PADDING, 20 + 2.2 * size if size <= _FACTS_UP_TO else 22 + 0.9 * size, _BAR.width, 4 + size / 6)
+def _bare_front_height(lettering: Lettering) -> float:
+    """Return the height that the name and the count of VMs leave to the front."""
+    return min(_BARE_FRONT_HEIGHT, NODE_HEIGHT - 2.05 * lettering.least)
 
 
-def _is_ordinary(look: NodeLook) -> bool:
-    """Whether the node runs and has its one vote, which goes without saying."""
-    return look.health is Health.UP and look.votes == look.configured == 1
+def _bar(lettering: Lettering) -> Rect:
+    size = lettering.size(_NAME)
+    return Rect(PADDING, _FRONT.bottom + 10 + size, _ROOM, 4 + size / 6)
 
 
-def _brief_contents(look: NodeLook, lettering: Lettering) -> Iterator[Mark]:
-    """Yield the name, facts and memory bar in large type."""
-    size, room = lettering.least, _BAR.width
-    name, middle = Style(size * 1.12 if size <= _FACTS_UP_TO else size, Face.SEMIBOLD), 10 + size / 2
-    is_ordinary = _is_ordinary(look)
-    corner = _corner_pill(look, lettering, middle)
-    needed = lettering.width(look.name, name)
-    has_corner = not is_ordinary and needed + 4 <= corner.rect.x - PADDING
-    if has_corner:
-        yield from corner.marks
-    yield lettering.line(look.name, Point(PADDING, baseline(middle, name.size)), name, room=room)
-    if size <= _FACTS_UP_TO:
-        facts = look.brief_facts or (look.facts,)
-        if look.failed_drives:
-            facts = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),)
-        style = _FULL if look.failed_drives else _FACTS
-        at = Point(PADDING, 13 + 2.05 * size)
-        if is_ordinary or has_corner:
-            yield lettering.line(lettering.fitting(facts, style, room), at, style, room=room)
-        else:
-            yield from _corner_pill(look, lettering, at.y - 0.35 * size).marks
-    yield from memory_bar(_brief_bar(size), look.used_mib, look.available_mib, look.health)
+def _named_front(look: NodeLook, front: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    size = lettering.least
+    name = Style(size, Face.SEMIBOLD, Role.FAILED if look.health is Health.DOWN else Role.TEXT)
+    at = Point(front.centre.x, front.bottom + min(size, 0.6 * size + 12))
+    return (lettering.line(look.name, at, name, anchor="middle", room=NODE_WIDTH), *_server(look, front, lettering))
 
 
-def _corner_pill(look: NodeLook, lettering: Lettering, middle: float) -> Pill:
-    at = Point(NODE_WIDTH - PADDING + 2, middle)
-    if look.health is Health.DOWN:
-        return pill(lettering, msg_in("state of an element", "failed"), at, role=Role.FAILED, ground=Role.FAILED_TINT)
-    if look.health is Health.PENDING:
-        return pill(lettering, msg_in("state of an element", "stopped"), at, role=Role.PENDING, ground=Role.BACKGROUND)
-    if look.health is Health.ISOLATED:
-        return pill(lettering, msg_in("state of an element", "isolated"), at, role=Role.PENDING, ground=Role.BACKGROUND)
-    if look.votes == 0:
-        return pill(lettering, votes_text(0, look.configured), at, role=Role.DIM, ground=Role.BACKGROUND)
-    return pill(lettering, votes_text(look.votes, look.configured), at, role=Role.PRIMARY, ground=Role.PRIMARY_TINT)
+def _server(look: NodeLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Draw the front, with a label if it has room, and beside it a drum for the node's drives in the pool."""
+    front, drives = box, tuple[Mark, ...]()
+    if look.drives:
+        height = min(box.height, 1.5 * _FRONT.height)
+        own = Rect(box.right - DRUM_ASPECT * height, box.centre.y - height / 2, DRUM_ASPECT * height, height)
+        health = Health.PENDING if look.failed_drives and look.health is Health.UP else look.health
+        drives = drum(own, health=health)
+        front = Rect(box.x, box.y, box.width - own.width - _GAP, box.height)
+    has_vote = look.configured > 0
+    label = _label(look, front, lettering)
+    blank = 0.0 if label is None else label.rect.width + _GAP / 2
+    pictogram = Group((*server_front(front, look.health, has_vote=has_vote, blank=blank), *drives))
+    return (pictogram,) if label is None else (pictogram, *label.marks)
 
 
-def _drives(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
-    """Draw the pool drives as a row of bays with their count; a failed one is hollow."""
-    if not look.drives:
-        return ()
-    shown = min(look.drives, _MOST_DRIVES)
-    fill = Role.OFFLINE if look.health is Health.DOWN else Role.REPLICATION
-    bays = [_DRIVE.moved(index * _DRIVE_STEP, 0) for index in range(shown)]
-    marks = [
-        card(bay, 1, Role.PANEL, Stroke(Role.FAILED))
-        if index < look.failed_drives
-        else area(rounded_rectangle(bay, 1), fill)
-        for index, bay in enumerate(bays)
-    ]
-    count = msg_n("{n} drive", "{n} drives", look.drives)
+def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
+    """Name the node's state or its unusual vote, unless the words would hide the front."""
+    if look.health in _STATES:
+        text, role, ground = _STATES[look.health]
+    elif look.votes == look.configured == 1:
+        return None
+    else:
+        text, role, ground = votes_text(look.votes, look.configured), Role.DIM, Role.PANEL
+    if look.health is Health.DOWN:  # the cross is in the middle
+        start, end = front.centre.x + 0.3 * front.height, front.right - 3
+    else:
+        start, end = front.x + 1.8 * front.height, label_end(front, has_vote=look.configured > 0)
+    label = pill(lettering, text, Point(end, front.centre.y), role=role, ground=ground)
+    return label if label.rect.x >= start and label.rect.height <= front.height - 4 else None
+
+
+def _name_and_facts(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
+    """Write the name, and at the other end of its line the longest facts that fit."""
+    size = lettering.size(_NAME)
+    y = _FRONT.bottom + 5 + 0.8 * size
+    name = lettering.line(look.name, Point(PADDING, y), Style(1.06 * size, Face.SEMIBOLD), room=_ROOM)
+    forms, style = (look.facts, *look.brief_facts), _FACTS
     if look.failed_drives:
-        count = msg("{n} of {all}", n=look.drives - look.failed_drives, all=look.drives)
-    at = Point(bays[-1].right + 4, baseline(62.5, _FIGURES.size))
-    return (*marks, lettering.line(count, at, _FULL if look.failed_drives else _FIGURES))
+        forms, style = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),), _FULL
+    room = _ROOM - name.width - 0.6 * size
+    facts = lettering.line(lettering.fitting(forms, style, room), Point(PADDING + _ROOM, y), style, anchor="end")
+    return (name, facts) if facts.width <= room else (name,)
 
 
 def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
+    """Draw the memory bar; in full detail its figures follow it."""
+    bar = _bar(lettering)
+    if lettering.is_brief:
+        return memory_bar(bar, look.used_mib, look.available_mib, look.health)
+    bar = bar.moved(0, 3)
     style = _FULL if look.used_mib > look.available_mib else _FIGURES
-    at = Point(_BAR.right, baseline(62.5, style.size))
-    figures = lettering.line(
-        memory_figures(look.used_mib, look.available_mib), at, style, anchor="end", room=_BAR.width
-    )
-    return (*memory_bar(_BAR, look.used_mib, look.available_mib, look.health), figures)
+    at = Point(bar.right, baseline(bar.centre.y, lettering.size(style)))
+    text = memory_figures(look.used_mib, look.available_mib)
+    figures = lettering.line(text, at, style, anchor="end", room=0.7 * _ROOM)
+    bar = Rect(bar.x, bar.y, min(_ROOM - figures.width - _GAP, 0.55 * _ROOM), bar.height)
+    return (*memory_bar(bar, look.used_mib, look.available_mib, look.health), figures)
+
+
+def _no_vms(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
+    if not look.is_empty or look.health is Health.DOWN:
+        return ()
+    room = vm_area(lettering)
+    anchor: Anchor = "middle" if lettering.is_bare else "end"
+    at = Point(room.centre.x if lettering.is_bare else room.right, baseline(room.centre.y, lettering.size(_FACTS)))
+    return (lettering.line(_NO_VMS, at, _FACTS, anchor=anchor, room=room.width),)

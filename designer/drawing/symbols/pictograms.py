@@ -36,14 +36,19 @@ _ARC = 0.5523
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
-def server_front(box: Rect, health: Health = Health.UP, *, has_vote: bool = True) -> tuple[Mark, ...]:
-    """Draw a rack server from the front: drive bays and a lamp. It looks best three to eight times as wide as high."""
+def server_front(
+    box: Rect, health: Health = Health.UP, *, has_vote: bool = True, blank: float = 0.0
+) -> tuple[Mark, ...]:
+    """Draw a rack server from the front: drive bays and a lamp. It looks best three to eight times as wide as high.
+
+    The bays leave the width ``blank`` free for a label, which ends at ``label_end``.
+    """
     if health is Health.DOWN:
         return _failed_chassis(box)
     unit = box.height
     lamp = Point(box.right - 0.45 * unit, box.centre.y)
     vote = Point(lamp.x - 0.7 * unit, box.centre.y)
-    bays_end = (lamp.x if has_vote else vote.x) - 0.5 * unit
+    bays_end = label_end(box, has_vote=has_vote) - blank
     left = box.x + 0.25 * unit
     bays = _slots(Rect(left, box.y + 0.22 * unit, bays_end - left, 0.56 * unit), _MOST_BAYS)
     marks: list[Mark] = [area(rounded_rectangle(box, 0.14 * unit), Role.CHASSIS), area(bays, Role.BAY)]
@@ -51,6 +56,17 @@ def server_front(box: Rect, health: Health = Health.UP, *, has_vote: bool = True
     if not has_vote:
         marks.append(no_vote_sign(vote, 0.26 * unit, Role.ON_CHASSIS))
     return tuple(marks)
+
+
+def small_server(_role: Role) -> tuple[Mark, ...]:
+    """Draw two pale fronts in the square of an icon, for a server outside the cluster."""
+    fronts = (mark for top in (3.0, 9.8) for mark in server_front(Rect(0, top, icons.SIZE, 5.2)))
+    return (Group(tuple(fronts), opacity=0.7),)
+
+
+def label_end(front: Rect, *, has_vote: bool = True) -> float:
+    """Return the x at which the bays or a label on a server's front must end, clear of the lamp and the vote sign."""
+    return front.right - (0.95 if has_vote else 1.65) * front.height
 
 
 @lru_cache(maxsize=_CACHE_SIZE)

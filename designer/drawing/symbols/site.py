@@ -1,4 +1,4 @@
-"""The site frame: a tinted container with name, location and counts in its header."""
+"""The site frame: a tinted container with a building, name, location and counts in its header."""
 
 from functools import lru_cache
 
@@ -10,6 +10,7 @@ from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, card
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.node import votes_text
+from designer.drawing.symbols.pictograms import building
 from designer.model.site import SiteRole
 
 RADIUS = 10.0
@@ -39,6 +40,8 @@ class SiteLook:
     health: Health = Health.UP
     caption: Message | None = None
     """Shown in place of the counts."""
+    hardware: tuple[Message, ...] = ()
+    """``8 × 32 cores · 512 GiB`` and its shorter forms, for nodes that are drawn without their facts."""
 
 
 @lru_cache(maxsize=512)
@@ -59,28 +62,44 @@ def title_text(name: str, place: str) -> Message | str:
 
 
 def _header(look: SiteLook, style: Style, lettering: Lettering) -> tuple[Mark, ...]:
-    """Draw name, location and counts in one row; if they do not fit, drop the counts, then the location.
+    """Draw the building, and after it the title and the figures."""
+    size = lettering.size(style)
+    y = min(max(HEAD_BASELINE, 10 + 0.75 * size), _LOWEST_BASELINE)
+    side = min(1.4 * size, y - 3)
+    sign = Rect(_PADDING - 2, y - 0.84 * side, side, side)
+    return (*building(sign, style.role), *_title_and_figures(look, Point(sign.right + 0.3 * side, y), style, lettering))
 
-    The word for a failed site outlasts the location.
+
+def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lettering) -> tuple[Mark, ...]:
+    """Write name, location and figures in one row; if they do not fit, drop the figures, then the location.
+
+    The word for a failed site outlasts the location, and so does the hardware of a large site.
     """
-    room, whole = look.width - 2 * _PADDING, title_text(look.name, look.place)
-    at = Point(_PADDING, min(max(HEAD_BASELINE, 10 + 0.75 * lettering.size(style)), _LOWEST_BASELINE))
-    down = look.health is Health.DOWN
-    counts = look.caption or counts_text(look.nodes, look.votes, look.configured)
-    counts = msg_in("state of an element", "failed") if down else counts
-    if counts is not None:
-        counts_style = _FAILED_STYLE if down else _COUNTS
-        left = room - lettering.width(counts, counts_style) - _COUNTS_GAP
-        figures = lettering.line(counts, Point(look.width - _PADDING, at.y), counts_style, anchor="end")
-        title = whole if lettering.width(whole, style) <= (left if down else room) else look.name
-        if lettering.width(title, style) <= left:
-            return lettering.line(title, at, style), figures
+    room, whole = look.width - _PADDING - at.x, title_text(look.name, look.place)
+    is_down = look.health is Health.DOWN
     titles = (whole, look.name, look.name.partition(" ")[0])
-    return (
-        lettering.line(
-            lettering.fitting(titles if lettering.is_brief else titles[:1], style, room), at, style, room=room
-        ),
-    )
+    title = lettering.fitting(titles if lettering.is_brief else titles[:1], style, room)
+    beside = titles if is_down or look.hardware else (title,)
+    figures_style = _FAILED_STYLE if is_down else _COUNTS
+    for shown in beside:
+        for figures in _figures(look):
+            if lettering.width(shown, style) + _COUNTS_GAP + lettering.width(figures, figures_style) <= room:
+                end = Point(look.width - _PADDING, at.y)
+                return lettering.line(shown, at, style), lettering.line(figures, end, figures_style, anchor="end")
+    return (lettering.line(title, at, style, room=room),)
+
+
+def _figures(look: SiteLook) -> tuple[Message, ...]:
+    """Return what may stand at the end of the header, the preferred first."""
+    if look.health is Health.DOWN:
+        return (msg_in("state of an element", "failed"),)
+    if look.caption is not None:
+        both = (msg("{name} · {facts}", name=look.caption, facts=facts) for facts in look.hardware)
+        return (*both, look.caption)
+    counts = counts_text(look.nodes, look.votes, look.configured)
+    if look.hardware or counts is None:
+        return look.hardware
+    return (counts, votes_text(look.votes, look.votes)) if look.nodes else (counts,)
 
 
 def counts_text(nodes: int, votes: int, configured: int) -> Message | None:

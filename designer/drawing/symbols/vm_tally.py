@@ -2,13 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.geometry import Point, Rect, joined, rounded_rectangle, translation
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, texts_of
+from designer.drawing.graphics.marks import Group, Mark, area, bounds_of, texts_of
 from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 from designer.drawing.symbols.vm import vm_count
@@ -22,6 +23,7 @@ _COUNTED = (
 )
 _SHORT = {VmStatus.OFFLINE: msg_in("count of VMs", "off")}
 _SPACE = 0.25
+_SQUARE_PITCH, _SQUARE_GAP = 15.0, 4.0
 _OVERHANG = 8.0
 """What two lines may take of the margins above and below their box."""
 
@@ -47,11 +49,43 @@ def tally(statuses: Iterable[VmStatus], planned: int = 0) -> tuple[StatusCount, 
 def tally_marks(
     whole: Message, statuses: Iterable[VmStatus], box: Rect, lettering: Lettering, *, planned: int = 0
 ) -> tuple[Mark, ...]:
-    """Draw the longest form that fits. ``whole``, such as ``20 VMs``, is shown while all of them run."""
+    """Draw the longest form that fits. While all VMs run, it is a square for each and ``whole``, such as ``20 VMs``."""
     running, *others = tally(statuses, planned)
     if not others:
-        return vm_count(whole, VmStatus.RUNNING, box, lettering)
-    counts = [running, *others] if running.number else others
+        return _squares(whole, running.number, box, lettering)
+    return _aligned(_by_state(running, others, box, lettering), box, lettering)
+
+
+@lru_cache(maxsize=512)
+def _squares(whole: Message, count: int, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Draw a square for each VM, as far as they fit beside the count. A node without a card has only the count."""
+    style = Style(lettering.size(Style(11)), Face.MEDIUM, Role.DIM)
+    y = baseline(box.height / 2, style.size)
+    if lettering.is_bare:
+        return (lettering.line(whole, Point(box.width / 2, y), style, anchor="middle", room=box.width),)
+    words = lettering.line(whole, Point(box.width, y), style, anchor="end", room=box.width)
+    columns = max(int((box.width - words.width - _SQUARE_GAP) // _SQUARE_PITCH), 0)
+    shown = min(count, 2 * columns)
+    if not shown:
+        return (words,)
+    rows = 1 if shown <= columns else 2
+    top, side = (box.height - rows * _SQUARE_PITCH + _SQUARE_GAP) / 2, _SQUARE_PITCH - _SQUARE_GAP
+    squares = []
+    for number in range(shown):
+        row, column = divmod(number, columns)
+        squares.append(rounded_rectangle(Rect(column * _SQUARE_PITCH, top + row * _SQUARE_PITCH, side, side), side / 5))
+    return area(joined(squares), Role.ONLINE), words
+
+
+def _aligned(marks: tuple[Mark, ...], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Centre the marks below the name of a node that has no card."""
+    if not lettering.is_bare:
+        return marks
+    return (Group(marks, translation(box.width / 2 - bounds_of(marks).centre.x, 0)),)
+
+
+def _by_state(running: StatusCount, others: Sequence[StatusCount], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    counts = [running, *others] if running.number else list(others)
     full = {it.status: msg("{n} {state}", n=it.number, state=it.name) for it in counts}
     short = {it.status: msg("{n} {state}", n=it.number, state=_SHORT.get(it.status, it.name)) for it in counts}
     share = msg("{n} of {all}", n=running.number, all=sum(count.number for count in counts))
@@ -89,7 +123,7 @@ def replica_texts(count: int, running: Message | None = None) -> tuple[Message, 
 
 def replica_marks(count: int, running: Message | None, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     status = VmStatus.OFFLINE if running is None else VmStatus.RUNNING
-    return _first_that_fits(replica_texts(count, running), status, box, lettering)
+    return _aligned(_first_that_fits(replica_texts(count, running), status, box, lettering), box, lettering)
 
 
 def _first_that_fits(forms: Sequence[Message], status: VmStatus, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:

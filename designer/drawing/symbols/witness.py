@@ -1,23 +1,24 @@
 """The cards of the two arbiters: the cluster's witness and the arrays' mediator."""
 
+from collections.abc import Sequence
+
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
-from designer.drawing.graphics.geometry import Point, Rect, Transform
+from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.icons import cloud_icon, disk_icon, folder_icon, scales_icon
 from designer.drawing.symbols.node import votes_text
+from designer.drawing.symbols.pictograms import cross, scales
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 
 _RADIUS = 8.0
-_TEXT_LEFT = 38.0
+_SIGN = Rect(8, 10, 36, 36)
 _FACTS_UP_TO = 22.0
 _NAME = Style(12.5, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
-_ICONS = {WitnessKind.FILE_SHARE: folder_icon, WitnessKind.DISK: disk_icon, WitnessKind.CLOUD: cloud_icon}
 
 
 @record
@@ -38,7 +39,7 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = Role.FAILED if down else Role.THIRD
     state = msg_in("state of an element", "failed") if down else votes_text(look.votes, look.configured)
     facts = msg("{kind} · {votes}", kind=kind_name(look.kind, mirrored=look.mirrored), votes=state)
-    return _small_card((look.name, msg("Witness")), (facts, state), _ICONS[look.kind](role), role, lettering=lettering)
+    return _small_card((look.name, msg("Witness")), (facts, state), role, lettering=lettering)
 
 
 def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: bool) -> tuple[Mark, ...]:
@@ -49,10 +50,16 @@ def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: 
     return _small_card(
         (name, msg("Mediator")),
         (facts,) if down else (facts, mediator_facts(in_cloud=False)),
-        (cloud_icon if in_cloud else scales_icon)(role),
         role,
         lettering=lettering,
     )
+
+
+def arbiter_sign(box: Rect, role: Role) -> tuple[Mark, ...]:
+    """Draw the scales; those of a failed arbiter are grey and crossed out."""
+    if role is not Role.FAILED:
+        return scales(box, role)
+    return (Group((*scales(box, Role.OFFLINE), cross(box.centre, 0.3 * box.height))),)
 
 
 def mediator_facts(*, in_cloud: bool) -> Message:
@@ -60,35 +67,24 @@ def mediator_facts(*, in_cloud: bool) -> Message:
 
 
 def _small_card(
-    names: tuple[str, Message], facts: tuple[Message, ...], icon: tuple[Mark, ...], role: Role, *, lettering: Lettering
+    names: tuple[str, Message], facts: tuple[Message, ...], role: Role, *, lettering: Lettering
 ) -> tuple[Mark, ...]:
-    """Draw the card; ``names`` and ``facts`` are longest first, and only a brief card uses the shorter ones."""
+    """Draw the card; ``names`` and ``facts`` are longest first, and only a brief card uses the shorter names."""
     box = Rect(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT)
-    down = role is Role.FAILED
-    outline = Stroke(role, (1.6 if down else 1.0) * lettering.weight)
-    frame = (card(box, _RADIUS, Role.PANEL, outline),)
-    if not lettering.is_brief:
-        room = WITNESS_WIDTH - _TEXT_LEFT - 10
-        return (
-            *frame,
-            Group(icon, Transform(e=12, f=19)),
-            lettering.line(names[0], Point(_TEXT_LEFT, 25), _NAME, room=room),
-            lettering.line(facts[0], Point(_TEXT_LEFT, 41), _FACTS, room=room),
-        )
-    size, room = lettering.least, WITNESS_WIDTH - 10
-    rows = ((names, Style(_NAME.size, _NAME.face, role)), (facts, _FACTS))[: 2 if size <= _FACTS_UP_TO else 1]
-    top = box.centre.y - (len(rows) - 1) * (4 + 0.36 * size)
-    lines = (
-        lettering.line(
-            lettering.fitting(texts, style, room),
-            Point(box.centre.x, baseline(top + number * (8 + 0.72 * size), size)),
-            style,
-            anchor="middle",
-            room=room,
-        )
-        for number, (texts, style) in enumerate(rows)
-    )
-    return (*frame, *lines)
+    outline = Stroke(role, (1.6 if role is Role.FAILED else 1.0) * lettering.weight)
+    marks = [card(box, _RADIUS, Role.PANEL, outline), *arbiter_sign(_SIGN, role)]
+    rows: list[tuple[Sequence[Message | str], Style]] = [
+        (names if lettering.is_brief else names[:1], Style(_NAME.size, _NAME.face, role))
+    ]
+    if lettering.least <= _FACTS_UP_TO:
+        rows.append((facts, _FACTS))
+    left, pitch = _SIGN.right + 6, 8 + 0.72 * lettering.size(_NAME)
+    room = WITNESS_WIDTH - 5 - left
+    for number, (texts, style) in enumerate(rows):
+        middle = box.centre.y + (number - (len(rows) - 1) / 2) * pitch
+        at = Point(left, baseline(middle, lettering.size(style)))
+        marks.append(lettering.line(lettering.fitting(texts, style, room), at, style, room=room))
+    return tuple(marks)
 
 
 def kind_name(kind: WitnessKind, *, mirrored: bool = False) -> Message:

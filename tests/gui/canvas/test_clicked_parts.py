@@ -40,11 +40,16 @@ def window(open_window: Callable[[Project], MainWindow]) -> MainWindow:
 
 
 def place_of(window: MainWindow, element_id: str, words: str) -> QPoint:
-    """Return the end of the element's first text that ends with these words."""
+    """Return the end of the first value on the element that ends with these words; a line may have several."""
     marks = (mark for item in window.canvas.picture.items_of(element_id) for mark in item.marks)
-    text, transform = next(pair for pair in texts_of(marks) if " ".join(pair[0].text.split()).endswith(words))
-    box = transform.apply_to_rect(text_bounds(text))
-    return window.canvas.view.mapFromScene(box.right - 3, box.centre.y)
+    for text, transform in texts_of(marks):
+        line = " ".join(text.text.split())
+        head, found, _ = f"{line} · ".partition(f"{words} · ")
+        if found:
+            box = transform.apply_to_rect(text_bounds(text))
+            x = box.x + box.width * len(head + words) / len(line)
+            return window.canvas.view.mapFromScene(x - (3 if line.endswith(words) else 12), box.centre.y)
+    raise LookupError(words)
 
 
 def click(window: MainWindow, element_id: str, words: str, *, twice: bool = False) -> None:

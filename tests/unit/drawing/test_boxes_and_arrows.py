@@ -7,7 +7,6 @@ import pytest
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.placement import places_of
-from designer.drawing.graphics.ink import Role
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.editing.commands.elements import AddElement, ElementKind
 from designer.editing.commands.placement import ArrangeDesign, MoveElements
@@ -104,11 +103,11 @@ def test_arrows_go_around_cards_and_keep_their_labels_apart():
         assert not any(map(scene.by_key[f"{arrow.id}:label"].bounds.overlaps, others))
 
 
-def test_an_arrow_to_a_vm_of_grouped_nodes_ends_at_the_group():
+def test_an_arrow_to_a_vm_of_grouped_nodes_ends_at_its_node():
     design = surrounded(build(Blueprint(6, 1, vms=6)))
     vm = next(vm for vm in design.vms if vm.node == design.nodes[2].id)
     scene = drawn(design.evolve(arrows=(ACCESS.evolve(b=vm.id),)), options=PictureOptions(least_text=20))
-    assert scene.by_key[f"{design.nodes[0].id}:group"].bounds.holds(path(scene, ACCESS.id)[-1])
+    assert scene.by_key[vm.node].bounds.holds(path(scene, ACCESS.id)[-1])
 
 
 @pytest.mark.parametrize("least", [0, 18, 34, 48])
@@ -121,7 +120,7 @@ def test_long_texts_stay_on_the_card(least):
 
 def test_a_box_goes_dark_with_its_site_but_not_with_its_nodes():
     scene = drawn(DESIGN, condition=DisplayState(health={"site-s": Health.DOWN}))
-    assert [next(texts_in(scene.by_key[box.id]))[0].role for box in (BACKUP, COPY)] == [Role.TEXT, Role.DIM]
+    assert [bool(scene.by_key[box.id].marks[0].marks[0].stroke.dash) for box in (BACKUP, COPY)] == [False, True]
     assert scene.by_key[NIGHTLY.id].marks[0].opacity < 1
     assert scene.by_key[ACCESS.id] == drawn(DESIGN).by_key[ACCESS.id]
     nodes_down = DisplayState(health=dict.fromkeys(DESIGN.node_ids, Health.DOWN))

@@ -86,7 +86,7 @@ def test_after_the_role_change_the_lun_is_full_on_the_other_array(migration):
     assert inner(before, "lun-01@array-p") == inner(after, "lun-01@array-s")
     assert inner(before, "lun-01@array-s") == inner(after, "lun-01@array-p")
     assert inner(before, "lun-02@array-p") == inner(after, "lun-02@array-p")
-    assert next(texts_in(after["array-s"]))[0].text == "1 R1 · 5 R2"
+    assert list(texts_in(after["array-s"]))[-1][0].text == "1 R1 · 5 R2"
 
 
 def test_while_the_roles_change_the_link_names_the_lun_and_its_state(migration):

@@ -1,5 +1,6 @@
 """The small diagrams of Compare: no text overlaps another, or is clipped or cut."""
 
+from dataclasses import replace
 from itertools import combinations, cycle, islice
 
 import pytest
@@ -8,7 +9,7 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.assets.samples import sample
 from designer.drawing.diagram.level_of_detail import far_marks, is_tiny, site_names, stepped
-from designer.drawing.graphics.marks import Text, bounds_of
+from designer.drawing.graphics.marks import Text, bounds_of, flattened
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import SITE_Z, SYMBOL_Z
 from designer.model.design import Design
@@ -28,7 +29,8 @@ def designs_of(kind: WitnessPlace | str) -> list[Design]:
 def texts_of(view: CanvasView) -> list[Text]:
     items, scale = view.canvas.value.items, view.current_scale
     marks = [mark for item in items for mark in far_marks(item, item.marks, stepped(scale), _RULER)]
-    texts = [mark for mark in marks if isinstance(mark, Text)]
+    placed = ((mark, transform) for mark, transform in flattened(marks) if isinstance(mark, Text))
+    texts = [replace(text, origin=transform.apply(*text.origin)) for text, transform in placed]
     if is_tiny(scale):
         sites = [item for item in items if item.z == SITE_Z]
         cards = [item.bounds for item in items if item.z == SYMBOL_Z and not item.is_line and not item.part_of]

@@ -181,14 +181,14 @@ def test_a_card_says_name_facts_memory_and_votes():
 
     words = [text.text for text, _ in texts_in(drawn(design).by_key["p2"])]
 
-    assert words == ["P2", "96\u00a0GiB · 2×6 cores", "12 of 93\u00a0GiB", "0 votes"]
+    assert words == ["P2", "12 cores · 96\u00a0GiB", "12 of 93\u00a0GiB", "0 votes"]
 
 
-def test_a_card_says_its_place_where_the_site_has_one():
+def test_the_hint_of_a_card_says_its_place_and_sockets():
     design = build(Blueprint(2, 1))
     placed = changed(design, "sites", "site-p", place="Praha")
 
-    assert "Praha · 96\u00a0GiB · 2×6 cores" in [text.text for text, _ in texts_in(drawn(placed).by_key["p2"])]
+    assert "Praha · 96\u00a0GiB · 2×6 cores" in str(drawn(placed).by_key["p2"].hint)
 
 
 def test_a_site_counts_its_nodes_and_votes():
@@ -302,8 +302,8 @@ def test_replication_points_at_the_copy_and_turns_with_the_roles():
     heads = [scene["link-replication"].marks[1].curve.coordinates[0] for scene in (before, after)]
     assert heads[0] == before["array-s"].outline.bounds().x
     assert heads[1] == before["array-p"].outline.bounds().right
-    roles = [next(texts_in(after[key]))[0].text for key in ("array-p", "array-s")]
-    assert roles == ["R2", "R1"]
+    roles = [list(texts_in(after[key]))[-1][0].text for key in ("array-p", "array-s")]
+    assert roles == ["R2 · copy", "R1 · read/write"]
 
 
 def test_what_is_lost_is_told_by_words_and_marks():

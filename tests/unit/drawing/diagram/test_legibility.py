@@ -56,18 +56,20 @@ def test_vms_that_do_not_fit_are_counted():
     assert _words(_scene(design, 20).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
 
 
-def test_equal_nodes_are_grouped_until_the_view_comes_closer():
+def test_a_large_site_is_a_grid_of_fronts_until_the_view_comes_closer():
     design = _design("activecluster", 16, 16)
-    last = design.nodes[15].id
-    name, facts, vms, *_ = _words(_scene(design, 26).symbol_of(last))
-    assert (name, facts[:5], vms) == ("P1–P16", "16 × ", "112 VMs")
-    assert _words(_scene(design, 14).symbol_of(last))[-2] == "P16"
+    last, far = design.nodes[15], _scene(design, 26)
+    size = f"{last.sockets * last.cores_per_socket} cores · {last.memory_mib // 1024} GiB"
+    assert _words(far.by_key[last.id]) == ["P16"]
+    assert _words(far.by_key[last.site]) == ["Primary site", f"16 × {size} · 112 VMs"]
+    assert _words(_scene(design, 14).by_key[last.id]) == ["P16", size]
 
 
-def test_a_node_that_differs_is_not_hidden_in_a_group():
+def test_a_large_site_does_not_call_unequal_nodes_equal():
     design = _design("activecluster", 16, 16)
-    odd = design.nodes[5].id
-    assert odd in _scene(changed(design, "nodes", odd, votes=0), 26).by_key
+    odd = design.nodes[5]
+    scene = _scene(changed(design, "nodes", odd.id, memory_mib=2 * odd.memory_mib), 26)
+    assert _words(scene.by_key[odd.site]) == ["Primary site", "16 nodes · 16 votes"]
 
 
 def test_storage_replica_joins_the_arrays_and_is_named():

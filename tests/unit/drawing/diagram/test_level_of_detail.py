@@ -36,12 +36,12 @@ def test_the_name_is_large_enough_to_be_read_and_stays_in_its_card(scene: Scene,
 def test_a_long_name_is_written_smaller_before_it_is_cut(scene: Scene) -> None:
     design = two_plus_one()
     first = design.arrays[0]
-    named = design.evolve(arrays=(first.evolve(name="CLARiiON CX4-240 P"), *design.arrays[1:]))
+    named = design.evolve(arrays=(first.evolve(name="CLARiiON CX4 P"), *design.arrays[1:]))
     longer = compose(named, RULER, translator("en"))
 
     (name,) = _texts(longer, first.id, 0.4)
 
-    assert name.text == "CLARiiON CX4-240 P"
+    assert name.text == "CLARiiON CX4 P"
     assert LEAST <= name.size * 0.4 < READABLE
 
 

@@ -48,7 +48,7 @@ def _arrowheads(item):
 def test_a_diagram_speaks_of_r1_only_if_its_product_has_one_writable_side_of_that_name(product):
     has_r1 = product.words.source == "R1" and product.arbitration is None
 
-    assert ("R1" in _words(_scene(design_on(product)).marks)) == has_r1
+    assert any("R1" in text.split(" · ") for text in _words(_scene(design_on(product)).marks)) == has_r1
 
 
 @pytest.mark.parametrize("witness", WitnessPlace)
@@ -126,7 +126,7 @@ def test_storage_replica_runs_between_the_volumes_of_the_sites():
 
     assert cards["array-p"].grown(1).holds(points[0])
     assert cards["array-s"].grown(1).holds(points[-1])
-    assert {"Storage Replica · sync", "Source", "Destination"} <= set(_words(scene.marks))
+    assert {"Storage Replica · sync", "Source · read/write", "Destination · copy"} <= set(_words(scene.marks))
 
 
 def test_a_pool_spans_both_racks_with_a_copy_of_each_volume_in_each():
@@ -140,7 +140,7 @@ def test_a_pool_spans_both_racks_with_a_copy_of_each_volume_in_each():
     # 16 drives, of which 4 are the reserve, hold 4 copies.
     assert "4 volumes · 3 TiB usable of 16 TiB raw" in words
     assert words.count("2 copies · 8 drives") == 2
-    assert "4 drives" in _words(scene.by_key[design.nodes[0].id].marks)
+    assert _words(scene.by_key[design.nodes[0].id].marks)[1].endswith(" · 4 drives")
 
 
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, S2D_CAMPUS], ids=lambda product: product.id)

@@ -30,6 +30,9 @@ STROKE_ON = {
     Role.FAILED: (Role.PANEL, Role.CANVAS, *SITES),
     Role.ONLINE: (Role.PANEL, Role.TRACK),
     Role.OFFLINE: (Role.PANEL, Role.TRACK),
+    Role.CHASSIS: (Role.PANEL, Role.CANVAS, *SITES),
+    Role.LAMP: (Role.CHASSIS,),
+    Role.ON_CHASSIS: (Role.CHASSIS,),
 }
 LOOK = {
     Role.BACKGROUND: ("F4F6F9", "151A21"),
@@ -96,6 +99,13 @@ def test_lines_with_a_meaning_stand_out_from_their_ground(palette):
     }
 
     assert weak == {}
+
+
+@pytest.mark.parametrize("palette", PALETTES.values(), ids=lambda palette: palette.name)
+def test_drive_bays_show_on_the_front_but_less_than_its_lamp(palette):
+    bays, lamp = (contrast(palette[role], palette[Role.CHASSIS]) for role in (Role.BAY, Role.LAMP))
+
+    assert 1.8 <= bays < lamp
 
 
 @pytest.mark.parametrize(("role", "colours"), LOOK.items())
