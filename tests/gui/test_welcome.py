@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QScrollArea
 
 from designer.analysis.run import analyse
 from designer.app.dialogs.new_cluster import NewClusterDialog
+from designer.app.document.document_controller import Mode
 from designer.app.files.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard
 from designer.assessment.assess import assess
@@ -41,12 +42,13 @@ def test_a_card_begins_a_project_of_its_shape(qtbot, page, label, nodes):
 @pytest.mark.parametrize(("label", "missed"), [("2+1", []), ("2+2", []), ("1+1", ["restart-on-site"])])
 def test_a_card_creates_a_sound_design(workspace, label, missed):
     """With one node at its site, a VM cannot restart there."""
+    workspace.controller.set_mode(Mode.REQUIREMENTS)
     workspace.controller.close()
 
     workspace.window.pages.welcome.findChild(DesignCard, f"start:{label}").click()
 
     design = workspace.controller.design
-    assert design.label == label
+    assert (design.label, workspace.controller.mode) == (label, Mode.DESIGN)
     assert [finding.rule for finding in analyse(design) if finding.severity != "info" and not finding.waived] == []
     assert [check.id for check in assess(design, workspace.controller.project).missed_targets] == missed
 

@@ -312,10 +312,11 @@ class DocumentController(QObject):
         self.history_changed.emit(self.history_state())
 
     def close(self) -> None:
-        """Close the document, which shows the welcome page."""
+        """Close the document, which shows the welcome page. Whatever is chosen there opens in Design."""
         self.adopt(Project(), None)
         self._is_open = False
         self.document_opened.emit()
+        self.set_mode(Mode.DESIGN)
 
     # View state, which is neither undone nor saved
 

@@ -30,6 +30,7 @@ from designer.app.widgets.parts import (
     PADDING,
     UNIT,
     Panel,
+    Scrolled,
     filter_field,
     named,
     page_style,
@@ -100,12 +101,11 @@ class WelcomePage(QWidget):
         if self._scroll.widget() is not None:
             return
         context = self._context
-        inside = QWidget()
-        inside.setObjectName("modePage")
-        self._scroll.setWidget(inside)
         body = QWidget()
         body.setMaximumWidth(1360)
-        inside.setLayout(row(body, margins=(2 * PADDING, 4 * UNIT, 2 * PADDING, PADDING)))
+        inside = Scrolled(row(body, margins=(2 * PADDING, 4 * UNIT, 2 * PADDING, PADDING)))
+        inside.setObjectName("modePage")
+        self._scroll.setWidget(inside)
         cells = grid(spacing=(4 * UNIT, 4 * UNIT), shares=(1, 1, 1))
         body.setLayout(cells)
         cells.addLayout(self._build_head(), 0, 0, 1, 3)
@@ -210,7 +210,7 @@ class WelcomePage(QWidget):
         text = msg("A real cluster on Windows Server 2008 R2, from a published article.")
         article = DesignCard(context, ARTICLE.title, text, picture)
         self._offer_sample(article, ARTICLE)
-        links = column(spacing=UNIT)
+        links = column(spacing=2)
         for sample in SAMPLES:
             if sample not in {THREE_VARIANTS, ARTICLE}:
                 link = push_button(context, sample.title, tip=sample.shows)

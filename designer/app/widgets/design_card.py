@@ -16,7 +16,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 
 _RADIUS = 8
-_LARGE_PICTURE_HEIGHT = 104
+_LARGE_PICTURE_HEIGHT = 92
 _SMALL_PICTURE = (132, 60)
 _LARGE_ICON = 48
 _WIDTH_PER_HEIGHT = 2.4
@@ -90,7 +90,7 @@ def variants_picture(context: AppContext, designs: Sequence[Design], recommended
         name.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         columns.append(grows(column(grows(DesignThumbnail(context, design)), name, spacing=UNIT)))
     picture = QWidget()
-    picture.setLayout(row(*columns, margins=(0, 2 * UNIT, 0, 0), spacing=PADDING))
+    picture.setLayout(row(*columns, spacing=PADDING))
     return picture
 
 
