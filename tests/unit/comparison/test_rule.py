@@ -320,7 +320,7 @@ def test_the_cheapest_of_undersized_variants_comes_with_a_warning():
 
 @pytest.mark.parametrize(("own", "is_default"), [(None, True), (TierTargets(is_automatic=True), False)])
 def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default):
-    designs = (built(Blueprint(*nodes, witness=THIRD)) for nodes in ((2, 1), (2, 2)))
+    designs = built(Blueprint(2, 1)), built(Blueprint(2, 2, witness=THIRD))
     tiered = (with_settings(design, "requirements", tiers=(Tier(name="Gold", site=own),)) for design in designs)
     found = recommended(*(changed_all(design, "vms", tier="Gold") for design in tiered))
 
