@@ -8,7 +8,6 @@ import docx
 import pypdfium2
 import pytest
 
-from designer.assessment.risks import main_risks
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
@@ -63,13 +62,13 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
-    expected = [
-        capitalised(risk.cause) + squeezed(risk.consequence) + squeezed(risk.remedy)
-        for risk in main_risks(assessment.risks, 3)
-    ]
+    greatest = next(risk for risk in assessment.risks if not risk.is_repetition)  # the summary always has room for it
+    expected = [capitalised(greatest.cause) + squeezed(greatest.consequence) + squeezed(greatest.remedy)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]
         expected.append(squeezed(printed["recommendation"]["deciding"]))
+        steps = (printed["recommendation"][key] for key in ("step_down", "step_up"))
+        expected += [squeezed(step["text"]) for step in steps if step]
     for text in (pdf_text(pdf), word_text(word)):
         assert [part for part in expected if part not in text] == []

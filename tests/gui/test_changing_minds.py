@@ -33,6 +33,7 @@ from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
 from designer.planning.extent import inter_site_links
+from designer.planning.generate import generate
 from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences
@@ -80,6 +81,14 @@ def fresh(key, facts, choices):
     design = compose(Inventory(Origin("list"), machines=machines), ImportOptions(target=target), "list").design
     project = Project(designs=(design.evolve(id=key, label=key),))
     return SetFact(key, "distance", facts.get("distance", 0)).apply(project).designs[0]
+
+
+def with_homes_of(edited, design):
+    """A VM that was added at a site keeps that site, which an inventory does not state."""
+    homes = {vm.name: vm.home_site for vm in edited.vms}
+    if not any(homes.values()):
+        return design
+    return generate(design.evolve(vms=tuple(vm.evolve(home_site=homes[vm.name]) for vm in design.vms)))
 
 
 def vm_names(facts):
@@ -227,7 +236,7 @@ class ChangingMinds(RuleBasedStateMachine):
     @rule(variant=variants)
     def resize(self, variant):
         self.run(Resize((key := self.show(variant).id,), releases_sizes=True))
-        afresh = fresh(key, self.facts[key], self.choices[key])
+        afresh = with_homes_of(self.controller.design, fresh(key, self.facts[key], self.choices[key]))
         assert sizes_of(self.controller.design) == sizes_of(afresh)
         assert bill_of(self.controller.design) == bill_of(afresh)
 

@@ -17,7 +17,6 @@ from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
-from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text
@@ -135,8 +134,9 @@ def targets(variant: Assessment) -> OverviewAnswer:
         tone = Judgement.DOUBTFUL if variant.errors else Judgement.GOOD
         note = joined(*variant.errors) or removed_votes_text(variant.design)
         return OverviewAnswer(label, sentences(reason, open_errors_text((variant,))), note, tone)
-    by_failure = multimap((_failure_name(variant, check), check) for check in missed)
-    note = joined(*(_missed_note(variant.design, failure, checks) for failure, checks in by_failure.items()))
+    failures = {_failure_name(variant, check) for check in missed}
+    # A cell has room for one failure. With several, it names the targets, and its explanation has the rest.
+    note = _missed_note(variant.design, failures.pop() if len(failures) == 1 else None, missed)
     event = next((check.effect.event for check in missed if check.effect is not None), "")
     return OverviewAnswer(label, reason, note, Judgement.BAD, event)
 

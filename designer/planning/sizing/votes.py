@@ -2,8 +2,9 @@
 
 Every node has a vote, as in Windows, with one exception. In a 2+1 cluster, S1 and the witness hold two of four votes,
 so the loss of the primary site stops the cluster. Without the vote of P2 they hold two of three, and the VMs fail over.
-The last nodes of the larger site therefore give up their votes, but only where that gains a target: both sites then
-race for the witness if the LAN between them fails.
+The last nodes of the larger site therefore give up their votes, wherever that makes the failover automatic. A client
+who would accept manual recovery gets it too, since it costs nothing. The trade-off is that both sites race for the
+witness if the LAN between them fails.
 """
 
 from designer.model.design import Design
@@ -27,7 +28,7 @@ def automatic_votes(design: Design) -> dict[str, int]:
     surplus = _surplus_voters(design)
     # The architect who sets a surplus vote has decided against equal votes, so no other node gives up its vote instead.
     can_be_equal = bool(surplus) and all(node.id in votes for node in surplus)
-    if can_be_equal and _equal_votes_gain_a_target(design):
+    if can_be_equal and _equal_votes_give_failover(design):
         for node in surplus:
             votes[node.id] = 0
     return votes
@@ -79,9 +80,9 @@ def _surplus_voters(design: Design) -> list[Node]:
     return more[len(fewer) :]
 
 
-def _equal_votes_gain_a_target(design: Design) -> bool:
-    """Whether a lost site must be recovered without an administrator, and only the votes stand in the way."""
-    if not _needs_automatic_failover(design):
+def _equal_votes_give_failover(design: Design) -> bool:
+    """Whether a lost site must be survived, and only the votes stand in the way of an automatic failover."""
+    if not _must_survive_a_site(design):
         return False
     primary, secondary = main_sites(design)
     for lost, survivor in ((primary, secondary), (secondary, primary)):
@@ -91,18 +92,9 @@ def _equal_votes_gain_a_target(design: Design) -> bool:
     return True
 
 
-def _needs_automatic_failover(design: Design) -> bool:
-    """Whether the targets for a lost site require it, or allow less time than an administrator takes."""
-    timings = design.cluster.timings
-    manual_s = (timings.manual_decision_ms + timings.manual_storage_ms + timings.vm_boot_ms) / 1000
+def _must_survive_a_site(design: Design) -> bool:
     tiers = [group.tier for group in tier_groups(design)] or [None]
-    for tier in tiers:
-        targets = tier_targets(design, tier, FailureCase.SITE)
-        if targets is None:
-            continue
-        if targets.is_automatic or (targets.rto_s is not None and targets.rto_s < manual_s):
-            return True
-    return False
+    return any(tier_targets(design, tier, FailureCase.SITE) is not None for tier in tiers)
 
 
 def _loss_of(design: Design, site: Site) -> Down:

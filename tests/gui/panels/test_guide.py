@@ -148,7 +148,9 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert window.pages.simulate.request.scenario.movement.kind is MovementKind.LIVE
     mouse.controller.set_mode(Mode.DESIGN)
     assert window.each.guide.summary.isVisible()
-    assert [row.button.objectName() for row in window.each.guide.steps.rows if row.isVisible()] == ["failover"]
+    assert [row.button.objectName() for row in window.each.guide.steps.rows if row.isVisible()] == (
+        [] if design.witness else ["failover"]  # with a witness, the automatic votes give the failover
+    )
     assert not any(button.isVisible() for button in window.outlines.buttons.values())
 
 

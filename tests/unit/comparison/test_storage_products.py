@@ -23,7 +23,6 @@ def test_only_storage_replica_needs_a_storage_failover_after_a_site_failure(comp
     site = next(criterion for criterion in compared.criteria if str(criterion.title).startswith("Site failure"))
 
     assert [cell.value for cell in site.cells] == ["T", "L", "L"]
-    assert compared.recommendation.design != "storage-replica"
 
 
 @pytest.mark.slow

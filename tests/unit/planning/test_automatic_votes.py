@@ -8,7 +8,7 @@ import pytest
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import single_effects
+from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.targets import recovery_checks
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.sweep import evaluate_shape
@@ -61,6 +61,15 @@ def with_manual_recovery(design: Design, rto_s: int | None = None) -> Design:
     return with_votes(design.evolve(cluster=settings.evolve(quorum=quorum, targets=targets)))
 
 
+def without_site_targets(design: Design) -> Design:
+    targets = design.cluster.targets.evolve(covers_site_loss=False)
+    return with_votes(design.evolve(cluster=design.cluster.evolve(targets=targets)))
+
+
+def fails_over(design: Design) -> bool:
+    return all(effect.is_automatic for effect in single_effects(design).of(FailureKind.SITE))
+
+
 def with_async_volumes(design: Design) -> Design:
     return with_votes(design.evolve(luns=tuple(lun.evolve(mode=ReplicationMode.ASYNC) for lun in design.luns)))
 
@@ -109,8 +118,9 @@ CASES = {
     "asynchronous": (lambda: with_async_volumes(cluster()), []),
     "no mediator": (lambda: without_mediator(cluster(storage="powerstore-metro")), []),
     "unequal racks": (lambda: cluster(3, 2, storage="s2d-campus"), []),
-    "manual recovery": (lambda: with_manual_recovery(cluster()), []),
-    "manual recovery in four hours": (lambda: with_manual_recovery(cluster(), 14_400), []),
+    "manual recovery": (lambda: with_manual_recovery(cluster()), ["p2"]),
+    "manual recovery in four hours": (lambda: with_manual_recovery(cluster(), 14_400), ["p2"]),
+    "no target for a site": (lambda: without_site_targets(cluster()), []),
     "manual recovery in ten minutes": (lambda: with_manual_recovery(cluster(), 600), ["p2"]),
 }
 
@@ -123,7 +133,8 @@ def test_no_other_votes_meet_more_targets(case):
     assert (silent(design), set_votes(design)) == (expected, [])
     assert missed_count(design) == min(map(missed_count, other_votes(design)))
     if expected:
-        assert missed_count(design) < missed_count(with_every_vote(design))
+        assert fails_over(design)
+        assert not fails_over(with_every_vote(design))
 
 
 @pytest.mark.parametrize("case", ["2+1", "3+1", "static votes", "static witness"])
@@ -143,11 +154,11 @@ def test_a_blueprint_keeps_every_vote_and_sets_the_one_that_would_go():
 
 
 def test_the_order_of_edits_does_not_matter():
-    start = with_manual_recovery(cluster(1, 1, NONE)).evolve(id=ID)
+    start = without_site_targets(cluster(1, 1, NONE)).evolve(id=ID)
     edits = (
         AddElement(ID, ElementKind.NODE, inside="site-p"),
         AddElement(ID, ElementKind.WITNESS, wired=True),
-        SetClusterSetting(ID, "quorum.automatic_failover_wanted", True),
+        SetClusterSetting(ID, "targets.covers_site_loss", True),
     )
 
     for order in permutations(edits):
@@ -163,7 +174,7 @@ def test_the_vote_returns_with_a_fourth_node_or_without_the_witness():
 def test_a_changed_target_reaches_the_votes_of_the_other_variants():
     project = Project(designs=(cluster(2, 2), cluster()))
 
-    project = edited(project, SetClusterSetting("two-plus-two", "quorum.automatic_failover_wanted", False))
+    project = edited(project, SetClusterSetting("two-plus-two", "targets.covers_site_loss", False))
 
     assert silent(project.design(ID)) == []
 

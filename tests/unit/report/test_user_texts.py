@@ -40,7 +40,7 @@ def test_reasons_speak_of_variants_in_the_document_s_language():
 
     reasons = " ".join(czech.render(reason) for reason in compare(project).recommendation.reasons)
 
-    assert "2+2 s witness" in reasons
+    assert "2+1 s witness, P2 bez hlasu" in reasons
     assert "with share" not in reasons
     assert "with FSW" not in reasons
 

@@ -86,10 +86,10 @@ def test_a_star_is_reached_by_tab_and_chooses_its_variant_or_clears_the_choice(q
 
 
 def test_the_best_cell_is_named_in_words_too(page):
-    hardware = cells(page, "hardware")
+    costs = cells(page, "cost")
 
-    assert [(cell.bold, "Best in this row" in cell.hint) for cell in hardware] == [(True, True), *[(False, False)] * 3]
-    assert [cell.letter for cell in hardware] == [""] * 4
+    assert [(cell.bold, "Best in this row" in cell.hint) for cell in costs] == [(True, True), *[(False, False)] * 3]
+    assert [cell.letter for cell in costs] == [""] * 4
     assert [cell.letter for cell in cells(page, "targets")] == ["×", "×", "×", "✓"]
 
 

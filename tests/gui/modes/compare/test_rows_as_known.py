@@ -139,7 +139,10 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
     tasks.cancel_shown()
     finish()
 
-    assert (saying(page, "computing…"), saying(page, "Not compared")) == ([], [OverviewTopic.DOWNTIME])
+    assert (saying(page, "computing…"), saying(page, "Not compared")) == (
+        [],
+        [OverviewTopic.COST, OverviewTopic.DOWNTIME],
+    )
     assert (page.comparison, page.again.isVisible()) == (None, True)
 
 

@@ -63,6 +63,7 @@ class PriceDialog(Dialog):
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
             "≈ marks an estimate, which ranks the variants but is never printed as an amount. "
+            "A typed price replaces the whole estimate, so enter its yearly cost too. "
             "A price can be monthly: 900/month. You can paste a column from a spreadsheet."
         )
         note = hint_label(context, hint)
