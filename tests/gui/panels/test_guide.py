@@ -149,8 +149,8 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     mouse.controller.set_mode(Mode.DESIGN)
     assert window.each.guide.summary.isVisible()
     rows = [row for row in window.each.guide.steps.rows if row.isVisible()]
-    assert [row.button.objectName() for row in rows] == ["failover", "migration"]
-    assert rows[1].title.accessibleName() == "Play a live migration: done"
+    assert [row.button.objectName() for row in rows] == ["migration"]
+    assert rows[0].title.accessibleName() == "Play a live migration: done"
     assert not any(button.isVisible() for button in window.outlines.buttons.values())
 
 
