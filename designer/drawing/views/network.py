@@ -23,6 +23,8 @@ from designer.planning.network.cables import Cable, CableUse
 
 _WIDEST = 1400.0
 """A view that would be wider draws equal nodes once, however few they are."""
+_LEAST_FULL_WIDTH = 900.0
+"""Gives a small design the shape of a screen or a slide."""
 _LANE, _GUTTER_STEP, _PIN_STEP, _WIDEST_NAME = 26.0, 12.0, 14.0, 120.0
 _OVERHANG = 50.0
 """How far a label may reach into each site, if the sites then fit a page side by side."""
@@ -107,7 +109,8 @@ class _Layout:
     def sites(self) -> Mapping[str, Rect]:
         plans, rects = self.plans.values(), {}
         rect = Rect(-self._gap, -PADDING, 0, 0)
-        spare = max(PAPER_WIDTH - 2 - self.row_width, 0) / max(len(plans), 1)
+        least_width = PAPER_WIDTH - 2 if self.frame.is_compact else _LEAST_FULL_WIDTH
+        spare = max(least_width - self.row_width, 0) / max(len(plans), 1)
         for plan in plans:
             if self._is_stacked:
                 width = max(PAPER_WIDTH - 2 * _LANE, *(other.width for other in plans))
