@@ -1,5 +1,6 @@
 """What the diagram and its views show differently for one site, a stretched cluster and two clusters."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -36,6 +37,17 @@ class ArchitectureLook:
     def arrow_link(self) -> NetworkLink | None:
         """Return the link that is drawn as the arrow of the VMs' replication."""
         return None
+
+    def standby_sites(self) -> frozenset[str]:
+        """Return the ids of the sites to which another cluster replicates its VMs."""
+        return frozenset()
+
+    def idle_standby_sites(self, busy_nodes: Iterable[str]) -> frozenset[str]:
+        """Return the standby sites without any of these nodes, which run VMs. Their storage holds only copies."""
+        standby = self.standby_sites()
+        if not standby:
+            return standby
+        return standby - {self.design.node(node_id).site for node_id in busy_nodes}
 
     def wired_sites(self, link: NetworkLink) -> tuple[str, ...]:
         """Return the ids of the sites in which the link's line goes on to the nodes."""
@@ -84,6 +96,9 @@ class _TwoClusters(_Unstretched):
     def arrow_link(self) -> NetworkLink | None:
         """Take the fastest, as the sizing does."""
         return max(replica_links(self.design), key=lambda link: link.rate_mbit, default=None)
+
+    def standby_sites(self) -> frozenset[str]:
+        return frozenset(site.id for site in self.design.sites if site.role is SiteRole.SECONDARY)
 
     def wired_sites(self, _link: NetworkLink) -> tuple[str, ...]:
         return ()

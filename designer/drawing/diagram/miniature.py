@@ -138,11 +138,15 @@ class Miniature:
             return
         left, right = (self._arrow_end(site) for site in self.frames)
         towards = [side for side, site in enumerate(self.frames) if site.id in self._receivers]
-        yield from small_arrow(left, right, towards, self.unit, is_dashed=self.design.replica is not None)
+        is_between_clusters = bool(architecture_look(self.design).standby_sites())
+        yield from small_arrow(left, right, towards, self.unit, is_dashed=is_between_clusters)
 
     @property
     def copies(self) -> frozenset[str]:
         """The site that, as designed, only receives what the other writes."""
+        look = architecture_look(self.design)
+        if look.standby_sites():
+            return look.idle_standby_sites(vm.node for vm in self.design.vms)
         receivers = self._receivers or frozenset()
         return receivers if len(receivers) == 1 else frozenset()
 
@@ -168,8 +172,8 @@ class Miniature:
     def _receivers(self) -> frozenset[str] | None:
         """The sites that replication writes to; None if nothing replicates."""
         design = self.design
-        if design.replica is not None:
-            return frozenset(site.id for site in self.frames if site.role is SiteRole.SECONDARY)
+        if standby := architecture_look(design).standby_sites():
+            return standby
         if not design.replication_links or len({store for store, _ in self.stores.values()}) < len(_SIDES):
             return None
         receivers = set()

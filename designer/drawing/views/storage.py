@@ -187,7 +187,17 @@ class _StorageView:
     def _is_writable(self, shelf: _Shelf) -> bool:
         """Whether hosts write to the store, as its drum in the overview says."""
         data = [volumes for volumes in self._sets if shelf.store.id in volumes.first.arrays and not volumes.is_log]
-        return not data or any(volumes.is_written_at(shelf.store.id) for volumes in data)
+        if not data:
+            return shelf.site.id not in self._idle_standby
+        return any(self._is_written(volumes, shelf) for volumes in data)
+
+    def _is_written(self, volumes: VolumeSet, shelf: _Shelf) -> bool:
+        return shelf.site.id not in self._idle_standby and volumes.is_written_at(shelf.store.id)
+
+    @cached_property
+    def _idle_standby(self) -> frozenset[str]:
+        design = self.frame.design
+        return architecture_look(design).idle_standby_sites(vm.node for vm in design.vms)
 
     def _store_texts(self, shelf: _Shelf) -> tuple[Message | str, Message]:
         """Return what the store is, and how full."""
@@ -264,7 +274,7 @@ class _StorageView:
         box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
         if volumes.lacks_second_copy:
             role, face = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
-        elif volumes.is_written_at(store_id):
+        elif self._is_written(volumes, shelf):
             role, face = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
         else:
             role, face = Role.DIM, card(box, 5, Role.BACKGROUND, Stroke(Role.LINE))

@@ -15,6 +15,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, microseconds
 from designer.comparison.joint_run import JointRun, refusal_text
 from designer.comparison.summary.answers import failure_answer
+from designer.drawing.by_architecture import architecture_look
 from designer.drawing.overlays.storage_state import pair_look
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
@@ -28,7 +29,6 @@ from designer.film.joint.shared_failure import shared_failure
 from designer.film.next_action import next_action
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.storage.failover_table import DataLoss
@@ -245,16 +245,9 @@ def _counts(design: Design, timeline: Timeline) -> Iterator[Census]:
         if now != last:
             if state.pairs is not pairs:
                 pairs, pair_copies = state.pairs, _unwritten_sites(design, state)
-            yield Census(time_us, *now, pair_copies | _idle_standby(design, now[0]))
+            busy_nodes = (node.id for node in design.nodes if count(node.id))
+            yield Census(time_us, *now, pair_copies | architecture_look(design).idle_standby_sites(busy_nodes))
         last = now
-
-
-def _idle_standby(design: Design, running: Sequence[int]) -> frozenset[str]:
-    """Return the site of a standby cluster, which holds only replicas until it runs a VM."""
-    if design.replica is None:
-        return frozenset()
-    in_use = {node.site for node, count in zip(design.nodes, running, strict=True) if count}
-    return frozenset(site.id for site in design.sites if site.role is SiteRole.SECONDARY) - in_use
 
 
 def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:

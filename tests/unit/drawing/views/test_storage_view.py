@@ -26,6 +26,7 @@ from designer.planning.storage_plans import plan_for
 from tests.support.designs import changed_all
 from tests.support.pictures import RULER, line_crosses, texts_in, words_of
 from tests.support.switched import SWITCHED, on_iscsi, switched
+from tests.support.unstretched import replicated
 
 PRODUCTS = {product.id: product for product in OFFERED}
 KINDS = ("srdf-ce", "storage-replica", "activecluster", "s2d-campus", "s2d-stretch")
@@ -231,3 +232,10 @@ def test_a_pool_keeps_its_whole_name_on_paper():
     (pool,) = design.pools
 
     assert words(drawn(design, is_compact=True), f"{pool.id}@site-p")[0] == pool.name
+
+
+def test_a_standby_cluster_that_runs_no_vm_has_an_outlined_drum():
+    scene = drawn(replicated(2, 2))
+
+    assert Role.REPLICATION in fills(scene, "array-p")
+    assert Role.REPLICATION not in fills(scene, "array-s")

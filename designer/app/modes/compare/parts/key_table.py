@@ -16,10 +16,11 @@ from designer.app.widgets.wrapped_text import wrap_text
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 
-_LOWEST_ROW, _USUAL_ROW = 38, 44
+_LOWEST_ROW, _USUAL_ROW = 38, 50
+"""The usual row holds three lines; the thumbnails grow only into the height that such rows leave."""
 _HEADS_SHARE = 0.3
 """The most of the table's height that the names and thumbnails take."""
-_LARGER_TYPE = ((2.25, 54, 320), (1.0, 48, 260))
+_LARGER_TYPE = ((2.25, 62, 340), (1.0, 56, 280))
 """The points by which the type grows in cells of at least this height and width."""
 _SIGN, _SIGN_RADIUS = 24, 8.5
 _POINTS, _SMALLEST_POINTS, _NOTE_SHARE = 9.75, 9.0, 0.875
@@ -58,7 +59,7 @@ class KeyTable(ComparedTable):
         growth = next(
             (more for more, least_high, least_wide in _LARGER_TYPE if high >= least_high and wide >= least_wide), 0
         )
-        points = max(points, _POINTS + growth)
+        points += growth
         titles = self._titles_width(points)
         self.set_widths([titles, *[(self.viewport().width() - titles) // variants] * variants], stretch=variants)
         self.verticalHeader().setDefaultSectionSize(high)
