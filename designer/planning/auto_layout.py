@@ -20,7 +20,7 @@ POOL_HEIGHT, POOL_GAP = 120, 40
 NOTE_WIDTH, NOTE_HEIGHT = 184, 72
 BOX_WIDTH, BOX_HEIGHT = 208, 72
 SITE_PADDING, SITE_HEAD = 16, 48
-CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 48
+CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 64
 """Two clusters need more room, for their names and the arrow between them; so do a single host's own disks."""
 COLUMN_GAP, ROW_GAP = 16, 24
 STORAGE_GAP = 88

@@ -9,10 +9,10 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.diagram.placement import Placing
-from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import card
+from designer.drawing.graphics.marks import Group, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.site import RADIUS, title_text
@@ -113,7 +113,8 @@ def box_items(
     )
     first, *others = _names(box, rect, [arbiter.id for arbiter in failed], lettering)
     if box.site is None:
-        yield replace(first, marks=(*placed("", frame, rect, RADIUS).marks, *first.marks), title=box.arbiters[0].name)
+        name = Group(first.marks, translation(-rect.x, -rect.y))
+        yield replace(first, marks=placed("", (*frame, name), rect, RADIUS).marks, title=box.arbiters[0].name)
     else:
         yield placed(box.site.id, frame, rect, RADIUS, z=SITE_Z, title=box.site.name)
         yield first

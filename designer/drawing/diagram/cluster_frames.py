@@ -9,9 +9,9 @@ from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
+from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of, card
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
-from designer.drawing.symbols.display_state import DisplayState
+from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.symbols.link import LinkKind, stroke_of
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.drawing.symbols.pill import label_height, label_style
@@ -34,6 +34,15 @@ def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     homes, standby = {vm.id: vm.node for vm in clusters.with_replicas.vms}, clusters.standby.node_ids
     moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}
     return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
+
+
+def holds_only_replicas(design: Design, node_id: str, condition: DisplayState) -> bool:
+    """Whether the node is in a standby cluster that runs no VM, so that the cluster's storage is a copy."""
+    clusters = clusters_of(design)
+    if not clusters.replicated or node_id not in clusters.standby.node_ids:
+        return False
+    hosts = {(condition.vms.get(vm.id) or vm).node for vm in design.vms}
+    return hosts.isdisjoint(clusters.standby.node_ids)
 
 
 def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
@@ -78,7 +87,7 @@ def own_disks_texts(host: Node) -> tuple[Message, ...]:
     return (msg("{name} · {facts}", name=words, facts=drives), drives, words) if host.drives else (words,)
 
 
-def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
+def disk_items(design: Design, placing: Placing, condition: DisplayState, lettering: Lettering) -> Iterator[SceneItem]:
     """Yield a drum with a few words below each host that uses its own disks."""
     for host in architecture_look(design).hosts_on_own_disks():
         node = placing.cards[host.id]
@@ -93,10 +102,13 @@ def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterat
         box = Rect(node.centre.x - width / 2, top, width, height)
         stem = polyline((Point(node.centre.x, node.bottom), box.centre))
         at = Point(box.x + indent, baseline(box.centre.y, lettering.size(style)))
+        sign = Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)
+        is_writable = not holds_only_replicas(design, host.id, condition)
+        health = Health.DOWN if condition.health_of(host.id) is Health.DOWN else Health.UP
         marks = (
             Path(stem, None, stroke_of(LinkKind.DRIVES, weight=lettering.weight)),
             card(box, RADIUS, Role.PANEL, Stroke(Role.LINE, lettering.weight)),
-            *drum(Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)),
+            Group(drum(sign, is_writable=is_writable, health=health)),
             lettering.line(text, at, style, room=room + 0.1),
         )
         outline = rounded_rectangle(box, RADIUS)

@@ -10,7 +10,7 @@ from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
-from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, replicas_off
+from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, holds_only_replicas, replicas_off
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.link_cache import wired
@@ -127,7 +127,7 @@ def compose(
     wiring = wired(design, grouped(placing, groups), condition, lettering, revealed=revealed)
     wiring.placing = placing  # arrows end at a node itself, also in a group
     items = [*artist.sites(), *wiring.items, *artist.cards()]
-    items += (*disk_items(design, placing, lettering), *arrow_items(wiring, condition))
+    items += (*disk_items(design, placing, condition, lettering), *arrow_items(wiring, condition))
     dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
     items += surrounding_items(wiring, tuple(items), dark)
     items += flow_items(wiring, condition)
@@ -256,6 +256,8 @@ class _SceneBuilder:
         """Return the legend of these lines, of the drums and of a missing vote; on a screen, tooltips explain them."""
         entries = [legend.line_entry(kind) for kind in _LEGEND_ORDER if kind in lines]
         access = self._storage.access_shown()
+        for host in architecture_look(self.design).hosts_on_own_disks():
+            access.add(not holds_only_replicas(self.design, host.id, self.condition))
         if False in access:
             entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
         running = (node for node in self.design.nodes if self.condition.health_of(node.id) is not Health.DOWN)

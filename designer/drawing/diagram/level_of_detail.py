@@ -47,19 +47,22 @@ def far_marks(item: SceneItem, marks: tuple[Mark, ...], scale: float, ruler: Tex
     Link labels and the legend are omitted, and the contents of a card make room for its name.
     """
     is_small = is_tiny(scale)
-    if item.z == LABEL_Z or (is_small and item.part_of):
+    if item.z == LABEL_Z:
         return ()
+    if (item.title or item.part_of) and len(marks) == 1 and isinstance(placed := marks[0], Group):
+        inner = far_marks(item, placed.marks, scale, ruler)
+        return (Group(inner, placed.transform, placed.opacity),) if inner else ()
+    pictogram = next((mark for mark in marks if isinstance(mark, Group)), None)
+    kept = tuple(_without_text(() if pictogram is None else (pictogram,)))
+    if item.part_of:
+        return () if is_small else kept
     if not item.title or (is_small and item.z == SITE_Z):
         return tuple(_without_text(marks))
-    if len(marks) == 1 and isinstance(placed := marks[0], Group):
-        return (Group(far_marks(item, placed.marks, scale, ruler), placed.transform, placed.opacity),)
     box = bounds_of(marks)
-    pictogram = next((mark for mark in marks if isinstance(mark, Group)), None)
     room = _name_room(box, pictogram, is_small=is_small)
     if item.z == SITE_Z:
         return (*_without_text(marks), *_name(item, room, _role_of(marks), scale, ruler=ruler))
     outlines = [mark for mark in marks if isinstance(mark, Path) and bounds_of((mark,)).height > 0.8 * box.height]
-    kept = _without_text(() if pictogram is None else (pictogram,))
     return (*outlines, *kept, *_name(item, room, Role.TEXT, scale, ruler=ruler))
 
 
@@ -73,7 +76,7 @@ def _name_room(box: Rect, pictogram: Group | None, *, is_small: bool) -> Rect:
         else:
             left = sign.right
     height = box.bottom - top
-    if not is_small and height > 1.75 * _HEAD:  # a tall card keeps the rest for its VMs or volumes
+    if not is_small and height > 1.75 * _HEAD:  # a tall card has its name close to the pictogram
         height = _HEAD
     inset = _TINY_INSET if is_small else _INSET
     return Rect(left + inset, top, max(box.right - left - 2 * inset, 0.0), height)

@@ -9,6 +9,7 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
 from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.cluster_frames import holds_only_replicas
 from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Rect
@@ -24,7 +25,7 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
-from designer.replica.clusters import clusters_of, each_cluster
+from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -81,10 +82,8 @@ class StorageCards:
     def _of_cluster(self, cluster: Design) -> "StorageCards":
         if cluster is self.design:
             return self
-        clusters, nodes = clusters_of(self.design), cluster.node_ids
-        has_replicas = bool(clusters.replicated) and nodes == clusters.standby.node_ids
-        runs_vms = any((self.condition.vms.get(vm.id) or vm).node in nodes for vm in self.design.vms)
-        return replace(self, design=cluster, is_standby=has_replicas and not runs_vms)
+        is_standby = any(holds_only_replicas(self.design, node.id, self.condition) for node in cluster.nodes[:1])
+        return replace(self, design=cluster, is_standby=is_standby)
 
     @cached_property
     def _fills(self) -> Mapping[str, float]:
