@@ -65,7 +65,7 @@ def _faded(marks: tuple[Mark, ...], *, is_faded: bool) -> tuple[Mark, ...]:
 
 
 def _card_of(element_id: str, wiring: LinkPainter, scene: Scene) -> str:
-    """Return the id of the card or frame that stands for an element: for a VM, its present node or that one's group."""
+    """Return the id of the card or frame that stands for an element: for a VM, its present node."""
     key: str = getattr(wiring.condition.vms.get(element_id) or wiring.design.find(element_id), "node", element_id)
     if wiring.placing.rect(key) or (item := scene.symbol_of(key)) is None:
         return key
