@@ -614,10 +614,10 @@ def test_a_corner_of_a_line_takes_both_its_pieces_along(hand: Hand, canvas: Desi
     hand.drag(Point(start.x + 40, start.y), Point(start.x + 40, start.y + 120))
     before = _way(canvas, "link-replication")
 
-    hand.drag(before[2], Point(before[2].x + 24, before[2].y + 16))
+    hand.drag(before[2], Point(before[2].x + 28, before[2].y + 16))
 
     after = _way(canvas, "link-replication")
-    corner = Point(round((before[2].x + 24) / 8) * 8, round((before[2].y + 16) / 8) * 8)
+    corner = Point(round((before[2].x + 28) / 8) * 8, round((before[2].y + 16) / 8) * 8)
     assert after[1:4] == (Point(corner.x, before[1].y), corner, Point(before[3].x, corner.y))
 
 

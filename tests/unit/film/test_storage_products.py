@@ -102,11 +102,11 @@ def test_a_vm_beside_a_standby_array_writes_to_the_other_site():
 
 def test_a_pool_shows_its_failed_drive_and_the_progress_of_the_repair():
     design = design_on(S2D_CAMPUS)
-    film, drives = _film(design, "drive:p1"), design.node("p1").drives
+    film = _film(design, "drive:p1")
     repair = _beat(film, "rebuilds")
 
     assert "repair 90 %" in _shown(film, repair, "pool")
-    assert f"{drives - 1} of {drives}" in _shown(film, repair, "p1")
+    assert "1 drive failed" in _shown(film, repair, "p1")
     assert "repair" not in _shown(film, film.beats[-1], "pool")
 
 
