@@ -58,7 +58,8 @@ def words_of(scene: Scene) -> list[str]:
 def overlapping_symbols(design: Design, least_text: float = 0.0) -> list[tuple[str, str]]:
     """The keys of the cards, labels and sites that cover each other. Labels and pools may cross the edge of a site."""
     scene = drawn(design, options=PictureOptions(least_text=least_text, legend=False))
-    solid = [(item, item.outline.bounds()) for item in scene.items if not item.is_line and not item.part_of]
+    items = [item for item in scene.items if not item.key.endswith(":group")]  # a group's panel lies behind its nodes
+    solid = [(item, item.outline.bounds()) for item in items if not item.is_line and not item.part_of]
     pools = {pool.id for pool in design.pools}
     overlaps = []
     for (lower, lower_rect), (upper, upper_rect) in combinations(solid, 2):

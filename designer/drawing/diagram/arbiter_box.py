@@ -21,9 +21,9 @@ from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH, site_members, witness_site
+from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_WIDTH, site_members, witness_site
 
-_LEAST_WIDTH = WITNESS_WIDTH
+_LEAST_WIDTH, _LEAST_HEIGHT = WITNESS_WIDTH, WITNESS_HEIGHT + 8
 _INSET = 12.0
 _FACTS = Style(11, role=Role.DIM)
 _FAILED = msg_in("state of an element", "failed")
@@ -81,8 +81,9 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
     words = sum(lettering.width(text, style) + _space(lettering) for text in _words(box))
     width = min(max(_LEAST_WIDTH, words + 2 * _INSET), 2 * _LEAST_WIDTH * lettering.weight)
     width += _sign_room(lettering)
-    height = max(WITNESS_HEIGHT + 8, 2.6 * style.size + 2 * _INSET)
-    rect = Rect(anchor.centre.x - width / 2, anchor.bottom - height, width, height)
+    height = max(_LEAST_HEIGHT, 2.6 * style.size + 2 * _INSET)
+    bottom = anchor.bottom + min((height - _LEAST_HEIGHT) / 2, SITE_PADDING)  # no lower than its site's frame
+    rect = Rect(anchor.centre.x - width / 2, bottom - height, width, height)
     sites = placing.sites | ({box.site.id: rect} if box.site else {})
     return Placing(sites, placing.cards | {arbiter.id: rect for arbiter in box.arbiters})
 

@@ -121,15 +121,18 @@ def compose(
     """
     placing, lettering = places_of(design), Lettering(ruler, translator, options.least_text)
     groups = node_groups(design, placing, lettering) if options.vms and condition is AS_DESIGNED else {}
-    placing = boxed(placing, arbiter_box(design), lettering)
-    artist = _SceneBuilder(design, placing, condition, lettering, options, groups)
+    # Lines are routed to the arbiters' box at its usual size, and end where they meet it at its present one.
+    usual, arbiters = Lettering(ruler, translator), arbiter_box(design)
+    placing = boxed(placing, arbiters, usual)
+    artist = _SceneBuilder(design, boxed(placing, arbiters, lettering), condition, lettering, options, groups)
     revealed = details_among(design, options.revealed)
     wiring = wired(design, grouped(placing, groups), condition, lettering, revealed=revealed)
     wiring.placing = placing  # arrows end at a node itself, also in a group
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += (*disk_items(design, placing, condition, lettering), *arrow_items(wiring, condition))
     dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
-    items += surrounding_items(wiring, tuple(items), dark)
+    plain = wired(design, placing, condition, usual) if design.arrows and (groups or revealed) else wiring
+    items += surrounding_items(wiring, plain, tuple(items), dark)
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from designer.drawing.diagram.links import LinkPainter
+from designer.drawing.diagram.text_room import label_rooms
 from designer.drawing.graphics.geometry import Point, Rect, rounded_polyline
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import bounds_of
@@ -27,7 +28,7 @@ def flow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneIt
         return
     before = len(wiring.items)
     heads = [Rect(site.x, site.y, site.width, _HEAD) for site in wiring.placing.sites.values()]
-    router = wiring.router.avoiding([*heads, *(rect.grown(4) for rect in wiring.labels)])
+    router = wiring.router.avoiding([*heads, *label_rooms(wiring, wiring.items)])
     for number, flow in enumerate(flow for flow in moving if flow.source in cards and flow.target in cards):
         points = _path(router, cards[flow.source], cards[flow.target], number)
         yield _line(wiring, flow, points)

@@ -27,7 +27,6 @@ from designer.drawing.routes.routing import (
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, line_marks
-from designer.drawing.symbols.pill import label_height
 from designer.model.link import NetworkLink, NetworkRole
 from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
 
@@ -106,7 +105,7 @@ def _network_ports(wiring: LinkPainter, link: NetworkLink, lane: int) -> tuple[L
 def _bus_level(wiring: LinkPainter, site_id: str, site: Rect, lane: int) -> float:
     rows = _rows(wiring, site_id)
     level = rows[0][0] - _rise(site, rows[0][1][0]) if rows else site.y + 40.0
-    return min(max(level, site.y + 12), site.bottom - 12) + lane * max(_LINK_STEP, label_height(wiring.lettering) + 6)
+    return min(max(level, site.y + 12), site.bottom - 12) + lane * _LINK_STEP
 
 
 def _to_bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[Point, ...]:

@@ -11,7 +11,7 @@ from designer.drawing.diagram.replication_lines import wire_replication
 from designer.drawing.diagram.san_lines import wire_sans
 from designer.drawing.diagram.storage_links import wire_storage
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.symbols.display_state import DisplayState
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
 from designer.model.design import Design
 from designer.replica.clusters import used_witness_paths
 from designer.topology.carriers import carried_links
@@ -64,7 +64,7 @@ def wire(wiring: LinkPainter) -> None:
 
 def _link_states(condition: DisplayState) -> tuple[object, ...]:
     """Return the part of a condition that links show; most steps of a simulation change only VMs."""
-    return condition.health, condition.pairs, condition.progress
+    return condition is AS_DESIGNED, condition.health, condition.pairs, condition.progress
 
 
 def _routing_inputs(design: Design) -> tuple[object, ...]:

@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import milliseconds_text, rate_text
+from designer.drawing.diagram.arbiter_box import arbiter_box, boxed
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import (
     Point,
@@ -24,7 +25,7 @@ from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
     LinkRouter,
 )
-from designer.drawing.symbols.display_state import DisplayState, Health
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, Health
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, stroke_of
 from designer.drawing.symbols.pill import label, label_height, label_width
 from designer.model.design import Design
@@ -52,6 +53,8 @@ class LinkPainter:
     kinds: set[LinkKind] = field(default_factory=set)
     revealed: frozenset[str] = frozenset()
     drawn: dict[str, tuple[Point, ...]] = field(init=False)
+    whole_paths: dict[str, tuple[Point, ...]] = field(default_factory=dict)
+    """The routes of the lines that are shown only :meth:`outside_arbiters`, by their keys."""
 
     def __post_init__(self) -> None:
         self.drawn = {
@@ -75,6 +78,13 @@ class LinkPainter:
             replace(item, hint=hints[item.key]) if item.key in hints and not item.ends else item for item in self.items
         ]
         return other
+
+    def outside_arbiters(self, points: Sequence[Point]) -> tuple[Point, ...]:
+        """Cut off the ends of a route that the box of the witness and the mediator covers at this text size."""
+        if (box := arbiter_box(self.design)) is None:
+            return tuple(points)
+        rect = boxed(self.placing, box, self.lettering).cards[box.arbiters[0].id]
+        return _from_edge(_from_edge(tuple(points), rect)[::-1], rect)[::-1]
 
     def place_label(self, texts: Sequence[Message | str], points: Sequence[Point]) -> tuple[Message | str, Point]:
         """Return the longest of the texts (given longest first) that fits on the path, and its centre.
@@ -100,13 +110,21 @@ class LinkPainter:
     def add_label(
         self, element_id: str, texts: Sequence[Message | str], points: Sequence[Point], *, role: Role, cut: bool = False
     ) -> None:
-        """Put a label on a path; ``cut`` adds a cross beside it."""
+        """Put a label on a path if it has room there; ``cut`` adds a cross beside it."""
         text, at = self.place_label(texts, points)
         shown = label(self.lettering, text, at, role=role)
+        if not self.has_room_for(shown.rect):
+            return
         self.labels.append(shown.rect)
         marks = (*cross(_beside(shown.rect, points)), *shown.marks) if cut else shown.marks
         key, outline = f"{element_id}:label", rectangle(shown.rect)
         self.items.append(SceneItem(key, element_id, LABEL_Z, marks, outline, bounds_of(marks), hint=texts[0]))
+
+    def has_room_for(self, text: Rect) -> bool:
+        """Whether to show a text here: an enlarged one goes rather than cover something, except in a simulation."""
+        if not self.lettering.is_brief or self.condition is not AS_DESIGNED:
+            return True
+        return not self.router.count_near(text, 0) and not any(map(text.overlaps, self.labels))
 
     def stroke(self, kind: LinkKind, health: Health, *, replicating: bool = True) -> Stroke:
         self.kinds.add(kind)
@@ -147,6 +165,15 @@ def link_hint(name: Message | str, rate_mbit: int, rtt_us: int) -> Message:
 
 def down_texts(name: Message | str) -> tuple[Message | str, ...]:
     return (msg("{name} · cut", name=name), msg_in("state of a line", "cut"))
+
+
+def _from_edge(points: tuple[Point, ...], rect: Rect) -> tuple[Point, ...]:
+    """Let an orthogonal path that starts within the rectangle start where it leaves it."""
+    first_outside = next((number for number, point in enumerate(points) if not rect.holds(point)), 0)
+    if not first_outside:
+        return points
+    x, y = points[first_outside]
+    return Point(min(max(x, rect.x), rect.right), min(max(y, rect.y), rect.bottom)), *points[first_outside:]
 
 
 def _label_spots(points: Sequence[Point]) -> Iterator[Point]:

@@ -72,12 +72,13 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     title = Style(12, Face.SEMIBOLD, colour)
     facts, role = _link_facts(design, link)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
-    marks = (
-        *pill.marks,
-        *_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering),
-        *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
-        *(cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle) if is_cut else ()),
-    )
+    above = tuple(_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering))
+    below = tuple(_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering))
+    marks = _fitting_parts(wiring, (pill.marks, above, below))
+    if is_cut:
+        marks += cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle)
+    if not marks:
+        return
     if (back := condition.replica_back) is not None:
         box = bounds_of(marks)
         dx, dy = (0, box.bottom - middle.y + 0.6 * height) if is_level else (box.width / 2 + _CLEARANCE, 0)
@@ -95,6 +96,15 @@ def sending_arrows(design: Design, condition: DisplayState, items: Sequence[Scen
     link = architecture_look(design).arrow_link()
     arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back} if link else {}
     return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending)
+
+
+def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tuple[Mark, ...]:
+    """Join those parts of the label that have room; the first matters most."""
+    marks: tuple[Mark, ...] = ()
+    for part in parts:
+        if wiring.has_room_for(bounds_of((*marks, *part))):
+            marks += part
+    return marks
 
 
 def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:

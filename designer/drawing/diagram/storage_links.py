@@ -48,6 +48,8 @@ def _wire_witness(wiring: LinkPainter, path: WitnessPath) -> None:
         wiring.router.take(points)
     else:
         points = wiring.router.route(_witness_ports(site, card))
+    wiring.whole_paths[path.id] = points
+    points = wiring.outside_arbiters(points)
     stroke = wiring.stroke(LinkKind.WITNESS, wiring.condition.health_of(path.id))
     delay = milliseconds_text(path.rtt_us)
     facts = msg("{name} · {delay}", name=path.name, delay=delay)
@@ -149,6 +151,9 @@ def _route(wiring: LinkPainter, card: Rect, array: Rect, share: float) -> tuple[
 def _add(wiring: LinkPainter, kind: LinkKind, ends: tuple[str, str], points: Sequence[Point], *, hint: Message) -> None:
     """Add a line that belongs to the first of its ends; it is down with either, and has a cross if only it is."""
     key = path_key(*ends)
+    if kind is not LinkKind.DRIVES:
+        wiring.whole_paths[key] = tuple(points)
+        points = wiring.outside_arbiters(points)
     is_cut = wiring.condition.health_of(key) is Health.DOWN
     is_orphaned = any(wiring.condition.health_of(end) is Health.DOWN for end in ends)
     is_red = (is_cut or is_orphaned) and not (is_orphaned and kind is LinkKind.DRIVES)

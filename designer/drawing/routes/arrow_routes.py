@@ -6,7 +6,7 @@ from itertools import pairwise, product
 from math import inf
 
 from designer.base.record import record
-from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, point_along, rectangle
+from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, length_of, point_along, rectangle
 from designer.drawing.routes.routing import (
     OPPOSITE,
     LinkAnchor,
@@ -29,6 +29,7 @@ _TRIES, _BLOCKED = 6, 50_000.0
 """Only this many pairs of ports are tried, unless the cost shows that all their paths cross a card."""
 
 _Path = tuple[Point, ...]
+_Size = tuple[float, float]
 
 
 @record
@@ -37,15 +38,15 @@ class ArrowEnds:
 
     a: Rect
     b: Rect
-    label: tuple[float, float] | None
+    label: _Size | None
     waypoints: _Path
 
 
 @lru_cache(maxsize=16)
 def arrow_routes(
     arrows: tuple[ArrowEnds, ...], cards: tuple[Rect, ...], sites: tuple[Rect, ...], lines: tuple[_Path, ...]
-) -> tuple[tuple[_Path, Rect | None], ...]:
-    """Return each arrow's path and label. Short arrows choose first, and the others avoid them."""
+) -> tuple[_Path, ...]:
+    """Return each arrow's path. Short arrows choose first, and the others avoid them and the room for their labels."""
     router, wide, routes = LinkRouter(cards), LinkRouter([card.grown(_CLEAR - 0.5) for card in cards], sites), {}
     edges = (rectangle(site.grown(side)).flattened()[0] for site in sites for side in (-2.5, 2.5))
     for points in (*lines, *edges):
@@ -53,12 +54,29 @@ def arrow_routes(
         wide.take(points)
     for index, arrow in sorted(enumerate(arrows), key=lambda it: distance(it[1].a.centre, it[1].b.centre)):
         has_twin = sum({other.a, other.b} == {arrow.a, arrow.b} for other in arrows) > 1
-        points, label = routes[index] = _route(arrow, router, wide, (0.2, 0.8, 0.5) if has_twin else _SHARES[:3])
+        points, label = _route(arrow, router, wide, (0.2, 0.8, 0.5) if has_twin else _SHARES[:3])
+        routes[index] = points
         router.take(points)
         wide.take(points)
         if label:
             router, wide = router.avoiding([label]), wide.avoiding([label])
     return tuple(routes[index] for index in range(len(arrows)))
+
+
+@lru_cache(maxsize=16)
+def label_places(
+    paths: tuple[_Path, ...], sizes: tuple[_Size | None, ...], cards: tuple[Rect, ...], lines: tuple[_Path, ...]
+) -> tuple[Rect | None, ...]:
+    """Return the place of each path's label; None if it has none, or would cover a card wherever it stood."""
+    router = LinkRouter(cards)
+    places: dict[int, Rect | None] = {}
+    for index, points in sorted(enumerate(paths), key=lambda it: length_of(it[1])):
+        others = (*lines, *paths[:index], *paths[index + 1 :])
+        _, rect = _label(sizes[index], points, router, [piece for other in others for piece in pairwise(other)])
+        places[index] = rect if rect and not router.count_near(rect, 0) else None
+        if rect and places[index]:
+            router = router.avoiding([rect])
+    return tuple(places[index] for index in range(len(paths)))
 
 
 def _route(
@@ -68,7 +86,7 @@ def _route(
     pieces = [piece for points in router.taken for piece in pairwise(points)]
     if stops := arrow.waypoints:
         points = through(port_towards(arrow.a, stops[0]), stops, port_towards(arrow.b, stops[-1]))
-        return points, _label(arrow, points, router, pieces)[1]
+        return points, _label(arrow.label, points, router, pieces)[1]
     straight = [pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share))]
     pairs = list(product(_ports(arrow.a, pieces, wide), _ports(arrow.b, pieces, wide)))
     if arrow.a == arrow.b:
@@ -87,7 +105,7 @@ def _route(
             points = points if router.is_free(points) and points[2:] else router.cheapest([(start, end)])
         cost = router.cost_of(points) + _BEND * len(points[2:]) + _CRAMPED * (distance(*points[-2:]) < _HEAD)
         if cost < best[0]:
-            extra, label = _label(arrow, points, router, pieces)
+            extra, label = _label(arrow.label, points, router, pieces)
             best = (cost + extra, points, label) if cost + extra < best[0] else best
     return best[1:]
 
@@ -116,12 +134,12 @@ def _on_frame(inner: LinkAnchor, frame: Rect) -> LinkAnchor:
 
 
 def _label(
-    arrow: ArrowEnds, points: _Path, router: LinkRouter, pieces: Sequence[tuple[Point, Point]]
+    size: _Size | None, points: _Path, router: LinkRouter, pieces: Sequence[tuple[Point, Point]]
 ) -> tuple[float, Rect | None]:
     """Return the cost and rectangle of the best place for the label: on the path, else beside it."""
-    if arrow.label is None:
+    if size is None:
         return 0.0, None
-    (width, height), own = arrow.label, sorted(pairwise(points), key=lambda piece: -distance(*piece))
+    (width, height), own = size, sorted(pairwise(points), key=lambda piece: -distance(*piece))
     least, best = inf, None
     for side, (a, b), share in product((0, -1, 1, -_OVER_CARDS, _OVER_CARDS), own, _SHARES):
         x, y = point_along((a, b), share)

@@ -194,8 +194,7 @@ class _Sketch:
         }
         routes = arrow_routes(tuple(ends.values()), tuple(places.cards.values()), tuple(places.sites.values()), ())
         bends = {
-            key: tuple((round(it.x), round(it.y)) for it in way[1:-1])
-            for key, (way, _) in zip(ends, routes, strict=True)
+            key: tuple((round(it.x), round(it.y)) for it in way[1:-1]) for key, way in zip(ends, routes, strict=True)
         }
         for arrow in arrows:
             automatic = () if arrow.id in stored else bends.get(arrow.id, ())
