@@ -149,13 +149,19 @@ class _Drawing:
             self.rects[site.id] = self._needed(site.id)
 
     def centre_arbiters(self, lanes: list[str]) -> None:
-        """Keep a third site, or a witness or mediator on its own, in the middle if it was there."""
+        """Keep a third site, or a witness or mediator on its own, in the middle if it was there.
+
+        One that stood over the gap between the sites has followed that gap already.
+        """
         old_lanes = [self.old[site.id] for site in self.before.sites if site.role is not SiteRole.THIRD]
         if not (lanes and old_lanes):
             return
+        gap_start, gap_end = min(lane.right for lane in old_lanes), max(lane.x for lane in old_lanes)
         arbiters = (self.after.site_with_role(SiteRole.THIRD), self.after.witness, *self.after.mediators)
         for key in (arbiter.id for arbiter in arbiters if arbiter and arbiter.id not in self.homes):
-            if key in self.old and _is_centred(self.old[key], bounding_box(old_lanes)):
+            if key not in self.old or gap_start < _middle(self.old[key]) < gap_end:
+                continue
+            if _is_centred(self.old[key], bounding_box(old_lanes)):
                 dx = _middle(bounding_box(self._of(lanes))) - _middle(bounding_box(old_lanes))
                 self._move([key, *self._inside(key)], self.old[key].x + dx - self.rects[key].x, 0)
 

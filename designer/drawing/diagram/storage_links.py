@@ -102,9 +102,11 @@ def _around(wiring: LinkPainter, card: Rect, array: Rect, site: Rect) -> tuple[P
     side: Side = "left" if array.centre.x < card.centre.x else "right"
     start, end = port(card, side).point, port(array, side).point
     x = min(site.x, card.x) - _OUTSIDE if side == "left" else max(site.right, card.right) + _OUTSIDE
-    points = (start, Point(x, start.y), Point(x, end.y), end)
-    if not wiring.router.is_free(points):
-        return ()
+    direct = (start, Point(x, start.y), Point(x, end.y), end)
+    # If a box or a note stands in the way above the site, the line passes below it.
+    turn, level = start.x + (-_OUTSIDE if side == "left" else _OUTSIDE), site.y - _OUTSIDE
+    lowered = (start, Point(turn, start.y), Point(turn, level), Point(x, level), Point(x, end.y), end)
+    points = next(filter(wiring.router.is_free, (direct, lowered)), ())
     wiring.router.take(points)
     return points
 
