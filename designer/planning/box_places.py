@@ -6,8 +6,10 @@ These places are derived, so a box follows its cluster and its arrows until the 
 from collections.abc import Iterable, Iterator
 from itertools import count
 from math import ceil
+from operator import is_
 from statistics import fmean
 
+from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import SiteRole
@@ -32,6 +34,7 @@ _LETTER, _LONGEST_LABEL = 14, 18
 """The width that a letter of an arrow's label is given, and the most letters that get it."""
 
 
+@memoize(same=is_)  # an edit asks for them, and then its picture
 def box_places(design: Design) -> list[Place]:
     """Return places for the boxes that have none or lie under a card, and for what grows or gives way for them."""
     if not design.shown_boxes:

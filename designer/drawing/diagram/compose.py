@@ -13,7 +13,9 @@ from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
 from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, holds_only_replicas, replicas_off
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
+from designer.drawing.diagram.legibility import LARGEST_TEXT
 from designer.drawing.diagram.link_cache import wired
+from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
 from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
@@ -131,7 +133,7 @@ def compose(
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += (*disk_items(design, placing, condition, lettering), *arrow_items(wiring, condition))
     dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
-    plain = wired(design, placing, condition, usual) if design.arrows and (groups or revealed) else wiring
+    plain = _plain_wiring(wiring, groups) if design.arrows else wiring
     items += surrounding_items(wiring, plain, tuple(items), dark)
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
@@ -146,6 +148,17 @@ def compose(
         if entries:
             items.append(legend.legend_item(entries, items, lettering))
     return ordered(items)
+
+
+def _plain_wiring(wiring: LinkPainter, groups: NodeGroups) -> LinkPainter:
+    """Return the wiring that arrows avoid at every zoom: with large sites grouped, and nothing revealed."""
+    distant = replace(wiring.lettering, least=LARGEST_TEXT)
+    all_groups = node_groups(wiring.design, wiring.placing, distant)
+    if groups == all_groups and not wiring.revealed:
+        return wiring
+    plain = wired(wiring.design, grouped(wiring.placing, all_groups), wiring.condition, distant)
+    plain.placing = wiring.placing
+    return plain
 
 
 def details_among(design: Design, element_ids: Iterable[str]) -> frozenset[str]:

@@ -31,8 +31,8 @@ def surrounding_items(
 ) -> Iterator[SceneItem]:
     """Yield the boxes, and the arrows around the items of the ``cluster``. ``dark`` are the sites that are down.
 
-    ``plain`` is the wiring with no nodes grouped and nothing revealed. Arrows avoid its lines, so that they take the
-    same route at every zoom, with any selection and on paper.
+    ``plain`` is a wiring that depends on neither zoom nor selection. Arrows avoid its lines, so that they take
+    the same route everywhere.
     """
     for box in wiring.design.shown_boxes:
         marks = box_card(box, wiring.lettering, is_dark=box.site in dark)

@@ -63,7 +63,7 @@ def shrunk(before: Design, after: Design) -> Design:
         return after
     old, new = bounds.boxes(before), bounds.boxes(after)
     changes = _changes(before, after, old, new)
-    if all(change.needed.around(change.old_needed) == change.needed for change in changes.values()):
+    if not any(_may_shrink(after, site_id, change) for site_id, change in changes.items()):
         return after
 
     usual = {place.element: footprint(after.by_id[place.element], place) for place in arrange(after).places}
@@ -109,6 +109,14 @@ def _changes(before: Design, after: Design, old: _Boxes, new: _Boxes) -> dict[st
             old[site.id], _needed(before, site.id, old), new[site.id], _needed(after, site.id, new)
         )
     return changes
+
+
+def _may_shrink(design: Design, site_id: str, change: _Change) -> bool:
+    """Whether the contents have drawn back in a site that is large enough to follow them."""
+    frame = change.old_frame
+    is_small = frame.width <= NEW_SITE.width and frame.height <= NEW_SITE.height
+    has_drawn_back = change.needed.around(change.old_needed) != change.needed
+    return has_drawn_back and (not is_small or design.site(site_id).role is SiteRole.THIRD)
 
 
 def _needed(design: Design, site_id: str, boxes: _Boxes) -> Box:
