@@ -19,13 +19,12 @@ from designer.planning.auto_layout import (
     BOX_WIDTH,
     MARGIN,
     POOL_GAP,
-    POOL_HEIGHT,
     SITE_HEAD,
     SITE_PADDING,
     arrange,
     site_members,
 )
-from designer.planning.footprints import Box, bounding_box, footprint, padded
+from designer.planning.footprints import Box, bounding_box, footprint, padded, pool_bands
 
 _GAP = 48
 """Room for an arrow between two cards."""
@@ -67,7 +66,7 @@ class _BoxPlan:
         self.rects = {key: footprint(design.by_id[key], place) for key, place in known.items()}
         stored = {box.id: self.rects.pop(box.id) for box in design.boxes if box.id in known}
         self._enclose()
-        cards = [*self._of(key for keys in self.members.values() for key in keys), *self._pools()]
+        cards = [*self._of(key for keys in self.members.values() for key in keys), *pool_bands(self.design, self.rects)]
         for box in design.shown_boxes:
             if box.id in stored and (box.id in self.locked or not any(map(stored[box.id].meets, cards))):
                 self.rects[box.id] = stored[box.id]
@@ -153,15 +152,8 @@ class _BoxPlan:
         cards = (key for site_id in level for key in self.members[site_id] if key not in boxes)
         bottoms = [self.rects[key].bottom + _GAP * (key in self.design.node_ids) for key in cards]
         bottoms += (note.bottom for note in self._of(it.id for it in self.design.notes) if note.meets(frame))
-        bottoms += (pool.bottom for pool in self._pools() if pool.grown(POOL_GAP).meets(frame))
+        bottoms += (pool.bottom for pool in pool_bands(self.design, self.rects) if pool.grown(POOL_GAP).meets(frame))
         return max(bottoms) + _GAP if bottoms else frame.y + SITE_HEAD
-
-    def _pools(self) -> Iterator[Box]:
-        for pool in self.design.pools:
-            if racks := self._of(node.site for node in self.design.nodes if pool.site in {None, node.site}):
-                span = bounding_box(racks)
-                top = max(node.bottom for node in self._of(self.design.node_ids) if node.y < span.bottom)
-                yield Box(span.x, top + POOL_GAP, span.width, POOL_HEIGHT)
 
     def _enclose(self) -> None:
         for site_id in self.members.keys() & self.rects.keys():

@@ -18,15 +18,13 @@ from designer.planning.auto_layout import (
     MARGIN,
     NODE_HEIGHT,
     NODE_WIDTH,
-    POOL_GAP,
-    POOL_HEIGHT,
     ROW_GAP,
     SITE_PADDING,
     arrange,
     site_members,
 )
 from designer.planning.box_places import box_places
-from designer.planning.footprints import Box, bounding_box, footprint, padded
+from designer.planning.footprints import Box, bounding_box, footprint, padded, pool_room
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
 
@@ -204,7 +202,7 @@ class _Drawing:
         rect = self.usual[key].moved(frame.x - usual_frame.x, frame.y - usual_frame.y)
         if _is_centred(self.usual[key], usual_frame):
             rect = rect.moved((frame.width - usual_frame.width) // 2, 0)
-        obstacles = [*self._of(self._inside(site_id)), *self._pools(site_id)]
+        obstacles = [*self._of(self._inside(site_id)), *pool_room(self.after, site_id, self.rects)]
         while hit := next(filter(rect.meets, obstacles), None):
             rect = rect.moved(0, hit.bottom + ROW_GAP - rect.y)
         self.rects[key] = rect
@@ -229,14 +227,8 @@ class _Drawing:
     def _needed(self, site_id: str) -> Box:
         """Return the site's frame, enlarged for its members and its pool."""
         members = (padded(rect) for rect in self._of(site_members(self.after, site_id)))
-        return bounding_box([self.rects[site_id], *members, *map(padded, self._pools(site_id))])
-
-    def _pools(self, site_id: str) -> list[Box]:
-        nodes = self._of(node.id for node in self.after.nodes_in(site_id))
-        if not nodes or not any(pool.site in {None, site_id} for pool in self.after.pools):
-            return []
-        block = bounding_box(nodes)
-        return [Box(block.x, block.bottom + POOL_GAP, block.width, POOL_HEIGHT)]
+        pool = map(padded, pool_room(self.after, site_id, self.rects))
+        return bounding_box([self.rects[site_id], *members, *pool])
 
     def _widen(self, site_id: str, dx: int) -> None:
         frame = self.rects[site_id]

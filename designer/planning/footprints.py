@@ -1,11 +1,11 @@
 """The rectangle that a symbol covers at its place, in whole points."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Mapping
 from functools import reduce
 
 from designer.base.record import record
 from designer.model.array import Array
-from designer.model.design import Element
+from designer.model.design import Design, Element
 from designer.model.layout import Place
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -27,6 +27,8 @@ from designer.planning.auto_layout import (
     NODE_WIDTH,
     NOTE_HEIGHT,
     NOTE_WIDTH,
+    POOL_GAP,
+    POOL_HEIGHT,
     SITE_HEAD,
     SITE_PADDING,
     STORAGE_GAP,
@@ -108,3 +110,23 @@ def footprint(element: Element, place: Place) -> Box:
     if type(element) in {Site, Note}:
         width, height = place.width or width, place.height or height
     return Box(place.x, place.y, width, height)
+
+
+def pool_bands(design: Design, rects: Mapping[str, Box]) -> Iterator[Box]:
+    """Yield what each pool covers, given the ``rects`` of the sites and nodes: its sites' width, below the nodes."""
+    nodes = [rects[node.id] for node in design.nodes if node.id in rects]
+    for pool in design.pools:
+        racks = [rects[node.site] for node in design.nodes if pool.site in {None, node.site} and node.site in rects]
+        if racks:
+            span = bounding_box(racks)
+            top = max(node.bottom for node in nodes if node.y < span.bottom)
+            yield Box(span.x, top + POOL_GAP, span.width, POOL_HEIGHT)
+
+
+def pool_room(design: Design, site_id: str, rects: Mapping[str, Box]) -> list[Box]:
+    """Return the room below a site's nodes that its pool needs; nothing if it has no pool."""
+    nodes = [rects[node.id] for node in design.nodes_in(site_id) if node.id in rects]
+    if not nodes or not any(pool.site in {None, site_id} for pool in design.pools):
+        return []
+    block = bounding_box(nodes)
+    return [Box(block.x, block.bottom + POOL_GAP, block.width, POOL_HEIGHT)]

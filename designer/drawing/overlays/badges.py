@@ -43,19 +43,13 @@ class FindingLike(Protocol):
 
 @record
 class Badge:
-    """The findings at one scene item: their highest severity, and the findings themselves, gravest first."""
+    """The findings at one scene item: their highest severity, count and messages, and the findings, gravest first."""
 
     key: str
     severity: str
-    findings: tuple[FindingLike, ...]
-
-    @property
-    def count(self) -> int:
-        return len(self.findings)
-
-    @property
-    def messages(self) -> tuple[Message, ...]:
-        return tuple(finding.message for finding in self.findings)
+    count: int
+    messages: tuple[Message, ...]
+    findings: tuple[FindingLike, ...] = ()
 
 
 def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> tuple[Badge, ...]:
@@ -111,7 +105,7 @@ def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
 def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:
     highest = min((str(finding.severity) for finding in findings), key=SEVERITIES.index)
     ordered = sorted(findings, key=lambda finding: SEVERITIES.index(str(finding.severity)))
-    return Badge(key, highest, tuple(ordered))
+    return Badge(key, highest, len(findings), tuple(finding.message for finding in ordered), tuple(ordered))
 
 
 def _badge_item(scene: Scene, item_badge: Badge, lettering: Lettering, least_text: float) -> SceneItem:

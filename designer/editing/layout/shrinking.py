@@ -18,8 +18,8 @@ from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.slots import kept_over_gap
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.planning.auto_layout import BOX_HEIGHT, MARGIN, POOL_GAP, POOL_HEIGHT, SITE_GAP, SITE_PADDING, arrange
-from designer.planning.footprints import NEW_SITE, footprint
+from designer.planning.auto_layout import BOX_HEIGHT, MARGIN, SITE_GAP, SITE_PADDING, arrange
+from designer.planning.footprints import NEW_SITE, footprint, pool_room
 
 _Boxes = Mapping[str, Box]
 _Span = tuple[int, int]
@@ -123,10 +123,7 @@ def _needed(design: Design, site_id: str, boxes: _Boxes) -> Box:
     """Return the part of the frame that the site's members, its pool and the notes in it take up."""
     frame = boxes[site_id]
     needed = bounds.contents(design, site_id, boxes) or Box(frame.x, frame.y, 0, 0)
-    if any(pool.site in {None, site_id} for pool in design.pools):
-        for node in design.nodes_in(site_id):
-            card = boxes[node.id]
-            needed = needed.around(Box(card.x, card.bottom, card.width, POOL_GAP + POOL_HEIGHT + SITE_PADDING))
+    needed = bounds.bounding_box([needed, *map(bounds.padded, pool_room(design, site_id, boxes))])
     for note in design.notes:
         if frame.around(boxes[note.id]) == frame:
             needed = needed.around(boxes[note.id].grown(SITE_PADDING))

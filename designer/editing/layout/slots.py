@@ -27,7 +27,7 @@ from designer.planning.auto_layout import (
     WITNESS_WIDTH,
     witness_site,
 )
-from designer.planning.footprints import NEW_SITE
+from designer.planning.footprints import NEW_SITE, pool_bands, pool_room
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
 _FIRST_ROW = SITE_HEAD + SITE_PADDING
@@ -124,9 +124,11 @@ def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre:
         return slot
     card = Box((x - slot.width // 2) // 8 * 8, (y - slot.height // 2) // 8 * 8, slot.width, slot.height)
     card = card.moved(*offset_into_frame(card, frame))
-    is_free = not any(card.grown(COLUMN_GAP // 2).meets(boxes[key]) for key in bounds.members_of(design, site_id))
-    has_pool = any(pool.site in {None, site_id} for pool in design.pools)
-    return card if is_free and not has_pool and frame.around(bounds.padded(card)) == frame else slot
+    obstacles = [boxes[key] for key in bounds.members_of(design, site_id)] + list(pool_bands(design, boxes))
+    is_free = not any(map(card.grown(COLUMN_GAP // 2).meets, obstacles))
+    # A pool lies below the lowest node, so a node dropped under it would drag it along.
+    is_under_pool = any(card.y > room.y for room in pool_room(design, site_id, boxes))
+    return card if is_free and not is_under_pool and frame.around(bounds.padded(card)) == frame else slot
 
 
 def kept_level(before: Design, after: Design) -> Design:

@@ -32,10 +32,10 @@ from designer.app.layouts import column, grows, row
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.value_state import FieldState, ValueState
+from designer.app.panels.properties.box_icons import box_icon
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.box_icons import box_icon
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import restyle, show_or_hide, styled_label
 from designer.base.errors import EditRefused
