@@ -36,13 +36,10 @@ def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
     return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
 
 
-def holds_only_replicas(design: Design, node_id: str, condition: DisplayState) -> bool:
-    """Whether the node is in a standby cluster that runs no VM, so that the cluster's storage is a copy."""
-    clusters = clusters_of(design)
-    if not clusters.replicated or node_id not in clusters.standby.node_ids:
-        return False
-    hosts = {(condition.vms.get(vm.id) or vm).node for vm in design.vms}
-    return hosts.isdisjoint(clusters.standby.node_ids)
+def idle_standby(design: Design, condition: DisplayState) -> frozenset[str]:
+    """Return the standby sites that run no VM in this condition, so that their storage is a copy."""
+    busy_nodes = ((condition.vms.get(vm.id) or vm).node for vm in design.vms)
+    return architecture_look(design).idle_standby_sites(busy_nodes)
 
 
 def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
@@ -103,7 +100,7 @@ def disk_items(design: Design, placing: Placing, condition: DisplayState, letter
         stem = polyline((Point(node.centre.x, node.bottom), box.centre))
         at = Point(box.x + indent, baseline(box.centre.y, lettering.size(style)))
         sign = Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)
-        is_writable = not holds_only_replicas(design, host.id, condition)
+        is_writable = host.site not in idle_standby(design, condition)
         health = Health.DOWN if condition.health_of(host.id) is Health.DOWN else Health.UP
         marks = (
             Path(stem, None, stroke_of(LinkKind.DRIVES, weight=lettering.weight)),

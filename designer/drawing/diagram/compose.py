@@ -10,7 +10,7 @@ from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
-from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, holds_only_replicas, replicas_off
+from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, idle_standby, replicas_off
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.legibility import LARGEST_TEXT
@@ -273,7 +273,7 @@ class _SceneBuilder:
         entries = [legend.line_entry(kind) for kind in _LEGEND_ORDER if kind in lines]
         access = self._storage.access_shown()
         for host in architecture_look(self.design).hosts_on_own_disks():
-            access.add(not holds_only_replicas(self.design, host.id, self.condition))
+            access.add(host.site not in idle_standby(self.design, self.condition))
         if False in access:
             entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
         running = (node for node in self.design.nodes if self.condition.health_of(node.id) is not Health.DOWN)

@@ -9,7 +9,7 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.cluster_frames import holds_only_replicas
+from designer.drawing.diagram.cluster_frames import idle_standby
 from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Rect
@@ -82,7 +82,8 @@ class StorageCards:
     def _of_cluster(self, cluster: Design) -> "StorageCards":
         if cluster is self.design:
             return self
-        is_standby = any(holds_only_replicas(self.design, node.id, self.condition) for node in cluster.nodes[:1])
+        idle = idle_standby(self.design, self.condition)
+        is_standby = any(site.id in idle for site in cluster.sites)
         return replace(self, design=cluster, is_standby=is_standby)
 
     @cached_property

@@ -9,7 +9,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.cluster_frames import holds_only_replicas
 from designer.drawing.diagram.placement import sites_of_pool
 from designer.drawing.diagram.replica_arrow import interval_texts, name_lines
 from designer.drawing.diagram.storage_links import path_key
@@ -187,9 +186,6 @@ class _StorageView:
 
     def _is_writable(self, shelf: _Shelf) -> bool:
         """Whether hosts write to the store, as its drum in the overview says."""
-        hosts = self._cluster_of(shelf).nodes[:1]
-        if any(holds_only_replicas(self.frame.design, host.id, self.frame.condition) for host in hosts):
-            return False
         data = [volumes for volumes in self._sets if shelf.store.id in volumes.first.arrays and not volumes.is_log]
         if not data:
             return shelf.site.id not in self._idle_standby
