@@ -170,13 +170,13 @@ _NAMED_VMS: tuple[tuple[str, int, int, int, float], ...] = (
     ("erp-db", 8, 64, 800, 600.0),
     ("erp-app", 4, 32, 200, 80.0),
     ("mail", 4, 32, 1000, 60.0),
-    ("desktops", 8, 48, 300, 100.0),
+    ("vdi", 8, 48, 300, 100.0),
     ("files", 4, 16, 2000, 20.0),
     ("reports", 4, 24, 400, 40.0),
-    ("web-shop", 4, 16, 100, 30.0),
-    ("intranet", 2, 8, 100, 10.0),
+    ("shop", 4, 16, 100, 30.0),
+    ("wiki", 2, 8, 100, 10.0),
     ("print", 2, 4, 80, 5.0),
-    ("monitoring", 2, 8, 200, 10.0),
+    ("logs", 2, 8, 200, 10.0),
 )
 _SITE_NAMES = {PRIMARY: "Praha", SECONDARY: "Kolín", THIRD: "Brno"}
 

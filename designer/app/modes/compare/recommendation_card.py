@@ -52,7 +52,7 @@ class RecommendationCard(QWidget):
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        self._texts = column(margins=(0, 0, UNIT, 0), spacing=6)
+        self._texts = column(margins=(0, 0, UNIT, 0), spacing=UNIT)
         self._inside = Scrolled(self._texts)
         scroll = scroll_area(self._inside)
         scroll.setAccessibleName(context.text(msg("Recommendation")))
@@ -169,7 +169,7 @@ class RecommendationCard(QWidget):
         button.setToolTip(context.text(msg("Adds “{label}” to the project", label=label)))
         button.clicked.connect(lambda _checked: add())
         box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 2 * UNIT)))
-        self._texts.addSpacing(2 * UNIT)
+        self._texts.addSpacing(UNIT)
         self._add_widget(box)
         button.setVisible(not self._is_presenting)
 
@@ -200,7 +200,7 @@ class RecommendationCard(QWidget):
         risks.hide()
 
     def _add_head(self, text: Message) -> None:
-        self._texts.addSpacing(2 * UNIT)
+        self._texts.addSpacing(UNIT)
         head = section_head(self._context, text)
         head.setWordWrap(True)
         self._add_widget(head)
