@@ -1,5 +1,7 @@
 """The tour's access to the window: widget positions, the user's progress, and actions on the user's behalf."""
 
+from typing import TYPE_CHECKING, Protocol
+
 from PySide6.QtCore import QPoint, QRect, QSize
 from PySide6.QtWidgets import QApplication, QMainWindow, QWidget
 
@@ -7,8 +9,23 @@ from designer.app.canvas.inline_editing import NameEditor
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
-from designer.app.window.pages import Pages
 from designer.assets.samples import THREE_VARIANTS
+
+if TYPE_CHECKING:  # a page is imported when it is first shown
+    from designer.app.files.welcome import WelcomePage
+    from designer.app.modes.simulate.simulate_page import SimulatePage
+
+
+class TourPages(Protocol):
+    """The pages that the tour visits. The window, which has them, imports this package."""
+
+    @property
+    def welcome(self) -> "WelcomePage": ...
+
+    @property
+    def simulate(self) -> "SimulatePage": ...
+
+    def has(self, name: str) -> bool: ...
 
 
 class TourStage:
@@ -20,7 +37,7 @@ class TourStage:
         actions: ActionSet,
         *,
         files: DocumentFiles,
-        pages: Pages,
+        pages: TourPages,
         window: QMainWindow,
     ) -> None:
         self._controller = controller

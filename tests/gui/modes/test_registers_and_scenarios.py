@@ -30,6 +30,7 @@ def page(controller, context, qtbot) -> SimulatePage:
     made = SimulatePage(controller, context)
     qtbot.addWidget(made)
     made.show()
+    made.run_scenario(controller.project.scenarios[0])
     return made
 
 

@@ -85,17 +85,17 @@ def notices_of(controller: DocumentController) -> list[Notice]:
     return notices
 
 
-def test_simulate_opens_on_the_first_scenario_of_the_variant(page):
-    assert page.request.scenario == MIGRATION
+def test_simulate_opens_on_the_first_scenario_of_its_list(page):
+    assert page.request.scenario.movement.kind is MovementKind.LIVE
     assert page.canvas.isVisible()
     assert (page.playback.cue.step, page.playback.is_playing) == (-1, False)
-    assert page.scenarios.scenario == MIGRATION
+    assert page.scenarios.scenario == page.request.scenario == page.scenarios.offers[0].scenario
 
 
 @pytest.mark.slow
-def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(page, controller):
+def test_another_variant_opens_on_its_first_scenario_unless_the_user_chose_one(page, controller):
     controller.show_design("one-plus-one")
-    assert page.request.scenario == OF_ANOTHER_VARIANT
+    assert (page.request.design.id, page.request.scenario) == ("one-plus-one", page.scenarios.offers[0].scenario)
 
     page.play_event("node:s1")
     controller.show_design("two-plus-one")
