@@ -149,19 +149,26 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
     return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
 
 
-def cost(variant: Assessment, reference: Assessment | None) -> OverviewAnswer:
-    """Give an amount only if nothing in it is estimated; otherwise the share against the reference variant."""
+def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[Assessment]) -> OverviewAnswer:
+    """Give amounts if no variant has an estimate; otherwise shares, so that the cells of a row compare.
+
+    A reference without estimates keeps its amount, to which the shares then apply.
+    """
     total, bill = variant.total, variant.cost
     reason = cost_reason(variant.design, bill)
     example = msg("example prices") if total.is_example and total.typed_amount else None
     typed = money_text(total.typed_amount, total.currency)
-    if not total.is_estimated:
-        period = msg_n("over {n} year", "over {n} years", total.years)
+    period = msg_n("over {n} year", "over {n} years", total.years)
+    if not any(other.total.is_estimated for other in variants):
         return OverviewAnswer(typed, reason, joined(period, example))
     if reference is None or reference is variant:
         text = msg("the reference")
     else:
         text = cost_difference(total, reference.total).percent_text
+    if not total.is_estimated and reference is variant:
+        return OverviewAnswer(typed, reason, joined(text, period, example))
+    if not total.is_estimated:
+        return OverviewAnswer(text, reason, joined(typed, example))
     method = msg_n(
         "Parts without a price are estimated, and the variants are compared over {n} year.",
         "Parts without a price are estimated, and the variants are compared over {n} years.",

@@ -227,7 +227,7 @@ def _row_table(
         OverviewTopic.COST: (
             msg("Cost"),
             msg("purchase and running"),
-            partial(answers.cost, reference=reference),
+            partial(answers.cost, reference=reference, variants=variants),
         ),
         OverviewTopic.NODE: (msg("A node fails"), worst, partial(_failure, FailureKind.NODE)),
         OverviewTopic.SITE: (

@@ -71,7 +71,8 @@ class StorageCards:
         shown = set()
         for cluster in each_cluster(self.design):
             cards = self._of_cluster(cluster)
-            shown |= {cards.is_writable(store.id) for store in (*cluster.arrays, *cluster.pools)}
+            shown |= {cards.is_writable(array.id) for array in cluster.arrays}
+            shown |= {cards.is_writable(pool.id) for pool in cluster.pools}
         return shown
 
     def is_writable(self, store_id: str) -> bool:

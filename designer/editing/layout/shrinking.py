@@ -160,7 +160,8 @@ def _least_size(design: Design, site_id: str, drawn: _Boxes, usual: _Boxes) -> t
         return frame.width, frame.height
     level = [site.id for site in design.sites if drawn[site.id].y < drawn[site_id].bottom]
     level = [key for key in level if drawn[key].bottom > drawn[site_id].y]
-    cards = [card.id for key in level for card in (*design.nodes_in(key), *design.arrays_in(key))]
+    cards = [node.id for key in level for node in design.nodes_in(key)]
+    cards += [array.id for key in level for array in design.arrays_in(key)]
     if not cards:
         return NEW_SITE.width, NEW_SITE.height
     margins = frame.height - bounds.bounding_box(usual[key] for key in cards).height

@@ -297,7 +297,7 @@ def _cost_text(variant: Assessment, variants: Sequence[Assessment], reference: A
     total = variant.total
     if total.is_estimated and len(variants) == 1:
         return msg("{amount} priced so far", amount=money_text(total.typed_amount, total.currency))
-    return answers.cost(variant, reference).text
+    return answers.cost(variant, reference, variants).text
 
 
 def _targets_text(variant: Assessment) -> Message:

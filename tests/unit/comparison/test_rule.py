@@ -177,6 +177,18 @@ def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
     ]
 
 
+def test_an_amount_never_stands_beside_a_share_of_another_variant():
+    small, large, estimated = servers(2, 32, 256, "small"), servers(2, 32, 512, "large"), servers(2, 32, 768, "other")
+    prices = PriceList()
+    for part in (*parts_of(large), *parts_of(small)):
+        prices = prices.with_price(part.kind, Price(once=part.kind.count("524288") * 9000 + 1000))
+    project = Project(designs=(small, large, estimated), prices=prices)
+    (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
+
+    assert plain(cost.answers[0].note).startswith("the reference")
+    assert [plain(cell.text).endswith("% more") for cell in cost.answers] == [False, True, True]
+
+
 def test_prices_in_another_currency_that_convert_no_estimate_come_with_a_warning():
     prices = PriceList(currency="CZK").with_price("other", Price(once=500_000))
     designs = servers(2, 48, 768), servers(3, 32, 512)

@@ -110,11 +110,12 @@ class CostPanel(QScrollArea):
         """Repeat the cells of the overview."""
         text = self._context.text
         title = msg_n("Cost over {n} year", "Cost over {n} years", reference.total.years)
+        has_estimates = any(variant.total.is_estimated for variant in assessments)
         cells = [FactCell(text(title), bold=True)]
         for variant in assessments:
-            answer = answers.cost(variant, reference)
+            answer = answers.cost(variant, reference, assessments)
             shown = answer.text
-            if variant.total.is_estimated and answer.note is not None:
+            if has_estimates and answer.note is not None:
                 shown = msg("{label} ({note})", label=shown, note=answer.note)
             elif variant.total.is_example:
                 shown = marked_as_example(shown)
