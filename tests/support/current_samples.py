@@ -283,12 +283,15 @@ def _with_named_vms(primary: int, secondary: int) -> Design:
         luns.append(lun.evolve(name=f"LUN {name}"))
     requirements = design.cluster.requirements.evolve(confirmed=(GROWTH.id, RESTART_ON_SITE.id))
     targets = Targets(data_loss_s=0, recovery_s=900)
+    enabler = design.cluster.enabler.evolve(version="4.2.1+")
     design = design.evolve(
         sites=tuple(site.evolve(name=_SITE_NAMES[site.id]) for site in design.sites),
         vms=tuple(vms),
         groups=tuple(groups),
         luns=tuple(luns),
-        cluster=design.cluster.evolve(requirements=requirements, targets=targets, name_services_outside=True),
+        cluster=design.cluster.evolve(
+            requirements=requirements, targets=targets, enabler=enabler, name_services_outside=True
+        ),
     )
     design = generate(design)
     return design.evolve(layout=arrange(design))

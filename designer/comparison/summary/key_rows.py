@@ -163,12 +163,12 @@ def _errors_decide(variants: Sequence[Assessment]) -> bool:
 def _with_best(
     topic: OverviewTopic, variants: Sequence[Assessment], cells: Sequence[OverviewAnswer]
 ) -> tuple[OverviewAnswer, ...]:
-    """Mark the best cells, unless all are equal or even the best is bad."""
+    """Mark the best cells, unless all are equal or even the best has a warning sign, which keeps its colour."""
     contenders = [variant for variant in variants if _can_be_best(topic, variant)]
     best = _best_in_row(topic, contenders)
     best_ids = set(map(id, best)) if len(best) < len(contenders) else set()
     return tuple(
-        replace(cell, is_best=id(variant) in best_ids and cell.tone is not Judgement.BAD)
+        replace(cell, is_best=id(variant) in best_ids and cell.tone in {None, Judgement.GOOD})
         for cell, variant in zip(cells, variants, strict=True)
     )
 

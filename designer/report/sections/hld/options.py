@@ -7,6 +7,7 @@ from textwrap import shorten
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, sentences
+from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.ranking.order import is_clearly_cheaper
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
@@ -146,6 +147,8 @@ def _remarks(evidence: Evidence) -> Iterator[Paragraph]:
         yield _headed(msg("What this choice gives up"), sentences(*choice.worse))
     if comparison.suggestion is not None:
         yield _headed(msg("A small change meets every target"), comparison.suggestion.sentence)
+    if (trade_off := vote_trade_off(evidence.chosen.assessment)) is not None:
+        yield _headed(msg("Votes"), trade_off)
     if (recommendation := comparison.recommendation) is None:
         return
     if recommendation.price_request is not None:
