@@ -17,6 +17,7 @@ from designer.drawing.graphics.scene import SceneItem
 from designer.editing.commands.elements import RenameElement
 from designer.editing.undo.command import Command
 from designer.model.note import Note
+from designer.model.workload import VirtualMachine
 
 _NAME_WIDTH, _WIDEST, _HEIGHT = 150, 320, 28
 _TEXT_INSET = 10
@@ -44,8 +45,11 @@ class InlineEditing(QObject):
 
     def begin(self, element_id: str, typed: str = "") -> bool:
         """Open an editor on the element's symbol; return False if it has no symbol, or neither name nor text."""
-        design, item = self._controller.design, self._view.canvas.value.symbol_of(element_id)
+        design, scene = self._controller.design, self._view.canvas.value
         element = None if design is None else design.find(element_id)
+        item = scene.symbol_of(element_id)
+        if item is None and isinstance(element, VirtualMachine):  # its node only counts its VMs
+            item = scene.by_key.get(f"{element.node}:more")
         if design is None or item is None or not (isinstance(element, Note) or hasattr(element, "name")):
             return False
         if isinstance(element, Note):

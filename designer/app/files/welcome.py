@@ -105,7 +105,6 @@ class WelcomePage(QWidget):
         body.setMaximumWidth(1360)
         inside = Scrolled(row(body, margins=(2 * PADDING, 4 * UNIT, 2 * PADDING, PADDING)))
         inside.setObjectName("modePage")
-        self._scroll.setWidget(inside)
         cells = grid(spacing=(4 * UNIT, 4 * UNIT), shares=(1, 1, 1))
         body.setLayout(cells)
         cells.addLayout(self._build_head(), 0, 0, 1, 3)
@@ -115,6 +114,7 @@ class WelcomePage(QWidget):
         cells.addLayout(self._build_starts(), 2, 1)
         cells.addLayout(self._build_recent(), 2, 2)
         cells.setRowStretch(3, 1)
+        self._scroll.setWidget(inside)  # this shows the cards, and only a shown card takes the focus
         context.preferences.changed.connect(self._on_preference)
         self.show_recent()
 

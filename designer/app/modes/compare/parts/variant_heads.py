@@ -47,7 +47,7 @@ class VariantHeads(QHeaderView):
         self.add = self._button()
         self.add.setIcon(context.icon("circle-plus", Role.PRIMARY))
         self.add.clicked.connect(self.add_clicked)
-        self.fit_height(0, 0)
+        self.fit_height(0)
         self.sectionResized.connect(self.place_buttons)
 
     @property
@@ -79,9 +79,9 @@ class VariantHeads(QHeaderView):
             star.setAccessibleName(name)
             star.setToolTip(context.text(msg("Clear the recommendation")) if is_chosen else name)
 
-    def fit_height(self, room: int, column_width: int) -> None:
-        """Make the thumbnails as large as this height and the width of a column allow."""
-        allowed = min(room - _NAME_HEIGHT - PADDING, int((column_width - 2 * PADDING) / _NARROWEST_SHAPE))
+    def fit_height(self, room: int) -> None:
+        """Give the thumbnails this height. The columns do not count, so that a suggestion's column moves no row."""
+        allowed = room - _NAME_HEIGHT - PADDING
         self._picture_height = min(max(allowed, _LOWEST_PICTURE), _HIGHEST_PICTURE)
         self.setFixedHeight(_NAME_HEIGHT + self._picture_height + PADDING)
 
@@ -102,7 +102,7 @@ class VariantHeads(QHeaderView):
             design, width = self.columns[section - 1], rect.width() - 2 * PADDING
             self._paint_name(painter, QRect(rect.x() + PADDING, rect.y(), width - ROW, _NAME_HEIGHT), design.label)
             painter.translate(rect.x() + PADDING + 0.5, rect.y() + _NAME_HEIGHT + 0.5)
-            height = self._picture_height
+            height = min(self._picture_height, max(int(width / _NARROWEST_SHAPE), _LOWEST_PICTURE))
             marks = thumbnail(design, context.lettering, min(width, int(_WIDEST_SHAPE * height)), height)
             paint(painter, prepare(marks, context.ink))
         painter.restore()
