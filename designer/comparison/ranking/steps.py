@@ -6,7 +6,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import case_clause, tier_miss
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.comparison.ranking.order import (
     better_outcomes,
     difference_of,
@@ -73,7 +73,7 @@ def _consequence(rival: Assessment, first: Assessment) -> Message | None:
     if check is None or check.case is None:
         return None
     clause = case_clause(rival, check.case) if check.tier is None else tier_miss(rival)
-    return clause and msg("{title}.", title=clause)
+    return clause and msg("{title}.", title=capitalised(clause))
 
 
 def _about_it(claim: Message) -> Message:
