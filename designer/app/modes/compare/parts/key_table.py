@@ -53,8 +53,9 @@ class KeyTable(ComparedTable):
             return
         rows, height = len(self.facts.rows), self.contentsRect().height()
         points = _PRESENTED_POINTS if self.is_presenting else _POINTS
-        wide = (self.viewport().width() - self._titles_width(points)) // variants
-        self.heads.fit_height(min(height - rows * _USUAL_ROW, int(height * _HEADS_SHARE)))
+        columns_width = self.viewport().width() - self._titles_width(points)
+        wide = columns_width // variants
+        self.heads.fit_height(min(height - rows * _USUAL_ROW, int(height * _HEADS_SHARE)), columns_width)
         high = max(_LOWEST_ROW, (height - self.heads.height()) // rows)
         growth = next(
             (more for more, least_high, least_wide in _LARGER_TYPE if high >= least_high and wide >= least_wide), 0

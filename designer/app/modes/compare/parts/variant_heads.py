@@ -47,7 +47,7 @@ class VariantHeads(QHeaderView):
         self.add = self._button()
         self.add.setIcon(context.icon("circle-plus", Role.PRIMARY))
         self.add.clicked.connect(self.add_clicked)
-        self.fit_height(0)
+        self.fit_height(0, 0)
         self.sectionResized.connect(self.place_buttons)
 
     @property
@@ -79,9 +79,13 @@ class VariantHeads(QHeaderView):
             star.setAccessibleName(name)
             star.setToolTip(context.text(msg("Clear the recommendation")) if is_chosen else name)
 
-    def fit_height(self, room: int) -> None:
-        """Give the thumbnails this height. The columns do not count, so that a suggestion's column moves no row."""
-        allowed = room - _NAME_HEIGHT - PADDING
+    def fit_height(self, room: int, width: int) -> None:
+        """Make the thumbnails as large as this height and the width of all columns allow.
+
+        A suggestion arrives last, so its column does not count and moves no row.
+        """
+        column_width = width // max(len(self.designs), 1)
+        allowed = min(room - _NAME_HEIGHT - PADDING, int((column_width - 2 * PADDING) / _NARROWEST_SHAPE))
         self._picture_height = min(max(allowed, _LOWEST_PICTURE), _HIGHEST_PICTURE)
         self.setFixedHeight(_NAME_HEIGHT + self._picture_height + PADDING)
 
