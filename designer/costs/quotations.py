@@ -1,6 +1,6 @@
 """Keep each price with the specification that it was typed for.
 
-The price list does that by itself, since its keys are specifications: a resized server is another kind, and gets an
+The price list needs no help with that, since its keys are specifications: a resized server is another kind, and gets an
 estimate. Files of earlier releases have two sorts of price that would follow a part through a change of size instead.
 One is the price of an array "of any capacity", and the other a price that is stored on the element.
 """

@@ -38,7 +38,9 @@ def conditions_text(first: Assessment, rivals: Sequence[Assessment]) -> Message 
 
 def removed_votes_text(design: Design) -> Message | None:
     names = tuple(node.name for node in design.nodes if not node.votes)
-    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names) if names else None
+    if not names:
+        return None
+    return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names)
 
 
 def _outside_help(variant: Assessment) -> Message | None:

@@ -27,7 +27,8 @@ BOX_ICONS = {
 def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -> tuple[Mark, ...]:
     """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail."""
     name, weight = Style(12.5, Face.MEDIUM, Role.DIM), lettering.weight
-    outline = Stroke(Role.DIM if is_dark else Role.LINE, weight, (4 * weight, 3 * weight) if is_dark else ())
+    dashed = Stroke(Role.DIM, weight, (4 * weight, 3 * weight))
+    outline = dashed if is_dark else Stroke(Role.LINE, weight)
     marks: list[Mark] = [
         card(Rect(0, 0, BOX_WIDTH, BOX_HEIGHT), RADIUS, Role.FAILED_TINT if is_dark else Role.CANVAS, outline)
     ]
@@ -40,7 +41,11 @@ def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -
         ]
 
     forms = [(start, most) for most in (1 if box.detail else lines, lines) for start in (left, _INSET)]
-    forms = forms[1::2] if box.icon not in BOX_ICONS else forms if lettering.least > name.size else forms[::2]
+    beside_icon, without_icon = forms[::2], forms[1::2]
+    if box.icon not in BOX_ICONS:
+        forms = without_icon
+    elif lettering.least <= name.size:  # only enlarged text may displace the icon
+        forms = beside_icon
     left, most = next((form for form in forms if ELLIPSIS not in "".join(broken(*form))), forms[-1])
     if lines > most and lettering.least > name.size and lettering.width(box.detail, _DETAIL) > right - left:
         left = _INSET

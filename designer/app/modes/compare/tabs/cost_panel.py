@@ -103,8 +103,10 @@ class CostPanel(QScrollArea):
             yield self._total_row(assessments, reference)
         bills = [None if variant.total.is_estimated else variant.cost for variant in assessments]
         if any(bills):
-            yield self._row(PURCHASE, [money_text(bill.purchase, bill.currency) if bill else None for bill in bills])
-            yield self._row(EACH_YEAR, [money_text(bill.yearly, bill.currency) if bill else None for bill in bills])
+            purchases = [money_text(bill.purchase, bill.currency) if bill else None for bill in bills]
+            yearly_costs = [money_text(bill.yearly, bill.currency) if bill else None for bill in bills]
+            yield self._row(PURCHASE, purchases)
+            yield self._row(EACH_YEAR, yearly_costs)
 
     def _total_row(self, assessments: Sequence[Assessment], reference: Assessment) -> FactRow:
         """Repeat the cells of the overview."""
