@@ -1,0 +1,1 @@
+"""The conclusions that the document and the slides share."""
