@@ -9,10 +9,12 @@ from designer.report.content import Cell, Column, Table, Text
 Topic = tuple[Text, Text]
 
 
-def topics_table(first: Message, second: Message, topics: Iterable[Topic], note: Text = "") -> Table:
-    """Build a table without a caption, under these two column heads."""
+def topics_table(
+    first: Message, second: Message, topics: Iterable[Topic], note: Text = "", *, caption: Text = ""
+) -> Table:
+    """Build a table under these two column heads. Only one that stands directly under a heading needs no caption."""
     rows = tuple((Cell(name, strong=True), text) for name, text in topics)
-    return Table("", (Column(first, least=105), Column(second, share=6)), rows, note)
+    return Table(caption, (Column(first, least=105), Column(second, share=6)), rows, note)
 
 
 def clauses(*parts: Text) -> Text:
