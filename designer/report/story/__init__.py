@@ -1,1 +1,1 @@
-"""The conclusions that the document and the slides share."""
+"""The conclusions that the design document and the slides share, so that both tell the client one story."""

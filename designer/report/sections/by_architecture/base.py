@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.products import products_of
+from designer.model.workload import VirtualMachine
 from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
@@ -82,6 +83,14 @@ class ArchitectureWriter(ABC):
 
     @abstractmethod
     def phrases(self, design: Design) -> DesignPhrases: ...
+
+    @abstractmethod
+    def headline(self, design: Design) -> Message:
+        """Describe the design in one clause, for a slide's title and the opening of the architecture."""
+
+    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
+        """Return the VMs that the design is for, without those that only serve a standby site."""
+        return design.vms
 
     def site_loss(self, _assessment: Assessment, *, with_figures: bool) -> Message | None:
         """Summary: what the loss of the primary site means, if the cluster does not handle it."""

@@ -41,6 +41,9 @@ class OneSiteWriter(ArchitectureWriter):
             title=msg_in("title", "Hyper-V host") if is_single_host(design) else None,
         )
 
+    def headline(self, design: Design) -> Message:
+        return msg("{servers} runs the VMs at one site", servers=servers_text(design))
+
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
         del with_figures
         return _site_loss(assessment.design) if assessment.design.vms else None

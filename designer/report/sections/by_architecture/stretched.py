@@ -64,6 +64,15 @@ class StretchedWriter(ArchitectureWriter):
         option = msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
         return DesignPhrases(worded_for(need, design), _layout(design), _members(design), option, cluster_scope(design))
 
+    def headline(self, design: Design) -> Message:
+        cluster = msg("one cluster has {servers}", servers=_server_counts(design))
+        protected = protected_volumes(design)
+        if not protected or any(lun.mode is ReplicationMode.ASYNC for lun in protected):
+            return cluster
+        if _unreplicated_count(design):
+            return msg("{cluster}, and mirrors the protected data", cluster=cluster)
+        return msg("{cluster}, and mirrors every write", cluster=cluster)
+
     def introduction(self, assessment: Assessment) -> Message:
         return sentences(_extent(assessment.design), *_protection(assessment))
 
@@ -104,6 +113,13 @@ class StretchedWriter(ArchitectureWriter):
 
 
 def _layout(design: Design) -> Message:
+    servers = _server_counts(design)
+    if design.site_with_role(SiteRole.THIRD) is None:
+        return servers
+    return msg("{servers}, with a third site that decides which side goes on", servers=servers)
+
+
+def _server_counts(design: Design) -> Message:
     primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
     if primary == secondary:
         at_sites = msg_n("{n} server at each site", "{n} servers at each site", primary)
@@ -121,10 +137,7 @@ def _layout(design: Design) -> Message:
             primary,
             secondary=secondary,
         )
-    servers = worded_for(SiteText(at_sites, in_racks), design)
-    if design.site_with_role(SiteRole.THIRD) is None:
-        return servers
-    return msg("{servers}, with a third site that decides which side goes on", servers=servers)
+    return worded_for(SiteText(at_sites, in_racks), design)
 
 
 def _members(design: Design) -> Message:
@@ -178,8 +191,13 @@ def _protection(assessment: Assessment) -> Iterator[Message]:
         yield SiteText(
             msg("A write is confirmed once both sites have it."), msg("A write is confirmed once both racks have it.")
         ).in_document(design)
-    if single := len({lun.id for lun in design.luns} - {lun.id for lun in protected} - {*log_volumes(design)}):
+    if single := _unreplicated_count(design):
         yield msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single)
+
+
+def _unreplicated_count(design: Design) -> int:
+    protected = {lun.id for lun in protected_volumes(design)}
+    return len({lun.id for lun in design.luns} - protected - {*log_volumes(design)})
 
 
 def _links(design: Design) -> Iterator[Topic]:

@@ -13,7 +13,7 @@ from designer.base.units import duration_text, exact_duration_text, rate_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.model.workload import ServiceRole
+from designer.model.workload import ServiceRole, VirtualMachine
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import production_vms, replica_load
 from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
@@ -62,6 +62,19 @@ class TwoClustersWriter(ArchitectureWriter):
             title=_title(design),
             times_note=_times_note(design),
         )
+
+    def headline(self, design: Design) -> Message:
+        clusters = clusters_of(design)
+        count = len(clusters.standby.nodes)
+        return msg_n(
+            "{n} server runs the VMs, and {standby}",
+            "{n} servers run the VMs, and {standby}",
+            len(clusters.primary.nodes),
+            standby=msg_n("{n} stands by at the other site", "{n} stand by at the other site", count),
+        )
+
+    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
+        return production_vms(design)
 
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message:
         """Say that failover is manual, with the RTO and RPO of the primary site's loss."""

@@ -1,0 +1,99 @@
+"""Make texts and pictures fit their boxes on a slide.
+
+A name or an architect's text can have any length, and Czech is longer than English. Text that is too long for its
+box is first set smaller, down to a size that a room can still read. What then remains too long is cut with an
+ellipsis; the speaker's notes have it in full.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.ink import Face
+from designer.drawing.graphics.ruler import TextRuler, printable, wrapped
+from designer.report.slides.deck import (
+    BULLET_INDENT,
+    CELL_PADDING_X,
+    CELL_PADDING_Y,
+    LEADING,
+    PANEL_PADDING,
+    SlideTable,
+    SlideText,
+    TextArea,
+)
+
+_SHRINK_STEPS = (1.0, 0.92, 0.85, 0.78, 0.7, 0.62)
+_SMALLEST_SIZE = 12
+_FONT_RESERVE = 0.95
+"""The share of a box's width that is counted on, because PowerPoint may set the text in a wider font."""
+
+
+def face_of(paragraph: SlideText) -> Face:
+    return Face.SEMIBOLD if paragraph.is_bold else Face.REGULAR
+
+
+def indent_of(paragraph: SlideText) -> float:
+    return BULLET_INDENT if paragraph.has_bullet or paragraph.is_indented else 0.0
+
+
+def text_box(area: TextArea) -> Rect:
+    return area.box if area.fill is None else area.box.grown(-PANEL_PADDING)
+
+
+def lines_of(paragraph: SlideText, width: float, ruler: TextRuler) -> tuple[str, ...]:
+    face = face_of(paragraph)
+    room = (width - indent_of(paragraph)) * _FONT_RESERVE
+    return wrapped(ruler, printable(ruler, paragraph.text, face), room, size=paragraph.size, face=face)
+
+
+def text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler) -> float:
+    lines = sum(len(lines_of(paragraph, width, ruler)) * paragraph.size * LEADING for paragraph in paragraphs)
+    return lines + sum(paragraph.space_before for paragraph in paragraphs[1:])
+
+
+def fitted_text(area: TextArea, ruler: TextRuler) -> TextArea:
+    box = text_box(area)
+    for share in _SHRINK_STEPS:
+        paragraphs = [_shrunk(paragraph, share) for paragraph in area.paragraphs]
+        if text_height(paragraphs, box.width, ruler) <= box.height:
+            break
+    while text_height(paragraphs, box.width, ruler) > box.height:
+        longest = max(paragraphs, key=lambda paragraph: len(paragraph.text))
+        if len(lines_of(longest, box.width, ruler)) == 1:
+            paragraphs.pop()
+        else:
+            paragraphs[paragraphs.index(longest)] = _cut(longest)
+    return replace(area, paragraphs=tuple(paragraphs))
+
+
+def fitted_table(table: SlideTable, ruler: TextRuler) -> SlideTable:
+    """Give the rows the heights that their texts need, in a size at which they fit the table's box if any does."""
+    for share in _SHRINK_STEPS:
+        rows = tuple(tuple(_shrunk(cell, share) for cell in row) for row in table.rows)
+        heights = tuple(_row_height(row, table.column_widths, ruler) for row in rows)
+        if sum(heights) <= table.box.height:
+            break
+    return replace(table, box=replace(table.box, height=sum(heights)), rows=rows, row_heights=heights)
+
+
+def fitted_box(picture: Rect, room: Rect) -> Rect:
+    """Return the largest box with the picture's proportions, in the middle of the room."""
+    scale = min(room.width / picture.width, room.height / picture.height)
+    width, height = picture.width * scale, picture.height * scale
+    return Rect(room.centre.x - width / 2, room.centre.y - height / 2, width, height)
+
+
+def _row_height(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRuler) -> float:
+    cells = zip(row, widths, strict=True)
+    return max(text_height((cell,), width - 2 * CELL_PADDING_X, ruler) for cell, width in cells) + 2 * CELL_PADDING_Y
+
+
+def _shrunk(paragraph: SlideText, share: float) -> SlideText:
+    size = max(round(paragraph.size * share), min(paragraph.size, _SMALLEST_SIZE))
+    return replace(paragraph, size=size, space_before=round(paragraph.space_before * share))
+
+
+def _cut(paragraph: SlideText) -> SlideText:
+    """Drop the last tenth of the text, at a space if it has one."""
+    kept = paragraph.text[: len(paragraph.text) * 9 // 10 - 1]
+    return replace(paragraph, text=(kept.rpartition(" ")[0] or kept) + "…")

@@ -1,0 +1,157 @@
+"""One sentence for each part of the story. A slide has it as its title, and the document's chapter opens with it.
+
+Each is a conclusion, such as "If Praha is lost, all VMs run again after 2.1 min", and has no full stop. It takes its
+figures from the assessment, as Compare does. It is None where the design has nothing to conclude.
+"""
+
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind
+from designer.assessment.targets import rpo_text, rto_text
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
+from designer.base.units import duration_text, microseconds
+from designer.comparison.ranking.common_targets import have_different_targets
+from designer.comparison.ranking.order import is_clearly_cheaper
+from designer.engine.kernel.timeline import RunOutcome
+from designer.model.defaults.names import ENGLISH_NAMES
+from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.model.site import SiteRole
+from designer.model.tiers import tier_of, tier_targets
+from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.runbook.steps import is_plain_host
+from designer.storage.racks import SiteText, worded_for
+
+
+def as_sentence(headline: Message | None) -> Message | None:
+    return None if headline is None else msg("{title}.", title=headline)
+
+
+def need_headline(design: Design) -> Message | None:
+    """Say how many VMs must survive the gravest failure for which the client has a target."""
+    vms = writer_of(design).production_vms(design)
+    if not vms:
+        return None
+    count = sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in vms)
+    if not count and is_plain_host(design):
+        return msg_n("The server must run {n} VM", "The server must run {n} VMs", len(vms))
+    if not count:
+        return msg_n(
+            "{n} VM must survive the failure of a server", "{n} VMs must survive the failure of a server", len(vms)
+        )
+    loss = worded_for(SiteText(msg("the loss of a site"), msg("the loss of a rack")), design)
+    if count < len(vms):
+        return msg("{count} of {total} VMs must survive {loss}", count=count, total=len(vms), loss=loss)
+    return msg_n("{n} VM must survive {loss}", "{n} VMs must survive {loss}", count, loss=loss)
+
+
+def options_headline(evidence: Evidence) -> Message | None:
+    """Put the ranking's deciding sentence in a few words. That sentence, which names any error, must follow."""
+    ranking = evidence.compared.recommendation if evidence.is_comparison else None
+    if ranking is None:
+        return None
+    chosen = evidence.chosen.assessment
+    label = chosen.design.label
+    if ranking.design != chosen.design.id:
+        first = evidence.project.design(ranking.design).label
+        return msg("We recommend {label}, although the figures favour {first}", label=label, first=first)
+    if not chosen.meets_targets:
+        return msg("{label} comes closest to the targets", label=label)
+    rivals = [variant.assessment for variant in evidence.designs if variant.design.id != chosen.design.id]
+    sound = [rival for rival in rivals if rival.meets_targets]
+    if have_different_targets(variant.design for variant in evidence.designs):
+        return msg("{label} ranks first by the strictest of the variants' targets", label=label)
+    if not sound:
+        return msg("Only {label} meets every target", label=label)
+    if all(is_clearly_cheaper(chosen, rival) for rival in sound):
+        return msg("{label} is the least costly way to meet every target", label=label)
+    if ranking.tied_with:
+        tied = tuple(evidence.project.design(design_id).label for design_id in ranking.tied_with)
+        return msg("{label} meets every target, at about the cost of {tied}", label=label, tied=tied)
+    return msg("{label} is the soundest way to meet every target", label=label)
+
+
+def design_headline(design: Design) -> Message | None:
+    return capitalised(writer_of(design).headline(design)) if design.nodes else None
+
+
+def migration_headline(variant: AnalysedDesign) -> Message | None:
+    """Say what a planned move to the other site costs the VM that it stops longest."""
+    switch = variant.assessment.site_switch
+    if switch is None or switch.downtime_s is None:
+        return None
+    time = duration_text(microseconds(switch.downtime_s))
+    if not switch.is_live:
+        return msg("A planned failover to the other site stops a VM for up to {time}", time=time)
+    if variant.migration is None or variant.migration.outcome is not RunOutcome.COMPLETED:
+        return None
+    moves = SiteText(
+        msg("A running VM moves to the other site with a pause of at most {time}", time=time),
+        msg("A running VM moves to the other rack with a pause of at most {time}", time=time),
+    )
+    return worded_for(moves, variant.design)
+
+
+def telling_failure(assessment: Assessment) -> Effect | None:
+    """Return the loss of the site that hurts most; where all servers are at one site, the failure of a server."""
+    if not assessment.failure_classes:
+        return None
+    has_two_sites = len({node.site for node in assessment.design.nodes}) > 1
+    effects = assessment.singles.of(FailureKind.SITE if has_two_sites else FailureKind.NODE)
+    return max(effects, key=lambda effect: (not effect.is_automatic, effect.rto_s, effect.gravity), default=None)
+
+
+def failure_headline(assessment: Assessment) -> Message | None:
+    effect = telling_failure(assessment)
+    if effect is None:
+        return None
+    outcome = _outcome(effect, assessment.design)
+    if effect.rpo_s == inf:
+        outcome = msg("{outcome}; data can be lost", outcome=outcome)
+    elif effect.rpo_s:
+        outcome = msg("{outcome}; up to {time} of data is lost", outcome=outcome, time=rpo_text(effect))
+    return msg("{condition}, {what}", condition=_condition(effect, assessment.design), what=outcome)
+
+
+def risks_headline(assessment: Assessment) -> Message:
+    """Say whether a single failure loses data, which is what a client asks first."""
+    label, singles = assessment.design.label, assessment.singles.of()
+    if any(effect.rpo_s for effect in singles):
+        return msg("In {label} one failure can lose data, and these risks remain", label=label)
+    if count := max((effect.planned_off_count for effect in singles), default=0):
+        return msg_n(
+            "In {label} {n} VM relies on backup, and these risks remain",
+            "In {label} {n} VMs rely on backup, and these risks remain",
+            count,
+            label=label,
+        )
+    return msg("In {label} no single failure loses data, but these risks remain", label=label)
+
+
+def _condition(effect: Effect, design: Design) -> Message:
+    site = next((site for site in design.sites if effect.event == f"site:{site.id}"), None)
+    if site is None:
+        return msg("If a server fails")
+    if site.name != ENGLISH_NAMES.site(site.role):
+        named = msg_in("headline", "If {site} is lost", site=site.name)
+        return worded_for(SiteText(named, msg("If a rack is lost")), design)
+    return msg("If the primary site is lost") if site.role is SiteRole.PRIMARY else msg("If the secondary site is lost")
+
+
+def _outcome(effect: Effect, design: Design) -> Message:
+    """VMs that the design does not mean to cover stay off, so the others are "the protected VMs"."""
+    if effect.left_off:
+        return msg_n("{n} VM stays off until the repair", "{n} VMs stay off until the repair", len(effect.left_off))
+    if effect.rto_s == inf:
+        return msg("VMs are unreachable until the repair")
+    if effect.left_out and len(effect.left_out) == len(writer_of(design).production_vms(design)):
+        return msg("all VMs stay off")
+    vms = msg("the protected VMs") if effect.left_out else msg("all VMs")
+    if not effect.rto_s:
+        return msg("{vms} keep running", vms=vms)
+    if effect.is_automatic:
+        return msg("{vms} run again after {time}", vms=vms, time=rto_text(effect))
+    return msg("an administrator restarts {vms} in {time}", vms=vms, time=rto_text(effect))
