@@ -1,111 +1,159 @@
-"""The number of running VMs over time, with one curve for each variant."""
+"""The number of running VMs over time, with one strip for each variant.
+
+The strips share a time axis that starts at the event, and one scale of VMs. Each has its own zero line, so equal
+courses need no offset to be told apart, and the chart needs no colour.
+"""
 
 from collections.abc import Iterator
 from itertools import count, pairwise
 
-from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, msg
-from designer.base.units import US_PER_H, US_PER_MIN, US_PER_S
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import US_PER_H, US_PER_MIN, US_PER_S, duration_text
 from designer.drawing.graphics.geometry import Point, Rect, distance, polyline, scaling
-from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, Path, line
+from designer.drawing.graphics.marks import Group, Mark, area, dot, line
 from designer.drawing.graphics.scene import Scene, placed
 from designer.film.joint.cards import TONE_ROLES
 from designer.film.joint.courses import JointCourses, VariantCourse
 
-LABEL_PITCH = 17.0
-_AXIS, _NAME = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD)
-_SPARE = (Role.THIRD, Role.TEXT, Role.SECONDARY, Role.PRIMARY)
-_APART, _LEAD_IN, _KEY = 4.0, 22.0, 40.0
-"""The distance between equal curves, the stretch before the event, and the room between a curve and its name."""
+_AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
+_TITLE = msg("VMs running")
 _ON_PAPER = 8 / _AXIS.size
+_PITCH_ON_PAPER = 36.0
+_HEADROOM, _AXIS_HEIGHT = 22.0, 24.0
+"""The room above each strip for its result, and below the last for the times."""
+_LEAST_PITCH = 42.0
+_RUN_OUT = 1.05
+"""The time axis goes on after the last step, to show the last level."""
+_SMALLEST_STEP = 2.0
 
 
-def joint_chart(courses: JointCourses, lettering: Lettering, width: float, height: float) -> Scene:
-    """Draw the finished curves for a document, in points."""
+def joint_chart(courses: JointCourses, lettering: Lettering, width: float, height: float | None = None) -> Scene:
+    """Draw the finished chart for a document, in points. Without a height it is as low as its strips allow."""
+    if height is None:
+        strip_count = sum(bool(course.counts) for course in courses.courses)
+        height = strip_count * _PITCH_ON_PAPER + _AXIS_HEIGHT * _ON_PAPER
     chart = RunningChart(courses, lettering, Rect(0, 0, width / _ON_PAPER, height / _ON_PAPER))
     marks = Group((*chart.axes(), *chart.curves(courses.end_us, is_finished=True)), scaling(_ON_PAPER))
     return Scene((placed("chart", (marks,), Rect(0, 0, width, height), 0),))
 
 
+def least_chart_height(variant_count: int) -> float:
+    return variant_count * _LEAST_PITCH + _AXIS_HEIGHT
+
+
 class RunningChart:
-    """Equal curves run side by side."""
+    """The axes stay as they are, and the curves grow with the time."""
 
     def __init__(self, courses: JointCourses, lettering: Lettering, rect: Rect) -> None:
-        self._courses = [course for course in courses.courses if course.counts]
-        self._lettering, self._rect, self._end_us = lettering, rect, courses.end_us
-        self._most = max((len(course.design.vms) for course in self._courses), default=1)
-        widest = max((lettering.width(course.design.label, _NAME) for course in self._courses), default=0)
-        self._name_room = min(widest + 1, rect.width / 4)
-        self._spread = _APART * (len(self._courses) - 1) / 2
-        left, right = (
-            lettering.width(msg("{value}", value=self._most), _AXIS) + 10 + _LEAD_IN,
-            _LEAD_IN + _KEY + self._name_room,
-        )
-        top, bottom = 30 + self._spread, 28 + self._spread
-        self._plot = Rect(rect.x + left, rect.y + top, rect.width - left - right, rect.height - top - bottom)
+        played = [course for course in courses.courses if course.counts]
+        self._lettering = lettering
+        self._rect = rect
+        self._span_us = round(courses.end_us * _RUN_OUT)
+        self._most = max((len(course.design.vms) for course in played), default=1)
+
+        widest_name = max((lettering.width(course.design.label, _NAME) for course in played), default=0)
+        self._name_room = min(max(widest_name, lettering.width(_TITLE, _AXIS)) + 1, rect.width / 4)
+        left = rect.x + self._name_room + lettering.width(str(self._most), _AXIS) + 22
+        right = rect.right - 20  # half of the last time on the axis
+        pitch = (rect.height - _AXIS_HEIGHT) / max(len(played), 1)
+        self._strips = [
+            (course, Rect(left, rect.y + number * pitch + _HEADROOM, right - left, pitch - _HEADROOM))
+            for number, course in enumerate(played)
+        ]
 
     def axes(self) -> Iterator[Mark]:
-        write, plot = self._lettering.line, self._plot
-        yield write(msg("VMs running"), Point(self._rect.x, self._rect.y + 12), Style(12, Face.SEMIBOLD, Role.DIM))
-        left, bottom = plot.x - _LEAD_IN, plot.bottom + self._spread + 8
-        corners = Point(left, plot.y - self._spread), Point(left, bottom), Point(plot.right + _LEAD_IN, bottom)
-        yield line(polyline(corners), Role.LINE)
-        levels: list[float] = []
-        for running in (0, self._most, *(course.counts[-1].running for course in self._courses)):
-            y = self._point(0, running).y
-            if all(abs(y - other) > _AXIS.size for other in levels):
-                levels.append(y)
-                yield write(
-                    msg("{value}", value=running), Point(left - 8, baseline(y, _AXIS.size)), _AXIS, anchor="end"
-                )
-        for time_us, text in _ticks(self._end_us):
-            yield write(text, Point(self._point(time_us, 0).x, self._rect.bottom - 4), _AXIS, anchor="middle")
+        write = self._lettering.line
+        for course, strip in self._strips:
+            name_at = Point(self._rect.x, baseline(strip.centre.y, _NAME.size))
+            yield write(course.design.label, name_at, _NAME, room=self._name_room)
+            corners = Point(strip.x, strip.y), Point(strip.x, strip.bottom), Point(strip.right, strip.bottom)
+            yield line(polyline(corners), Role.DIM)
+            yield from self._levels(course, strip)
+        if self._strips:
+            yield write(_TITLE, Point(self._rect.x, self._rect.y + 10), _AXIS, room=self._name_room)
+            yield from self._time_axis(self._strips[-1][1])
 
     def curves(self, time_us: int, *, is_finished: bool = False) -> Iterator[Mark]:
-        """Draw up to this time, with the names at the tips. A finished curve runs on, to show its last level."""
-        x = self._point(time_us, 0).x + is_finished * _LEAD_IN
-        tones, tips = [course.tone for course in self._courses], []
-        for number, course in enumerate(self._courses):
-            shift, stroke = number * _APART - self._spread, _stroke(tones[: number + 1])
-            points = [Point(min(x, point.x + shift), point.y + shift) for point in self._corners(course, time_us)]
-            points[0] = Point(self._plot.x - _LEAD_IN, points[0].y)
-            yield Path(polyline((*points, Point(x, points[-1].y))), None, stroke)
-            tips.append((points[-1].y, number, stroke))
-        if time_us >= 0 and not is_finished:
-            reach = self._spread + 6
-            yield line(polyline((Point(x, self._plot.y - reach), Point(x, self._plot.bottom + reach))), Role.DIM)
-        y = self._plot.y - self._spread - LABEL_PITCH
-        for place, (tip, number, stroke) in enumerate(sorted(tips), 1):
-            y = min(max(tip, y + LABEL_PITCH), self._plot.bottom + self._spread - (len(tips) - place) * LABEL_PITCH)
-            yield Path(polyline((Point(x + 10, y), Point(x + _KEY - 7, y))), None, stroke)
-            at, style = Point(x + _KEY, baseline(y, _NAME.size)), Style(_NAME.size, _NAME.face, stroke.role)
-            yield self._lettering.line(self._courses[number].design.label, at, style, room=self._name_room)
+        """Draw up to this time, which is negative before the event. A finished curve runs on to the axis's end."""
+        until_us = self._span_us if is_finished else time_us
+        for course, strip in self._strips:
+            role = TONE_ROLES[course.tone]
+            points = self._corners(course, strip, until_us)
+            tip = points[-1]
+            if until_us >= 0:
+                floor = Point(tip.x, strip.bottom), Point(strip.x, strip.bottom)
+                yield area(polyline((*points, *floor)), Role.TRACK)
+                yield line(polyline(floor), Role.DIM)
+                yield line(polyline(points), role, 2.0)
+            if not is_finished:
+                yield dot(tip, 3.5, role)
+            if until_us >= course.settled_us:
+                yield from self._result(course, strip)
 
-    def _corners(self, course: VariantCourse, time_us: int) -> list[Point]:
+    def _levels(self, course: VariantCourse, strip: Rect) -> Iterator[Mark]:
+        """Write zero, and the variant's number of VMs where that is clear of it."""
+        total = len(course.design.vms)
+        is_clear = strip.height * total / self._most > _AXIS.size
+        for running in (0, total) if is_clear else (0,):
+            at = Point(strip.x - 6, baseline(self._point(strip, 0, running).y, _AXIS.size))
+            yield self._lettering.line(str(running), at, _AXIS, anchor="end")
+
+    def _time_axis(self, strip: Rect) -> Iterator[Mark]:
+        y = self._rect.bottom - 4
+        for time_us, text in _ticks(self._span_us):
+            foot = self._point(strip, time_us, 0)
+            yield line(polyline((foot, Point(foot.x, foot.y + 4))), Role.DIM)
+            yield self._lettering.line(text, Point(foot.x, y), _AXIS, anchor="middle")
+
+    def _result(self, course: VariantCourse, strip: Rect) -> Iterator[Mark]:
+        """Write the result above the last step, and point to the step if VMs return there."""
+        step_us, is_recovery = _last_step(course)
+        step = self._point(strip, step_us, course.counts[-1].running)
+        text = _recovery_text(course, step_us) if is_recovery else course.ending
+        width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
+        x = max(strip.x + 4, min(step.x - 3, self._rect.right - width))
+        yield self._lettering.line(text, Point(x, strip.y - 7), _RESULT, room=width)
+        if is_recovery:
+            yield line(polyline((Point(step.x, strip.y - 4), step)), Role.TEXT)
+            yield dot(step, 3.0, Role.TEXT)
+
+    def _corners(self, course: VariantCourse, strip: Rect, until_us: int) -> list[Point]:
         """Steps that are too small to see become a slope."""
-        points = [self._point(0, course.counts[0].running)]
+        points = [self._point(strip, 0, course.counts[0].running)]
         for before, after in pairwise(course.counts):
-            if after.time_us <= time_us and after.running != before.running:
-                foot, top = (self._point(after.time_us, census.running) for census in (before, after))
-                if distance(points[-1], top) > _APART or not points[1:]:
-                    points.append(foot)
-                elif distance(points[-2], top) < 2 * _APART:
-                    points.pop()
-                points.append(top)
+            if after.time_us > until_us or after.running == before.running:
+                continue
+            top = self._point(strip, after.time_us, after.running)
+            if len(points) == 1 or distance(points[-1], top) > _SMALLEST_STEP:
+                points.append(self._point(strip, after.time_us, before.running))
+            elif distance(points[-2], top) < 2 * _SMALLEST_STEP:
+                points.pop()
+            points.append(top)
+        points.append(self._point(strip, max(until_us, 0), course.at(until_us).running))
         return points
 
-    def _point(self, time_us: int, running: int) -> Point:
-        plot = self._plot
-        return Point(plot.x + plot.width * time_us / self._end_us, plot.bottom - plot.height * running / self._most)
+    def _point(self, strip: Rect, time_us: int, running: int) -> Point:
+        x = strip.x + strip.width * time_us / self._span_us
+        return Point(x, strip.bottom - strip.height * running / self._most)
 
 
-def _stroke(tones: list[Judgement | None]) -> Stroke:
-    """Draw the last of these curves in its rating's colour: the second such dashed, and any further in a spare one."""
-    repeat = tones.count(tones[-1])
-    role = TONE_ROLES[tones[-1]] if repeat <= 2 else _SPARE[len(tones) % len(_SPARE)]
-    return Stroke(role, 2.5, (9.0, 3.0) if repeat == 2 else ())
+def _last_step(course: VariantCourse) -> tuple[int, bool]:
+    """Return when the number of running VMs changes for the last time, and whether it rises."""
+    for after, before in pairwise(reversed(course.counts)):
+        if after.running != before.running:
+            return after.time_us, after.running > before.running
+    return 0, False
+
+
+def _recovery_text(course: VariantCourse, step_us: int) -> Message:
+    """The assessed time comes first, so that the chart and the tables round alike."""
+    time = duration_text(course.recovery_us or step_us)
+    running = course.counts[-1].running
+    if running == len(course.design.vms):
+        return msg("All VMs run after {time}", time=time)
+    return msg_n("{n} VM runs after {time}", "{n} VMs run after {time}", running, time=time)
 
 
 def _ticks(end_us: int) -> Iterator[tuple[int, Message]]:

@@ -17,7 +17,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem, placed
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.joint.cards import card_content
-from designer.film.joint.chart import LABEL_PITCH, RunningChart
+from designer.film.joint.chart import RunningChart, least_chart_height
 from designer.film.joint.connections import connections_height
 from designer.film.joint.courses import Census, JointCourses, VariantCourse
 
@@ -156,7 +156,7 @@ def _layout(
     def needed(rows: int) -> tuple[float, float]:
         columns = ceil(count / rows)
         wide = max(_NARROWEST_CARD, (_SLIDE_WIDTH + _GAP) / columns - _GAP)
-        chart_height = max(210, 60 + count * LABEL_PITCH)
+        chart_height = max(210, least_chart_height(count))
         return columns * (wide + _GAP) - _GAP, _HEAD + rows * (card_height(wide) + _GAP) + chart_height
 
     width, height = room or needed(ceil(count / _SLIDE_COLUMNS))

@@ -9,11 +9,12 @@ import pytest
 from designer.assessment.effects import FailureKind, evaluated, single_effects
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
+from designer.base.units import duration_text
 from designer.cli.projects import open_design
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.graphics.marks import text_bounds, texts_of
+from designer.drawing.graphics.marks import Path, flattened, text_bounds, texts_of
 from designer.film.joint.chart import joint_chart
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import counterpart, joint_events, joint_failure, joint_scenario
@@ -153,13 +154,34 @@ def test_a_short_and_a_long_recovery_both_get_their_seconds():
     assert "0 of 6; waiting for an administrator" in plain(film.spoken(film.cue_at(15)))
 
 
+def test_each_variant_has_a_strip_of_its_own_that_begins_at_the_failure():
+    """The same design twice gives the same curve twice, one strip of 36 points lower."""
+    chart = joint_chart(courses_of((ONE_ONE, ONE_ONE.evolve(id="twin")), "node"), Lettering(RULER, ENGLISH), 480)
+    paths = [(mark, at) for mark, at in flattened(chart.marks) if isinstance(mark, Path) and mark.stroke]
+    boxes = [(path.stroke.role, at.apply_to_rect(path.curve.bounds())) for path, at in paths]
+    frames = [box for role, box in boxes if role is Role.DIM and box.width and box.height]
+    first, second = [box for role, box in boxes if role not in {Role.DIM, Role.TEXT}]
+
+    assert (second.x, second.y) == pytest.approx((first.x, first.y + 36))
+    for frame, curve in zip(frames, (first, second), strict=True):
+        assert (curve.x, curve.y, curve.bottom) == pytest.approx((frame.x, frame.y, frame.bottom))
+
+
+def test_the_recovery_time_is_written_once_the_vms_are_back():
+    film = sample_film("article", "node")
+    times = [plain(duration_text(course.recovery_us)) for course in film.courses.courses]
+
+    assert words(film, 0, "curves") == ""
+    assert plain(words(film, film.length_s, "curves")) == " ".join(f"all vms run after {time}" for time in times)
+
+
 def test_a_variant_says_why_it_does_not_play():
     courses = courses_of((ONE_ONE, TWO_ONE, TWO_ONE.evolve(vms=(), groups=())), "node:p2")
     film = JointFilm(courses, RULER, ENGLISH)
 
     assert "This variant has no P2." in words(film, 9, "card:0")
     assert "No VMs yet" in words(film, 9, "card:2")
-    assert words(film, 9, "curves") == "2+1"
+    assert [name for name in ("1+1", "2+1") if name in words(film, 9, "axes")] == ["2+1"]
 
 
 def test_a_node_with_another_id_is_found_by_its_position():
@@ -246,7 +268,7 @@ def test_no_texts_collide_or_leave_the_frame(count, language):
     for film in (exported, exported.fitted(1320, 560)):
         for screen_s in (0, 15, 99):
             assert_readable(film.frame(film.cue_at(screen_s)), film.bounds)
-    chart = joint_chart(exported.courses, Lettering(RULER, translator(language)), 480, 130)
+    chart = joint_chart(exported.courses, Lettering(RULER, translator(language)), 480)
     assert_readable(chart, chart.bounds)
 
 

@@ -42,7 +42,6 @@ from designer.requirements.stored_texts import current_description
 _ABREAST, _MOST_COLUMNS = 3, 4
 _LONGEST_DESCRIPTION = 300
 _TITLE_WIDTH = 84.0
-_CHART_HEIGHT = 110.0
 
 
 def options_chapter(evidence: Evidence) -> Block | None:
@@ -66,7 +65,7 @@ def _chart(evidence: Evidence) -> Iterator[Figure]:
     designs = [variant.design for variant in variants]
     if has_joint_film(designs) and (courses := joint_courses(designs, deciding_event(variants))).is_playable:
         width = (evidence.sheet or PORTRAIT).room_width
-        scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width, _CHART_HEIGHT)
+        scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width)
         caption = msg("{event}: VMs running in each variant, with estimated times", event=courses.title)
         yield Figure(scene, caption, caption)
 
