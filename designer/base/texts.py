@@ -13,9 +13,17 @@ from babel.lists import format_list
 from babel.numbers import format_decimal
 
 from designer.base.catalogue import Catalogue
+from designer.base.default_sites import (
+    SITE_PLACEHOLDERS,
+    has_default_name,
+    is_in_sentence,
+    site_in_words,
+    with_sites_in_words,
+)
 from designer.base.record import record
 
 _CAPITALISED = "{phrase!s}"
+_SITE = "{site!s}"
 _UNFINISHED = "{sentence!s}"
 _WRONG_PARAMETER = "a text parameter must be a string, a number, a message or a tuple of them"
 Language = Literal["en", "cs"]
@@ -79,6 +87,11 @@ def capitalised(message: Message) -> Message:
     return Message(_CAPITALISED, (("phrase", message),))
 
 
+def site_text(name: Message | str) -> Message:
+    """Name a site in lower case where no sentence around it does so: "the third site", but "Brno"."""
+    return Message(_SITE, (("site", name),))
+
+
 def with_clause(sentence: Message, clause: Message) -> Message:
     """The sentence, continued after a semicolon by a clause that has no full stop of its own."""
     start = Message(_UNFINISHED, (("sentence", sentence),))
@@ -118,7 +131,14 @@ class Translator:
         template = self._template(message)
         if not message.params:
             return template
-        text = template.format(**{name: self._format_param(value) for name, value in message.params})
+        values = {}
+        for name, value in message.params:
+            values[name] = self._format_param(value)
+            if name in SITE_PLACEHOLDERS:
+                template = self._with_default_sites(template, message.text, name, value)
+        text = template.format(**values)
+        if message.text == _SITE:
+            return site_in_words(text, self.language)
         if message.text == _CAPITALISED:
             return text[:1].upper() + text[1:]
         if message.text == _UNFINISHED:
@@ -142,6 +162,12 @@ class Translator:
                 raise TypeError(_WRONG_PARAMETER)
             return self._texts.counted(message.text, message.plural, count)
         return self._texts.text(message.text, message.context or "")
+
+    def _with_default_sites(self, template: str, english: str, placeholder: str, value: Param) -> str:
+        names = [self._format_param(item) for item in (value if isinstance(value, tuple) else (value,))]
+        if not has_default_name(names) or not is_in_sentence(english, placeholder):
+            return template
+        return with_sites_in_words(template, placeholder, names, self.language)
 
     def _format_param(self, value: Param) -> str:
         match value:

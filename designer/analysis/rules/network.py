@@ -224,10 +224,9 @@ def single_heartbeat_path(design: Design) -> Iterator[Observation]:
             yield Observation(
                 tuple(link.id for link in links),
                 msg(
-                    "All heartbeats between {first} and {second} share one path ({lines}). One link failure "
+                    "All heartbeats between {sites} share one path ({lines}). One link failure "
                     "partitions the cluster even though both sites are healthy.",
-                    first=first.name,
-                    second=second.name,
+                    sites=(first.name, second.name),
                     lines=named(design, (link.id for link in links)),
                 ),
                 msg("Add a cluster network over a diverse path."),

@@ -12,7 +12,7 @@ from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
 from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, site_text
 from designer.base.units import memory_text, milliseconds_text
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -150,16 +150,16 @@ def witness_makes_even(design: Design) -> Iterator[Observation]:
         (design.witness.id, *(node.id for node in design.nodes if node.votes)),
         msg(
             "{witness} raises the vote count from {nodes} to {total}, so {need} are needed instead of {before}. "
-            "{smaller} with the witness has {fewest} and still lacks quorum; {larger} alone has {most}. Availability "
+            "{site} with the witness has {fewest} and still lacks quorum; {other} alone has {most}. Availability "
             "is lower than without the witness.",
             witness=design.witness.name,
             total=votes.total,
             nodes=nodes,
             need=votes.need,
             before=nodes // 2 + 1,
-            larger=sites[counts.index(max(counts))].name,
+            other=sites[counts.index(max(counts))].name,
             most=max(counts),
-            smaller=sites[counts.index(min(counts))].name,
+            site=sites[counts.index(min(counts))].name,
             fewest=min(counts) + 1,
         ),
         msg("Also remove the vote of {nodes}, or remove the witness.", nodes=_spare_names(design, sites)),
@@ -179,11 +179,12 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
         if loss.is_fatal:
             nodes = design.nodes_in(loss.left.id)
             witness = loss.witness if _witness_site(design) != loss.lost.id else 0
+            left = site_text(loss.left.name)
             stops = msg(
                 "When {lost} fails, {left} has {own} of {total} votes and {need} are needed. The cluster stops "
                 "although automatic failover is required; an administrator must force quorum on {nodes}.",
                 lost=loss.lost.name,
-                left=msg("{site} with the witness", site=loss.left.name) if witness else loss.left.name,
+                left=msg("{site} with the witness", site=left) if witness else left,
                 own=loss.own + witness,
                 total=loss.total,
                 need=loss.need,

@@ -95,12 +95,7 @@ def unique_names(
 
 def at_site_text(name: str) -> Message:
     """Place something at a site inside a sentence: "at Brno", but "at the third site" for a default name."""
-    defaults = {
-        ENGLISH_NAMES.primary_site: msg("at the primary site"),
-        ENGLISH_NAMES.secondary_site: msg("at the secondary site"),
-        ENGLISH_NAMES.third_site: msg("at the third site"),
-    }
-    return defaults.get(name, msg_in("place", "at {site}", site=name))
+    return msg_in("place", "at {site}", site=name)
 
 
 def mediator_text(name: str) -> Message:

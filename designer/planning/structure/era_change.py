@@ -1,6 +1,6 @@
 """Move a design to another Windows version."""
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, site_text
 from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -61,9 +61,8 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         notes.append(msg("dynamic quorum on") if quorum.dynamic else msg("dynamic quorum off"))
     if quorum.preferred_site != settings.quorum.preferred_site:
         site = quorum.preferred_site
-        notes.append(
-            msg("{site} as the preferred site", site=design.name_of(site)) if site else msg("no preferred site")
-        )
+        name = site_text(design.name_of(site)) if site else None
+        notes.append(msg("{site} as the preferred site", site=name) if name else msg("no preferred site"))
     heartbeat = _heartbeat_in(settings.heartbeat, old, era)
     if heartbeat != settings.heartbeat:
         notes.append(

@@ -8,7 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.assessment.tier_results import tier_results
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
@@ -62,7 +62,7 @@ def _defaults_note(design: Design) -> Message | None:
 def _with_averages_note(variant: Assessment, note: Message | None) -> Message | str:
     cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
     rooms = (cases.get(check.id) for check in variant.targets if check.target is not None)
-    lost = tuple(dict.fromkeys(variant.design.name_of(room.lost) for room in rooms if room and room.lost))
+    lost = tuple(dict.fromkeys(site_text(variant.design.name_of(room.lost)) for room in rooms if room and room.lost))
     text = msg("Memory and CPU are averaged over the nodes that survive the worst failure ({lost}).", lost=lost)
     return sentences(text, note) if lost else note or ""
 

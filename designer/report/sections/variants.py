@@ -2,7 +2,7 @@
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, site_text
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
@@ -147,13 +147,15 @@ def alt_text(design: Design) -> Text:
     sites = tuple(
         msg(
             "{site} with {nodes} and {arrays}",
-            site=site.name,
+            site=site_text(site.name),
             nodes=msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id))),
             arrays=msg_n("{n} array", "{n} arrays", len(design.arrays_in(site.id))),
         )
         if design.arrays
         else msg(
-            "{site} with {nodes}", site=site.name, nodes=msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id)))
+            "{site} with {nodes}",
+            site=site_text(site.name),
+            nodes=msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id))),
         )
         for site in design.sites
     )

@@ -486,19 +486,19 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.NODE:
             return msg("node {name}", name=name)
         case LossKind.NODES:
-            return msg("all nodes of {name}", name=name)
+            return msg("all nodes of {site}", site=name)
         case LossKind.ARRAY | LossKind.SITE | LossKind.SWITCH:
             return msg("{name}", name=name)
         case LossKind.PATH:
-            return msg("one host path of {name}", name=name)
+            return msg("one host path of {site}", site=name)
         case LossKind.FABRIC if design.uses_iscsi:
-            return msg("all iSCSI paths of {name}", name=name)
+            return msg("all iSCSI paths of {site}", site=name)
         case LossKind.FABRIC_SHARED if design.uses_iscsi:
-            return msg("iSCSI and replication paths of {name}", name=name)
+            return msg("iSCSI and replication paths of {site}", site=name)
         case LossKind.FABRIC:
-            return msg("all host fabrics of {name}", name=name)
+            return msg("all host fabrics of {site}", site=name)
         case LossKind.FABRIC_SHARED:
-            return msg("host and replication fabric of {name}", name=name)
+            return msg("host and replication fabric of {site}", site=name)
         case LossKind.WITNESS:
             return msg("witness")
         case LossKind.MEDIATOR:
@@ -534,7 +534,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.UPDATE | LossKind.SWAP:
             return _reversal_text(design, loss)
         case LossKind.RACE:
-            return msg("race for the witness won by {name}", name=name)
+            return msg("race for the witness won by {site}", site=name)
         case LossKind.PROMOTE:
             lun_id, _, array_id = loss.id.partition("/")
             return msg(

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 
 from designer.analysis.product_labels import replication_label
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.addresses import Subnet
@@ -73,7 +73,7 @@ def witness_points(design: Design) -> Iterator[Message]:
     else:
         yield msg("The witness disk {witness} is in Available Storage.", witness=witness.name)
     if places := tuple(design.name_of(key) for key in (witness.hosted_by, witness.array, witness.site) if key):
-        yield msg("Location of the witness: {places}.", places=", ".join(places))
+        yield msg("Location of the witness: {places}.", places=tuple(map(site_text, places)))
     yield from address_points(design, witness.id)
     for path in design.witness_paths:
         yield msg(

@@ -164,7 +164,7 @@ def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
     window.canvas.host.select(("p1", "p2"))
 
     assert said[0].startswith("Primary site, primary site, ")
-    assert said[1].startswith("Connect Primary site and ")
+    assert said[1].startswith("Connect the primary site and ")
     assert said[2] == "2 elements selected: P1, P2"
     window.panels.go_to("left", "model")
     window.canvas.host.select(("s1",))

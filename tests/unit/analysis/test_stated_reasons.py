@@ -75,7 +75,7 @@ def test_moving_the_witness_is_offered_as_the_cure_only_where_it_gives_a_majorit
 
 
 def test_a_witness_lost_with_its_site_does_not_vote_for_the_other():
-    assert "Secondary site has 1 of 4 votes" in said(cluster(2, 1, WitnessPlace.PRIMARY, Era.W2008R2SP1), "QU04")
+    assert "the secondary site has 1 of 4 votes" in said(cluster(2, 1, WitnessPlace.PRIMARY, Era.W2008R2SP1), "QU04")
 
 
 @pytest.mark.parametrize(

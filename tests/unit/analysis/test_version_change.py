@@ -83,7 +83,7 @@ def test_moving_to_2016_takes_the_settings_of_the_era_along():
         "Windows Server 2016 on all nodes",
         "Datacenter edition instead of Enterprise",
         "dynamic quorum on",
-        "Primary site as the preferred site",
+        "the primary site as the preferred site",
         "heartbeat thresholds 10 and 20",
         "Cluster Enabler 4.2.1",
     ]

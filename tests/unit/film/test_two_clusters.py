@@ -21,13 +21,13 @@ def titles(design, *events):
 @pytest.mark.parametrize("vms", [2, 60])
 def test_a_planned_failover_has_one_beat_for_each_stage(vms):
     assert titles(replicated(vms=vms), PLANNED)[1:] == [
-        f"A planned failover of {vms} VMs to Secondary site begins",
+        f"A planned failover of {vms} VMs to the secondary site begins",
         "Each VM shuts down in turn",
         "Its last changes are sent",
         "The direction of replication is reversed",
-        "The replicas boot at Secondary site",
+        "The replicas boot at the secondary site",
         "Clients find the new IP addresses",
-        f"{vms} VMs now run at Secondary site",
+        f"{vms} VMs now run at the secondary site",
     ]
 
 

@@ -100,7 +100,7 @@ def test_a_vm_on_a_csv_of_the_other_site_is_reported_and_fixed(product):
     (finding,) = found(design, "ST57")
     fixed = edited(design, fix_for(Project(designs=(design,)), design.id, "ST57", finding.subjects))
 
-    assert str(finding.message).startswith("Windows will migrate VM-01 to Primary site")
+    assert str(finding.message).startswith("Windows will migrate VM-01 to the primary site")
     assert fixed.vm("vm-01").node == "s1"
     assert_each_csv_serves_one_site(fixed)
 

@@ -117,5 +117,5 @@ def test_a_long_quorum_table_merges_equal_rows_and_counts_every_pair_of_nodes():
     assert titles[3:6] == [
         "node P1 and node S1 together (and 7 similar cases)",
         "node P2 and node S1 together (and 55 similar cases)",
-        "all nodes of Primary site",
+        "all nodes of the primary site",
     ]

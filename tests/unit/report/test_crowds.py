@@ -22,8 +22,8 @@ def test_losses_of_nodes_that_do_the_same_are_one_row(large: Design) -> None:
     told = list(merge_failure_rows(large, rows))
 
     assert [ENGLISH.render(row.title) for row in told[:3]] == [
-        "any node at Primary site",
-        "any node at Secondary site",
+        "any node at the primary site",
+        "any node at the secondary site",
         "any two nodes, one at each site",
     ]
     assert len(told) == len(rows) - 24 + 3
@@ -46,7 +46,7 @@ def test_nodes_of_which_one_has_more_vms_are_one_row_with_the_longest_outage() -
 
     told = next(merge_failure_rows(uneven, rows))
 
-    assert ENGLISH.render(told.title) == "any node at Primary site"
+    assert ENGLISH.render(told.title) == "any node at the primary site"
     assert told.verdict.outage_us == max(row.verdict.outage_us or 0 for row in rows[:4])
 
 

@@ -36,7 +36,7 @@ def one_site():
 def test_the_capacity_targets_name_their_failure(stretched, one_site):
     averaged = "averaged over the nodes that survive the worst failure"
 
-    assert f"{averaged} (Primary site)" in said(requirements_table(stretched).note)
+    assert f"{averaged} (the primary site)" in said(requirements_table(stretched).note)
     assert f"{averaged} (P1)" in said(requirements_table(one_site).note)
 
 

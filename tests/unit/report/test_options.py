@@ -82,7 +82,7 @@ def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
     ("sample", "event", "row"),
     [
         ("article", "A node fails (P1)", "A node fails"),
-        ("stretch-or-replicate", "Primary site is lost", "A site is lost"),
+        ("stretch-or-replicate", "The primary site is lost", "A site is lost"),
     ],
 )
 def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample, event, row):

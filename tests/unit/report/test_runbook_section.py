@@ -66,9 +66,9 @@ def test_a_move_and_a_loss_name_the_way_back(evidence: Evidence) -> None:
         if isinstance(one, Section)
     }
 
-    assert back["Move the VMs to Secondary site"] == ["Failback to Primary site"]
-    assert back["Primary site fails"] == ["Failback to Primary site"]
-    assert back["Failback to Primary site"] == []
+    assert back["Move the VMs to the secondary site"] == ["Failback to the primary site"]
+    assert back["The primary site fails"] == ["Failback to the primary site"]
+    assert back["Failback to the primary site"] == []
 
 
 @pytest.mark.slow

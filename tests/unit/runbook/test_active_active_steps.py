@@ -88,7 +88,7 @@ def test_netapp_fails_over_on_the_destination_and_only_with_a_mediator() -> None
         "Array P",
     ]
     assert typed(without["Move"] + without["Return"]) == []
-    assert "Keep the array of Primary site running" in [str(step.title) for step in without["Move"]]
+    assert "Keep the array of the primary site running" in [str(step.title) for step in without["Move"]]
 
 
 def test_netapps_cloud_mediator_has_its_own_command_and_release() -> None:

@@ -61,7 +61,7 @@ def test_the_standbys_gateway_is_down_until_a_procedure_moves_the_subnet():
         assert ["shut down" in point for point in points if "10.0.100.1/24" in point] == [is_down]
     for word, site in (("Move", "Secondary"), ("Loss", "Secondary"), ("Return", "Primary")):
         times = {ENGLISH.render(step.title): step.time_us for step in steps[word]}
-        assert times[f"Move the VMs' subnet to {site} site"] == 600 * 10**6
+        assert times[f"Move the VMs' subnet to the {site.lower()} site"] == 600 * 10**6
 
 
 @pytest.mark.parametrize(("settings", "each_s", "total_s"), [(None, 400, 480), (KEPT, 780, 780)])

@@ -17,7 +17,7 @@ def steps_of(product: str) -> list[RunbookStep]:
 
 def test_an_srdf_failover_is_one_item_in_words_for_the_surviving_array() -> None:
     steps = steps_of("srdf-ce")
-    promotion = next(step for step in steps if str(step.title) == "Make the copies at Secondary site writable")
+    promotion = next(step for step in steps if str(step.title) == "Make the copies at the secondary site writable")
 
     assert len(promotion.points) == 1
     assert "LUN-14, on Array S: force an SRDF failover" in str(promotion.points[0])

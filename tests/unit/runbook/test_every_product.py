@@ -133,7 +133,10 @@ def test_every_manual_recovery_of_the_failure_table_has_a_procedure(runbook: Run
             assert re.search(r"-Name \$env:COMPUTERNAME -(Force|Fix)Quorum", text("Quorum", "Force quorum"))
         for lun in map(design.lun, design.vm(vm_id).luns if outcome is not Outcome.Q else ()):
             if kind_of(design, lun).has_mediator or design.site_of(lun.writable_array) != site.id:
-                assert lun.name in text("Storage", f"Make the copies at {site.name} writable"), (outcome, site.name)
+                assert lun.name in text("Storage", f"Make the copies at the {site.name.lower()} writable"), (
+                    outcome,
+                    site.name,
+                )
         assert design.group_of(vm_id).name in text("Storage", "Start the VMs")
 
 

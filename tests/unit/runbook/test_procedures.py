@@ -54,10 +54,10 @@ def test_the_cluster_is_created_with_its_planned_address_and_else_asks_for_one(p
 
 def test_without_a_majority_a_person_declares_the_loss_and_forces_quorum() -> None:
     assert titles(two_plus_one(), "Loss") == [
-        "Declare a disaster at Primary site",
+        "Declare a disaster at the primary site",
         "Force quorum on S1",
-        "Check how current the copies at Secondary site are",
-        "Make the copies at Secondary site writable",
+        "Check how current the copies at the secondary site are",
+        "Make the copies at the secondary site writable",
         "Start the VMs that were waiting for storage",
         "Verify that the VMs are running",
     ]
@@ -78,7 +78,7 @@ def test_where_the_cluster_takes_over_by_itself_nobody_forces_anything() -> None
     assert found == [
         "Check whether the VMs have failed over",
         "Decide whether to use the stale copies",
-        "Make the copies at Secondary site writable",
+        "Make the copies at the secondary site writable",
         "Start the VMs that were waiting for storage",
         "Verify that the VMs are running",
     ]
@@ -88,7 +88,10 @@ def test_where_the_cluster_takes_over_by_itself_nobody_forces_anything() -> None
 def test_a_restricted_policy_leaves_the_copies_to_a_person() -> None:
     found = titles(with_share(1, 1, policy=FailoverPolicy.RESTRICT), "Loss")
 
-    assert found[2:4] == ["Make the copies at Secondary site writable", "Start the VMs that were waiting for storage"]
+    assert found[2:4] == [
+        "Make the copies at the secondary site writable",
+        "Start the VMs that were waiting for storage",
+    ]
 
 
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2019])

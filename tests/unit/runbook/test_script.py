@@ -94,7 +94,7 @@ def test_quorum_is_forced_only_after_the_loss_was_declared() -> None:
     steps = re.findall(r"Invoke-Step \d+ '([^']*)'( -IsCondition)?", function("Invoke-Loss", written()))
 
     assert steps[:2] == [
-        ("Declare a disaster at Primary site", " -IsCondition"),
+        ("Declare a disaster at the primary site", " -IsCondition"),
         ("Force quorum on S1", " -IsCondition"),
     ]
 

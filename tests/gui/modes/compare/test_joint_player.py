@@ -67,10 +67,10 @@ def test_a_click_seeks_to_its_place(qtbot, page):
 
 def test_a_row_of_the_failures_and_the_list_play_other_failures(page):
     page.failures.joint_play_requested.emit("site:site-s")
-    assert page.player.choice.currentText() == "Secondary site is lost"
+    assert page.player.choice.currentText() == "The secondary site is lost"
 
     page.player.choice.activated.emit(0)
-    assert str(page.player.courses.title) == "Primary site is lost"
+    assert str(page.player.courses.title) == "The primary site is lost"
 
 
 def test_an_edit_closes_the_film_and_the_next_has_the_changed_design(page, controller):

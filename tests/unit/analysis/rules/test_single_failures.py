@@ -98,7 +98,7 @@ def test_unlinked_sites_are_named_in_the_remedy():
     finding = errors(two_nodes().evolve(network_links=()))["QU21"]
 
     assert "cannot start" in str(finding.message)
-    assert str(finding.remedy) == "Draw a LAN link between Primary site and Secondary site."
+    assert str(finding.remedy) == "Draw a LAN link between the primary site and the secondary site."
 
 
 def test_sites_without_nodes_are_an_error():
