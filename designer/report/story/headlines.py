@@ -30,12 +30,22 @@ def as_sentence(headline: Message | None) -> Message | None:
     return None if headline is None else msg("{title}.", title=headline)
 
 
+def needed_case(design: Design) -> FailureCase:
+    """Return the gravest failure for which the client has a target."""
+    return FailureCase.SITE if _count_for_site_loss(design) else FailureCase.COMPONENT
+
+
+def _count_for_site_loss(design: Design) -> int:
+    vms = writer_of(design).production_vms(design)
+    return sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in vms)
+
+
 def need_headline(design: Design) -> Message | None:
     """Say how many VMs must survive the gravest failure for which the client has a target."""
     vms = writer_of(design).production_vms(design)
     if not vms:
         return None
-    count = sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in vms)
+    count = _count_for_site_loss(design)
     if not count and is_plain_host(design):
         return msg_n("The server must run {n} VM", "The server must run {n} VMs", len(vms))
     if not count:

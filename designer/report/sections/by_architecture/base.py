@@ -1,7 +1,7 @@
 """The parts of the chapters that depend on the architecture."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import ClassVar
 
 from designer.analysis.caveats import Result
@@ -96,6 +96,13 @@ class ArchitectureWriter(ABC):
         """Summary: what the loss of the primary site means, if the cluster does not handle it."""
         del with_figures
         return None
+
+    def other_data_losses(self, causes: Sequence[Message]) -> Message:
+        """Summary: name the ways to lose data that its risks leave out."""
+        listed = causes[0]
+        for cause in causes[1:]:
+            listed = msg("{first}, or if {second}", first=listed, second=cause)
+        return msg("Data can also be lost if {causes}.", causes=listed)
 
     def introduction(self, assessment: Assessment) -> Message:
         return self.phrases(assessment.design).extent

@@ -1,6 +1,6 @@
 """What a document says of a primary and a standby cluster."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 
 from designer.assessment.assess import Assessment
@@ -87,6 +87,10 @@ class TwoClustersWriter(ArchitectureWriter):
             rpo=rpo_text(loss),
         )
         return sentences(figures, None if loss.planned_off_count else left_out_text(loss))
+
+    def other_data_losses(self, causes: Sequence[Message]) -> Message:
+        del causes  # any loss of the primary site loses some
+        return msg("More data is lost if replication has fallen behind.")
 
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design

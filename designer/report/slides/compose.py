@@ -1,0 +1,58 @@
+"""The deck on the documented variant: title, need, options, design, migration, the loss of a site, risks, decision.
+
+A slide's title is a headline of ``designer.report.story``, with which a chapter of the document also opens. A slide
+that has no headline does not apply, and is left out: one variant has no options, and one site no migration.
+"""
+
+from collections.abc import Callable
+
+from designer.base.texts import msg
+from designer.report.evidence import Evidence
+from designer.report.sections.control import watermark
+from designer.report.slides.decision import decision_slide, risks_slide
+from designer.report.slides.deck import FOOTER_BOX, FOOTER_SIZE, Deck, Slide
+from designer.report.slides.diagrams import design_slide, title_slide
+from designer.report.slides.films import failure_slide, migration_slide
+from designer.report.slides.need import need_slide
+from designer.report.slides.options import options_slide
+from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.story.advice import ClientAdvice
+from designer.report.terms import STATUS
+
+_SLIDES: tuple[Callable[[ClientAdvice, SlideTypesetter], Slide | None], ...] = (
+    title_slide,
+    need_slide,
+    options_slide,
+    design_slide,
+    migration_slide,
+    failure_slide,
+    risks_slide,
+    decision_slide,
+)
+
+
+def build_deck(evidence: Evidence, progress: Callable[[float], None] = lambda _share: None) -> Deck:
+    """With several variants, the evidence must have its comparison. ``progress`` may raise to cancel."""
+    advice, typesetter = ClientAdvice(evidence), SlideTypesetter(evidence.translator, evidence.ruler)
+    slides = []
+    for number, make_slide in enumerate(_SLIDES, start=1):
+        if (slide := make_slide(advice, typesetter)) is not None:
+            slides.append(slide)
+        progress(number / len(_SLIDES))
+    details = evidence.project.document
+    footer = _footer(evidence, typesetter)
+    return Deck(tuple(slides), footer, details.template, evidence.translator.language, details.author, details.date)
+
+
+def _footer(evidence: Evidence, typesetter: SlideTypesetter) -> str:
+    """Slides have no watermark, so the footer says that they are not final."""
+    details = evidence.project.document
+    parts = (
+        details.customer,
+        msg("version {version}", version=details.version) if details.version else "",
+        STATUS[details.status] if watermark(details) else "",
+        details.classification,
+        details.template.footer or details.template.company,
+    )
+    text = " · ".join(typesetter.line(part) for part in parts if part)
+    return typesetter.area(FOOTER_BOX, (typesetter.aside(text, FOOTER_SIZE),)).paragraphs[0].text

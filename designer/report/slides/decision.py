@@ -1,0 +1,105 @@
+"""The last two slides: the risks that the client accepts, and what the client is asked to approve."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import open_errors_text
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.costs.bill import money_text
+from designer.costs.parts import PartGroup, parts_of
+from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.ink import Role
+from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
+from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side
+from designer.report.story.advice import ClientAdvice
+from designer.report.story.headlines import risks_headline
+from designer.report.story.implementation import phases
+from designer.report.story.told_risks import told_risks
+
+_RISKS = Rect(BODY_BOX.x, 112, BODY_BOX.width, 384)
+_ORDER = Rect(BODY_BOX.x, 104, BODY_BOX.width, 316)
+_PHASES = Rect(BODY_BOX.x, 432, BODY_BOX.width, 56)
+_SPACE_BETWEEN_RISKS = 24.0
+
+
+def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    chosen = advice.chosen
+    told = told_risks(chosen)
+    if not told.risks:
+        return None
+    paragraphs: list[SlideText] = []
+    for risk in told.risks:
+        cause = typesetter.heading(capitalised(risk.cause))
+        effect = typesetter.aside(sentences(risk.consequence, risk.remedy))
+        paragraphs.append(replace(cause, has_bullet=True, space_before=_SPACE_BETWEEN_RISKS))
+        paragraphs.append(replace(effect, is_indented=True, space_before=4))
+    backup = msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
+    remark = sentences(told.other_data_losses, backup if chosen.link_need else None)
+    if told.other_data_losses or chosen.link_need:
+        paragraphs.append(replace(typesetter.aside(remark, NOTE_SIZE), space_before=_SPACE_BETWEEN_RISKS))
+    notes = (risk.sentence for risk in chosen.risks if not risk.is_repetition)
+    return typesetter.slide(SlideTopic.RISKS, risks_headline(chosen), (typesetter.area(_RISKS, paragraphs),), notes)
+
+
+def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    chosen = advice.chosen
+    if not chosen.design.vms or not chosen.design.nodes:
+        return None
+    own_text = typesetter.translator.render(advice.evidence.project.document.decision_asked.strip())
+    request = own_text or advice.approval
+    paragraphs = [typesetter.body(request), *map(typesetter.bullet, _order(advice))]
+    caveats = advice.design_caveats or tuple(filter(None, (open_errors_text((chosen,)),)))
+    if caveats:
+        paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
+    names = [phase.name for phase in phases(chosen.design)]
+    steps = [
+        typesetter.panel(box, typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY))
+        for box, name in zip(side_by_side(_PHASES, len(names), gap=10), names, strict=True)
+    ]
+    headline = msg("We ask you to approve {label}", label=chosen.design.label)
+    parts = (typesetter.area(_ORDER, paragraphs), *steps)
+    return typesetter.slide(SlideTopic.DECISION, headline, parts, (advice.headline, request, *caveats))
+
+
+def _order(advice: ClientAdvice) -> Iterator[Message]:
+    """Say what is bought, what else the design depends on, and what it costs."""
+    if equipment := tuple(_equipment(advice.chosen)):
+        yield msg("To buy: {items}.", items=equipment)
+    if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
+        yield advice.ranking.depends_on
+    yield _price(advice.chosen)
+
+
+def _equipment(chosen: Assessment) -> Iterator[Message]:
+    parts = parts_of(chosen.design)
+
+    def count(group: PartGroup) -> int:
+        return sum(part.count for part in parts if part.group is group)
+
+    if servers := count(PartGroup.SERVERS):
+        yield msg_n("{n} server", "{n} servers", servers)
+    if arrays := sum(not array.owned for array in chosen.design.arrays):
+        yield msg_n("{n} array", "{n} arrays", arrays)
+    if count(PartGroup.SWITCHES):
+        yield msg("the switches")
+    if count(PartGroup.LINKS):
+        yield msg("the links between the sites")
+    if count(PartGroup.LICENCES):
+        yield msg("the licences")
+
+
+def _price(chosen: Assessment) -> Message:
+    """An estimate is never given as an amount."""
+    total = chosen.total
+    amount = money_text(total.typed_amount, total.currency)
+    example = msg("{title}.", title=msg("Example prices")) if total.is_example else None
+    if not total.typed_amount:
+        return msg("The price follows from quotations.")
+    period = msg_n("over {n} year", "over {n} years", total.years)
+    if total.is_estimated:
+        priced = msg(
+            "{amount} {period} is priced so far; the rest follows from quotations.", amount=amount, period=period
+        )
+        return sentences(priced, example)
+    return sentences(msg("It costs {amount} {period}.", amount=amount, period=period), example)

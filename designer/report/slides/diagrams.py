@@ -1,0 +1,55 @@
+"""The two slides that show the design's diagram: the title slide, and the design itself."""
+
+from designer.base.texts import msg
+from designer.drawing.diagram.legibility import least_text_in
+from designer.drawing.graphics.geometry import Rect
+from designer.report.evidence import AnalysedDesign
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.control import title_of
+from designer.report.sections.variants import alt_text
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlidePicture, SlideTopic, VerticalAnchor
+from designer.report.slides.fitting import fitted_box
+from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.story.advice import ClientAdvice
+from designer.report.story.headlines import design_headline
+from designer.report.terms import date_text
+
+READABLE_TEXT = 12.0
+"""The smallest text of a diagram that fills a slide, in the slide's points."""
+_COVER_TEXT = 8.0
+_COVER_TITLE_SIZE = 36.0
+_COVER_TITLE, _COVER_SUBTITLE = Rect(72, 110, 400, 180), Rect(72, 304, 400, 110)
+_COVER_PICTURE = Rect(496, 120, 416, 300)
+
+
+def title_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide:
+    evidence = advice.evidence
+    details, design = evidence.project.document, advice.chosen.design
+    heading = typesetter.heading(title_of(evidence.project, design), _COVER_TITLE_SIZE)
+    title = typesetter.area(_COVER_TITLE, (heading,), VerticalAnchor.BOTTOM)
+    facts = (details.customer, details.author or details.template.company, date_text(evidence.date))
+    parts: list[SlidePart] = []
+    if subtitle := [typesetter.aside(fact) for fact in facts if fact]:
+        parts.append(typesetter.area(_COVER_SUBTITLE, subtitle))
+    if design.nodes:
+        parts.append(_diagram(evidence.chosen, _COVER_PICTURE, _COVER_TEXT, typesetter, legend=False))
+    return Slide(SlideTopic.TITLE, title, tuple(parts), typesetter.notes((advice.headline,)))
+
+
+def design_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    chosen, writer = advice.chosen, writer_of(advice.chosen.design)
+    headline = design_headline(chosen.design)
+    if headline is None:
+        return None
+    diagram = _diagram(advice.evidence.chosen, BODY_BOX, READABLE_TEXT, typesetter, legend=True)
+    topics = ((msg("Servers"), chosen.hardware.size_text), *writer.operation(chosen))
+    facts = (msg("{title}: {value}", title=title, value=value) for title, value in topics)
+    return typesetter.slide(SlideTopic.DESIGN, headline, (diagram,), (writer.introduction(chosen), *facts))
+
+
+def _diagram(
+    variant: AnalysedDesign, room: Rect, readable: float, typesetter: SlideTypesetter, *, legend: bool
+) -> SlidePicture:
+    least = least_text_in(lambda size: variant.diagram(size, legend=legend).bounds, room.width, room.height, readable)
+    scene = variant.diagram(least, legend=legend)
+    return SlidePicture(fitted_box(scene.bounds, room), scene, typesetter.line(alt_text(variant.design)))

@@ -1,0 +1,70 @@
+"""The two slides that are films: a planned move to the other site, and the loss of a site."""
+
+from designer.base.texts import Message, msg, sentences
+from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.film.beat import BeatKind, Cue
+from designer.film.film import Film
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import joint_failure
+from designer.model.design import Design
+from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.slides.deck import BODY_BOX, Slide, SlideFilm, SlideTopic
+from designer.report.slides.diagrams import READABLE_TEXT
+from designer.report.slides.fitting import fitted_box
+from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.story.advice import ClientAdvice
+from designer.report.story.headlines import as_sentence, failure_headline, migration_headline, telling_failure
+from designer.runbook.acceptance.migration import try_migration
+
+_CAPTION_ROOM = 70.0
+_PLANNED_FAILOVER = Scenario(id="planned", name="planned", movement=Movement(kind=MovementKind.PLANNED_FAILOVER))
+
+
+def migration_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    variant, switch = advice.evidence.chosen, advice.chosen.site_switch
+    headline = migration_headline(variant)
+    if headline is None or switch is None:
+        return None
+    timeline = variant.migration if switch.is_live else try_migration(variant.design, _PLANNED_FAILOVER)[0]
+    if timeline is None or timeline.outcome is not RunOutcome.COMPLETED:
+        return None
+    film = _film(variant.design, timeline, typesetter)
+    return _film_slide(SlideTopic.MIGRATION, headline, film, typesetter, explanation=switch.reason)
+
+
+def failure_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    """Play the failure to the end of its recovery, with whatever an administrator must do."""
+    design = advice.chosen.design
+    headline, effect = failure_headline(advice.chosen), telling_failure(advice.chosen)
+    if headline is None or effect is None:
+        return None
+    scenario = joint_courses((design,), joint_failure((design,), effect.event)).courses[0].scenario
+    timeline = None if scenario is None else try_migration(design, scenario)[0]
+    if timeline is None:
+        return None
+    explanation = sentences(effect.reason, writer_of(design).phrases(design).times_note)
+    film = _film(design, timeline, typesetter)
+    return _film_slide(SlideTopic.FAILURE, headline, film, typesetter, explanation=explanation)
+
+
+def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter) -> Film:
+    film = Film(design, timeline, typesetter.ruler, typesetter.translator)
+    return film.fitted(BODY_BOX.width, BODY_BOX.height - _CAPTION_ROOM, READABLE_TEXT)
+
+
+def _film_slide(
+    topic: SlideTopic, headline: Message, film: Film, typesetter: SlideTypesetter, *, explanation: Message
+) -> Slide:
+    """The speaker's notes follow the film, caption by caption."""
+    alt = msg("Film: {what}", what=headline)
+    part = SlideFilm(fitted_box(film.captioned_bounds, BODY_BOX), film, _poster(film), typesetter.line(alt))
+    captions = (as_sentence(beat.title) for beat in film.beats if beat.kind is BeatKind.ACTION)
+    return typesetter.slide(topic, headline, (part,), (explanation, *captions))
+
+
+def _poster(film: Film) -> Cue:
+    """Show how the run ends. Where the film closes on a chart instead, show the last picture before it."""
+    if film.finale is None:
+        return film.cue_at(film.length_s)
+    return film.step_cue(len(film.timeline.steps) - 1)

@@ -1,0 +1,100 @@
+"""The slide on what the client needs: three figures, or a table of the tiers."""
+
+from collections.abc import Iterator
+
+from designer.assessment.target_texts import targets_text
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.units import US_PER_S, exact_duration_text, percent_text
+from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.ink import Role
+from designer.model.design import Design
+from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.tiers import TierGroup, tier_groups, tier_targets
+from designer.report.content import Cell, Text, Tone
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic
+from designer.report.slides.typesetter import BODY_SIZE, SlideTypesetter, below, side_by_side
+from designer.report.story.advice import ClientAdvice
+from designer.report.story.headlines import need_headline, needed_case
+
+_FIGURES = Rect(BODY_BOX.x, 150, BODY_BOX.width, 190)
+_TIERS = Rect(BODY_BOX.x, 120, BODY_BOX.width, 270)
+_FIGURE_SIZE, _GAP = 42.0, 20.0
+_MOST_TIERS = 7
+
+
+def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    design = advice.chosen.design
+    headline = need_headline(design)
+    if headline is None:
+        return None
+    case, groups = needed_case(design), tier_groups(design)
+    own_text = typesetter.translator.render(advice.evidence.project.document.summary.strip())
+    remarks: list[Text] = [own_text] if own_text else []
+    parts: list[SlidePart]
+    if groups:
+        parts = [_tiers_table(design, groups, case, typesetter)]
+        remarks += _tier_remarks(design, groups)
+    else:
+        figures = list(_figures(design, design.cluster.recovery_targets(case)))
+        parts = [
+            typesetter.panel(box, typesetter.heading(value, _FIGURE_SIZE, Role.PRIMARY), typesetter.aside(meaning))
+            for box, (value, meaning) in zip(side_by_side(_FIGURES, len(figures), _GAP), figures, strict=True)
+        ]
+        if design.cluster.has_default_targets:
+            remarks.append(msg("These are our usual targets; please confirm them."))
+    if remarks:
+        room = below(parts[0].box, BODY_BOX, 1.5 * _GAP)
+        parts.append(typesetter.area(room, (typesetter.aside(remark, BODY_SIZE) for remark in remarks)))
+    notes = (advice.need(own_text), msg("Targets: {targets}.", targets=targets_text(design)))
+    return typesetter.slide(SlideTopic.NEED, headline, parts, notes)
+
+
+def _figures(design: Design, targets: RecoveryTargets) -> Iterator[tuple[Message, Message]]:
+    """Yield each figure with the words that continue it."""
+    if targets.rto_s is not None:
+        yield _time(targets.rto_s), msg("at most until they run again")
+    if targets.is_automatic:
+        yield msg_in("recovery is, as a heading", "Automatic"), msg("recovery, without an administrator")
+    elif targets.rto_s is None:
+        yield msg_in("recovery is, as a heading", "Manual"), msg("recovery is accepted")
+    if targets.rpo_s == 0:
+        yield msg_in("before 'may be lost'", "No data"), msg("may be lost")
+    elif targets.rpo_s is not None:
+        yield _time(targets.rpo_s), msg("of data may be lost")
+    if growth := design.cluster.requirements.planned_growth_percent:
+        yield percent_text(growth), msg("growth is allowed for")
+
+
+def _tiers_table(
+    design: Design, groups: tuple[TierGroup, ...], case: FailureCase, typesetter: SlideTypesetter
+) -> SlideTable:
+    titles = (msg("Tier"), msg("VMs"), msg("Running again within"), msg("Data that may be lost"))
+    rows = [tuple(Cell(title, Tone.FAINT) for title in titles)]
+    for group in groups[:_MOST_TIERS]:
+        texts = (msg("{value}", value=len(group.vms)), *_limits(group, tier_targets(design, group.tier, case)))
+        rows.append((Cell(group.title, strong=True), *map(Cell, texts)))
+    widths = [share * _TIERS.width for share in (0.22, 0.12, 0.33, 0.33)]
+    return typesetter.table(_TIERS, widths, rows, msg("The targets of each tier"), size=BODY_SIZE + 2)
+
+
+def _limits(group: TierGroup, targets: RecoveryTargets | None) -> tuple[Message, Message]:
+    if targets is None and group.is_from_backup:
+        return msg("restored from backup"), msg("since the last backup")
+    if targets is None:
+        return msg("no target"), msg("no target")
+    outage = msg("no target") if targets.rto_s is None else _time(targets.rto_s)
+    if targets.rpo_s is None:
+        return outage, msg("no target")
+    return outage, _time(targets.rpo_s) if targets.rpo_s else msg_in("data that may be lost", "none")
+
+
+def _tier_remarks(design: Design, groups: tuple[TierGroup, ...]) -> Iterator[Message]:
+    growth = design.cluster.requirements.planned_growth_percent
+    more = msg("The document lists the other tiers.") if groups[_MOST_TIERS:] else None
+    planned = msg("The design allows for {growth} growth.", growth=percent_text(growth)) if growth else None
+    if more or planned:
+        yield sentences(more, planned)
+
+
+def _time(time_s: int) -> Message:
+    return exact_duration_text(time_s * US_PER_S)

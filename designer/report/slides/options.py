@@ -1,0 +1,71 @@
+"""The slide on the options: each variant's miniature over its figures, and the sentence that decides."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import msg, sentences
+from designer.drawing.diagram.sketch import variant_sketch
+from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.lettering import Lettering
+from designer.report.content import Cell, Tone
+from designer.report.sections.variants import alt_text
+from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
+from designer.report.slides.fitting import fitted_box
+from designer.report.slides.typesetter import NOTE_SIZE, SlideTypesetter, below, side_by_side
+from designer.report.story.advice import ClientAdvice
+from designer.report.story.headlines import options_headline
+from designer.report.story.variant_figures import VariantFigures, server_failure_cell, site_loss_cell, targets_cell
+
+_TITLES_WIDTH = 170.0
+_MINIATURES = Rect(BODY_BOX.x + _TITLES_WIDTH, BODY_BOX.y, BODY_BOX.width - _TITLES_WIDTH, 124)
+_TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 205)
+
+
+def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    headline, ranking = options_headline(advice.evidence), advice.ranking
+    if headline is None or ranking is None or not advice.chosen.failure_classes:
+        return None
+    figures = VariantFigures(advice)
+    variants = sorted(figures.variants, key=lambda variant: variant.total.amount)
+    columns = side_by_side(_MINIATURES, len(variants), gap=0)
+    miniatures = [_miniature(variant, column, typesetter) for variant, column in zip(variants, columns, strict=True)]
+    widths = (_TITLES_WIDTH, *(column.width for column in columns))
+    chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
+    table = typesetter.table(_TABLE, widths, _rows(figures, variants), msg("Key figures"), tinted_column=chosen_column)
+
+    own_reason = typesetter.translator.render(advice.evidence.project.recommendation_reason.strip())
+    reason = ranking.deciding
+    if advice.is_overruled:
+        reason = sentences(*advice.reasons(own_reason, is_brief=True))
+    remarks = [typesetter.body(sentences(reason, *advice.ranking_caveats), NOTE_SIZE + 2)]
+    remarks.append(replace(typesetter.aside(sentences(*figures.notes), NOTE_SIZE - 2), space_before=3))
+    text = typesetter.area(below(table.box, BODY_BOX, 12), remarks)
+
+    steps = (sentences(msg("{title}.", title=step.title), step.text) for step in advice.steps)
+    notes = (sentences(*advice.reasons(own_reason, is_brief=False)), *steps, *advice.ranking_caveats)
+    return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, text), notes)
+
+
+def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[Cell]]:
+    titles = (msg("Variant"), msg("Targets"), figures.cost_title, msg("A server fails"), figures.site_loss_title)
+    rows = [[Cell(title, Tone.FAINT)] for title in titles]
+    for variant in variants:
+        cells = (
+            Cell(variant.design.label, strong=True),
+            targets_cell(variant, names_missed=True),
+            figures.cost(variant),
+            server_failure_cell(variant),
+            site_loss_cell(variant),
+        )
+        for row, cell in zip(rows, cells, strict=True):
+            row.append(cell)
+    return rows
+
+
+def _miniature(variant: Assessment, column: Rect, typesetter: SlideTypesetter) -> SlidePicture:
+    """It begins where the text of its column does."""
+    scene = variant_sketch(variant.design, Lettering(typesetter.ruler, typesetter.translator))
+    room = replace(column, width=column.width - 2 * CELL_PADDING_X)
+    box = replace(fitted_box(scene.bounds, room), x=column.x + CELL_PADDING_X)
+    return SlidePicture(box, scene, typesetter.line(alt_text(variant.design)))

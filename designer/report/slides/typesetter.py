@@ -1,0 +1,90 @@
+"""Turns messages into the paragraphs, tables and slides of one language, fitted to their boxes."""
+
+from collections.abc import Iterable, Sequence
+
+from designer.base.record import record
+from designer.base.texts import Translator
+from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.ruler import TextRuler
+from designer.report.content import Cell, Text, Tone
+from designer.report.slides.deck import (
+    TITLE_BOX,
+    Slide,
+    SlidePart,
+    SlideTable,
+    SlideText,
+    SlideTopic,
+    TextArea,
+    VerticalAnchor,
+)
+from designer.report.slides.fitting import fitted_table, fitted_text
+
+TITLE_SIZE, BODY_SIZE, DETAIL_SIZE, NOTE_SIZE = 26.0, 20.0, 17.0, 14.0
+_ROLE_BY_TONE = {Tone.CAUTION: Role.PENDING, Tone.BAD: Role.FAILED, Tone.GOOD: Role.ONLINE, Tone.FAINT: Role.DIM}
+
+
+@record
+class SlideTypesetter:
+    translator: Translator
+    ruler: TextRuler
+
+    def line(self, text: Text) -> str:
+        """Translate the text. A line break that the architect typed becomes a space."""
+        return " ".join(self.translator.render(text).splitlines())
+
+    def heading(self, text: Text, size: float = BODY_SIZE, role: Role = Role.TEXT) -> SlideText:
+        return SlideText(self.line(text), size, role, is_bold=True)
+
+    def body(self, text: Text, size: float = BODY_SIZE) -> SlideText:
+        return SlideText(self.line(text), size, space_before=size / 2)
+
+    def aside(self, text: Text, size: float = DETAIL_SIZE) -> SlideText:
+        """A paragraph in grey, which explains the one before it."""
+        return SlideText(self.line(text), size, Role.DIM, space_before=size / 2)
+
+    def bullet(self, text: Text) -> SlideText:
+        return SlideText(self.line(text), BODY_SIZE, space_before=BODY_SIZE / 2, has_bullet=True)
+
+    def cell(self, cell: Cell, size: float) -> SlideText:
+        return SlideText(self.line(cell.text), size, _ROLE_BY_TONE.get(cell.tone, Role.TEXT), cell.strong)
+
+    def area(self, box: Rect, paragraphs: Iterable[SlideText], anchor: VerticalAnchor = VerticalAnchor.TOP) -> TextArea:
+        return fitted_text(TextArea(box, tuple(paragraphs), anchor), self.ruler)
+
+    def panel(self, box: Rect, *paragraphs: SlideText) -> TextArea:
+        panel = TextArea(box, paragraphs, VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
+        return fitted_text(panel, self.ruler)
+
+    def table(
+        self,
+        box: Rect,
+        widths: Sequence[float],
+        rows: Iterable[Iterable[Cell]],
+        alt: Text,
+        *,
+        size: float = DETAIL_SIZE,
+        tinted_column: int | None = None,
+    ) -> SlideTable:
+        """The table begins at the top of the box, and ends where its rows do."""
+        texts = tuple(tuple(self.cell(cell, size) for cell in row) for row in rows)
+        return fitted_table(SlideTable(box, tuple(widths), (), texts, self.line(alt), tinted_column), self.ruler)
+
+    def slide(self, topic: SlideTopic, title: Text, parts: Iterable[SlidePart], notes: Iterable[Text | None]) -> Slide:
+        heading = self.area(TITLE_BOX, (self.heading(title, TITLE_SIZE),), VerticalAnchor.MIDDLE)
+        return Slide(topic, heading, tuple(parts), self.notes(notes))
+
+    def notes(self, notes: Iterable[Text | None]) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(self.line(note) for note in notes if note))
+
+
+def side_by_side(row: Rect, count: int, gap: float) -> list[Rect]:
+    """Divide a row into equal boxes."""
+    width = (row.width - gap * (count - 1)) / count
+    return [Rect(row.x + place * (width + gap), row.y, width, row.height) for place in range(count)]
+
+
+def below(above: Rect, room: Rect, gap: float) -> Rect:
+    """Return the part of the room that is left under a box."""
+    top = above.bottom + gap
+    return Rect(room.x, top, room.width, max(room.bottom - top, 0.0))

@@ -1,0 +1,134 @@
+"""What the client is advised and asked to approve, as the summary and the slides both say it.
+
+The documented variant is the architect's choice, or else the one that ranks first. The sentences about the ranking are
+Compare's own.
+"""
+
+from collections.abc import Iterator
+
+from designer.analysis.lookups import oldest_era
+from designer.analysis.rules.products import figures_note
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import status_sentence
+from designer.assessment.drawbacks import drawbacks
+from designer.base.lazy import cached_property
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.comparison.ranking.steps import CostStep
+from designer.comparison.suggestion import Suggestion, suggestion_for
+from designer.comparison.summary.key_rows import differences_note
+from designer.model.era import facts
+from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.requirements import errors_note
+from designer.report.sections.tier_texts import backup_text, tiered_need
+
+
+class ClientAdvice:
+    """The advice on the documented variant. ``ranking`` is None where there is nothing to compare it with."""
+
+    def __init__(self, evidence: Evidence) -> None:
+        self.evidence = evidence
+        self.chosen: Assessment = evidence.chosen.assessment
+        self.ranking = evidence.compared.recommendation if evidence.is_comparison else None
+
+    @property
+    def is_overruled(self) -> bool:
+        """Whether the architect has chosen another variant than the one that ranks first."""
+        return self.ranking is not None and self.ranking.design != self.chosen.design.id
+
+    @cached_property
+    def suggestion(self) -> Suggestion | None:
+        """The small change with which a variant would meet every target."""
+        return self.evidence.compared.suggestion if self.evidence.is_comparison else suggestion_for((self.chosen,))
+
+    def need(self, own_text: str) -> Message | str:
+        """The architect's ``own_text`` replaces the generated need, but not the VMs that rely on backup."""
+        design = self.chosen.design
+        need = own_text or tiered_need(design) or writer_of(design).phrases(design).need
+        backup = backup_text(design)
+        return sentences(msg("{name}", name=need), backup) if backup else need
+
+    @property
+    def headline(self) -> Message:
+        project, design = self.evidence.project, self.chosen.design
+        layout = writer_of(design).phrases(design).layout
+        is_architects_choice = project.recommended == design.id
+        ranks_first = self.evidence.is_comparison and not self.is_overruled
+        can_be_mended = self.suggestion is not None and not self.chosen.meets_targets
+        if ranks_first and can_be_mended and not is_architects_choice:
+            return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=layout)
+        is_recommended = self.evidence.is_comparison or len(project.designs) == 1 or is_architects_choice
+        if is_recommended and design.vms:
+            return msg("We recommend {label}: {layout}.", label=design.label, layout=layout)
+        return msg("This document describes {label}: {layout}.", label=design.label, layout=layout)
+
+    def reasons(self, own_reason: str, *, is_brief: bool) -> Iterator[Message]:
+        """Say why this variant, and what the client accepts with it. The brief form leaves some to Options."""
+        chosen, ranking = self.chosen, self.ranking
+        if ranking is None:
+            yield status_sentence(chosen)
+            yield from drawbacks(chosen)
+        elif self.is_overruled:
+            if own_reason:
+                yield msg("{name}", name=own_reason)
+            yield from drawbacks(chosen)
+            yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
+        else:
+            yield ranking.deciding
+            yield from filter(None, (ranking.price_request, ranking.depends_on))
+            yield from self._brief_drawbacks() if is_brief else ranking.gives_up
+
+    def _brief_drawbacks(self) -> tuple[Message, ...]:
+        """A sound variant whose failover is manual has its figures in the sentence on the loss of a site."""
+        is_told = self.chosen.design.replica is not None and self.chosen.meets_targets
+        return () if is_told else drawbacks(self.chosen)
+
+    @property
+    def steps(self) -> tuple[CostStep, ...]:
+        """The steps lead from the variant that ranks first, so there are none where the architect chose another."""
+        if self.ranking is None or self.is_overruled:
+            return ()
+        # A dearer variant that misses a target is no choice for a director, and its row says so.
+        unsound = {variant.design.id for variant in self.evidence.designs if not variant.assessment.meets_targets}
+        step_up = self.ranking.step_up
+        if step_up is not None and step_up.design in unsound:
+            return tuple(step for step in self.ranking.steps if step is not step_up)
+        return self.ranking.steps
+
+    @property
+    def ranking_caveats(self) -> tuple[Message, ...]:
+        differing = differences_note([variant.design for variant in self.evidence.designs], with_values=1)
+        price_warning = None if self.ranking is None else self.ranking.price_warning
+        return tuple(filter(None, (differing, price_warning)))
+
+    @property
+    def design_caveats(self) -> tuple[Message, ...]:
+        """The errors that the reasons do not name, and a Windows version whose support has ended."""
+        chosen = self.chosen
+        errors = figures_note(chosen.design) if chosen.meets_targets else errors_note(chosen)
+        return tuple(filter(None, (errors, self._support_note())))
+
+    def _support_note(self) -> Message | None:
+        """A document that is dated earlier cannot know of the end of support."""
+        era, date = oldest_era(self.chosen.design), self.evidence.project.document.date
+        year = None if era is None else facts(era).support_ended
+        if era is None or year is None or (date and int(date[:4]) < year):
+            return None
+        return msg("Support for {version} ended in {year}.", version=facts(era).label, year=str(year))
+
+    @property
+    def approval(self) -> Message:
+        """The document describes the variant without the suggested change, so only that can be approved."""
+        label, missed = self.chosen.design.label, len(self.chosen.missed_targets)
+        if not self.chosen.design.vms:
+            return msg("None yet. Add the VMs first.")
+        awaits_prices = self.ranking is not None and self.ranking.price_request is not None
+        if awaits_prices and not self.is_overruled and not missed:
+            parts = [msg("Approve variant {label}, provided that quotations confirm the ranking.", label=label)]
+        else:
+            parts = [msg("Approve variant {label} as the basis for the low-level design.", label=label)]
+        if missed:
+            parts.append(msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed))
+        if self.suggestion is not None:
+            parts.append(msg("Or ask for a revised design: {label}.", label=self.suggestion.label))
+        return sentences(*parts)

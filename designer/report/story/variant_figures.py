@@ -1,0 +1,118 @@
+"""The few figures by which a director compares the variants: a table in the summary, and one on a slide."""
+
+from collections.abc import Sequence
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import targets_label
+from designer.assessment.effect import WorstCase
+from designer.assessment.effects import FailureKind
+from designer.assessment.outcome_words import lost_data_note
+from designer.assessment.target_texts import target_names
+from designer.assessment.targets import rto_text
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.comparison.ranking.order import can_be_ranked, ranked
+from designer.comparison.summary import answers
+from designer.comparison.summary.key_rows import cost_reference
+from designer.costs.bill import money_text
+from designer.report.content import Cell, Tone
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.story.advice import ClientAdvice
+from designer.requirements.equipment_texts import uncounted_cost_text
+from designer.storage.failover_table import DataLoss
+from designer.storage.racks import SiteText, worded_for
+
+_MOST_VARIANTS = 4
+
+
+class VariantFigures:
+    """``variants`` are the chosen one and then the best others, among which its steps down and up have a place."""
+
+    def __init__(self, advice: ClientAdvice) -> None:
+        evidence, chosen = advice.evidence, advice.chosen
+        self.step_ids = {step.design for step in advice.steps}
+        rankable = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
+        rivals = [variant for variant in ranked(rankable) if variant is not chosen]
+        steps_first = sorted(rivals, key=lambda rival: rival.design.id not in self.step_ids)
+        shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
+        self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
+        self._chosen = chosen
+        self._reference = (cost_reference(evidence.compared) if evidence.is_comparison else None) or chosen
+
+    @property
+    def _has_costs(self) -> bool:
+        """A single variant has nothing to be compared with, so it needs a typed price."""
+        return len(self.variants) > 1 or self._chosen.cost is not None
+
+    @property
+    def cost_title(self) -> Message:
+        if not self._has_costs:
+            return msg("Servers")
+        title = msg_n("Cost, {n} year", "Cost, {n} years", self._chosen.total.years)
+        if len(self.variants) > 1 and any(variant.total.is_estimated for variant in self.variants):
+            return msg("{value} ({origin})", value=title, origin=msg("estimated"))
+        return title
+
+    @property
+    def site_loss_title(self) -> Message:
+        return worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), self._chosen.design)
+
+    @property
+    def notes(self) -> tuple[Message, ...]:
+        """Say what the times and the costs cover."""
+        design = self._chosen.design
+        notes = [writer_of(design).phrases(design).times_note]
+        cost = next((variant.cost for variant in self.variants if variant.cost), None)
+        if cost is not None and cost.is_example:
+            notes.append(msg("{title}.", title=msg("Example prices")))
+        if cost is not None and (uncounted := uncounted_cost_text([variant.design for variant in self.variants])):
+            notes.append(uncounted)
+        return tuple(notes)
+
+    def cost(self, variant: Assessment) -> Cell:
+        """A part of a total never stands above percentages, which a reader would apply to it."""
+        if not self._has_costs:
+            return Cell(msg("{value}", value=variant.hardware.nodes))
+        total = variant.total
+        if total.is_estimated and len(self.variants) == 1:
+            return Cell(msg("{amount} priced so far", amount=money_text(total.typed_amount, total.currency)))
+        return Cell(answers.cost(variant, self._reference, self.variants).text)
+
+
+def server_failure_cell(variant: Assessment) -> Cell:
+    return _outcome(variant.singles.worst_case(FailureKind.NODE), with_count=True)
+
+
+def site_loss_cell(variant: Assessment) -> Cell:
+    return _outcome(variant.singles.worst_case(FailureKind.SITE), with_count=False)
+
+
+def targets_cell(variant: Assessment, *, names_missed: bool) -> Cell:
+    text = targets_label(variant)
+    if names_missed and variant.missed_targets and not variant.idle_count:
+        text = msg("Missed: {targets}", targets=target_names(variant.design, variant.missed_targets))
+    if not variant.meets_targets:
+        return Cell(text, Tone.BAD)
+    return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)
+
+
+def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
+    if worst is None or not worst.rto_s:
+        return Cell("–")
+    if worst.off_count:
+        off = max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects)
+        return Cell(msg_n("{n} VM stays off", "{n} VMs stay off", off), Tone.BAD)
+    effect = worst.gravest
+    if not effect.is_automatic:
+        how = msg_in("recovery", "manual")
+    elif with_count:
+        how = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
+    else:
+        how = msg_in("recovery", "automatic")
+    text = msg("{first}, {second}", first=how, second=rto_text(worst.slowest))
+    if worst.lossiest.data_loss is DataLoss.INTERVAL:
+        text = msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
+        return Cell(text, Tone.BAD if worst.rpo_s == inf else Tone.CAUTION)
+    if worst.rpo_s:
+        text = msg("{first}, {second}", first=text, second=msg("data may be lost"))
+    return Cell(text, Tone.BAD if worst.rto_s == inf or effect.is_harmful else Tone.PLAIN)
