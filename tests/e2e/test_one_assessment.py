@@ -13,7 +13,6 @@ from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import key_rows
-from designer.model.project_data.register import DocumentStatus
 from designer.persistence.codec import encode
 from tests.support.shipped import sample_project
 
@@ -47,7 +46,6 @@ def pdf_text(path: Path) -> str:
 @pytest.mark.parametrize("name", ["active-active", "article", "s2d-campus", "storage-replica"])
 def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]):
     project = sample_project(name)
-    project = project.evolve(document=project.document.evolve(status=DocumentStatus.FINAL))  # no watermark in the text
     file, pdf, word = (tmp_path / f"design.{suffix}" for suffix in ("geocluster", "pdf", "docx"))
     file.write_bytes(encode(project))
     comparison = compare(project)

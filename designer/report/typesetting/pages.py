@@ -1,7 +1,8 @@
 """Draw the cover, headers, footers and watermark."""
 
 from reportlab.lib.colors import Color
-from reportlab.pdfgen.canvas import Canvas
+from reportlab.pdfbase.pdfmetrics import getFont
+from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 from reportlab.platypus import Flowable
 
 from designer.base.record import record
@@ -10,6 +11,7 @@ from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.model.project_data.authoring import Template
 from designer.report.content import Cover, Facts, PageMarks, Text
+from designer.report.fonts.outlines import word_outline
 from designer.report.origins import assumed_note
 from designer.report.paper import Sheet
 from designer.report.typesetting.brand import Brand
@@ -26,6 +28,7 @@ _COVER_SIDE = 60.0
 _COVER_TOP = 96.0
 _COVER_BOTTOM = 74.0
 _COVER_LOGO, _HEADER_LOGO = (170.0, 48.0), (96.0, 19.0)
+_WATERMARK, _WATERMARK_SIZE = "watermark", 104.0
 _UNBRANDED = Brand(Template())
 
 
@@ -45,19 +48,29 @@ class PageDecor:
         canvas.restoreState()
 
     def draw_watermark(self, canvas: Canvas, sheet: Sheet) -> None:
-        """Draw the watermark faintly enough for the text over it to stay legible."""
+        """Draw the watermark faintly enough for the text over it to stay legible.
+
+        It is a shape, which the file holds once, so that its letters are not in text that is copied or searched.
+        """
         word = self.setter.plain(self.marks.watermark, Face.BOLD)
         if not word:
             return
+        width = self.setter.width(word, _WATERMARK_SIZE, Face.BOLD)
+        if not canvas.hasForm(_WATERMARK):
+            canvas.beginForm(
+                _WATERMARK, -_WATERMARK_SIZE, -_WATERMARK_SIZE, width + _WATERMARK_SIZE, 2 * _WATERMARK_SIZE
+            )
+            canvas.setFillColorRGB(0.957, 0.963, 0.972)
+            outline = word_outline(getFont(Face.BOLD.value).face, word, _WATERMARK_SIZE)
+            canvas.drawPath(outline, stroke=0, fill=1, fillMode=FILL_NON_ZERO)
+            canvas.endForm()
         canvas.saveState()
-        canvas.setFillColorRGB(0.957, 0.963, 0.972)
         canvas.translate(sheet.width / 2, sheet.height / 2)
         canvas.rotate(52 if sheet.height > sheet.width else 33)
-        size = min(
-            104.0, (500 if sheet.height > sheet.width else 430) / max(1.0, self.setter.width(word, 1.0, Face.BOLD))
-        )
-        canvas.setFont(Face.BOLD.value, size)
-        canvas.drawCentredString(0, -size * 0.35, word)
+        scale = min(1.0, (500 if sheet.height > sheet.width else 430) / width)
+        canvas.scale(scale, scale)
+        canvas.translate(-width / 2, -_WATERMARK_SIZE * 0.35)
+        canvas.doForm(_WATERMARK)
         canvas.restoreState()
 
     def draw_footnote(self, canvas: Canvas, sheet: Sheet) -> None:

@@ -81,7 +81,7 @@ def test_the_document_goes_from_issued_to_draft_to_issued():
     dearer = first().evolve(prices=servers_at(15_000))
     one, between, two = map(printed, (first(), dearer, issued(dearer, "1.1", "2027-02-01")))
 
-    assert ["DRAFT" in text for text in (one, between, two)] == [False, True, False]
+    assert ["Status Draft" in text for text in (one, between, two)] == [False, True, False]
     assert "Version 1.1 Status Draft" in between
     assert "1.0 5 January 2027 Initial version 1.1 1 February 2027 The cost" in two
     # two servers, and five years of 100 for each

@@ -207,11 +207,6 @@ def test_the_language_of_the_document_is_that_of_its_translator() -> None:
     assert PdfReader(io.BytesIO(data)).trailer["/Root"]["/Lang"] == "cs"
 
 
-def test_the_word_for_drafts_is_gone_from_the_final_document() -> None:
-    assert "KONCEPT" in page_texts(drawn(tree(Section("s", ()), watermark="KONCEPT")))[1]
-    assert "KONCEPT" not in page_texts(drawn(tree(Section("s", ()))))[1]
-
-
 @pytest.mark.release
 def test_texts_of_any_length_and_sign_are_set() -> None:
     """The longest texts the model takes, signs that mean something to the page, and characters no font has."""

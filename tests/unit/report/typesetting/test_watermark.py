@@ -1,0 +1,63 @@
+"""The watermark is seen on every page, but is not in the page's text."""
+
+import io
+
+import pypdfium2
+import pytest
+from PIL import Image, ImageChops
+from pypdf import PdfReader
+from reportlab.pdfbase.pdfmetrics import getFont
+from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
+
+from designer.assets.translations import translator
+from designer.base.texts import ENGLISH, msg
+from designer.drawing.graphics.ink import Face
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.report.content import Cover, Document, PageMarks, Section, numbered
+from designer.report.fonts.outlines import word_outline
+from designer.report.typesetting.pdf import pdf
+
+
+def written(watermark: str) -> bytes:
+    marks = PageMarks("Title", "", "", "", "0" * 12, "Program", watermark)
+    cover = Cover("Kind", "Title", "", None, "", ())
+    document = Document(cover=cover, blocks=numbered((Section("s", ()),)), marks=marks, subject="")
+    return pdf(document, ENGLISH, BundledRuler(), reproducible=True)
+
+
+def pictures(data: bytes) -> list[Image.Image]:
+    with pypdfium2.PdfDocument(data) as pages:
+        return [page.render().to_pil().convert("L") for page in pages]
+
+
+def texts(data: bytes) -> list[str]:
+    """Return the pages' text as two readers extract it."""
+    with pypdfium2.PdfDocument(data) as pages:
+        by_pdfium = [page.get_textpage().get_text_range() for page in pages]
+    return [*by_pdfium, *(page.extract_text() for page in PdfReader(io.BytesIO(data)).pages)]
+
+
+def test_a_draft_looks_different_on_every_page_and_has_the_same_text() -> None:
+    draft, final = written("DRAFT"), written("")
+
+    assert texts(draft) == texts(final)
+    assert all(ImageChops.difference(*pair).getbbox() for pair in zip(pictures(draft), pictures(final), strict=True))
+
+
+@pytest.mark.parametrize("language", ["en", "cs"])
+def test_the_outlines_cover_what_the_font_itself_draws(language: str) -> None:
+    written("")  # registers the fonts
+    marks = (translator(language).render(mark) for mark in (msg("DRAFT"), msg("FOR REVIEW")))
+    word, file = " ".join((*marks, "ŘÁ")), io.BytesIO()
+    canvas = Canvas(file, pagesize=(1500, 150))
+    canvas.setFont(Face.BOLD.value, 100)
+    canvas.drawString(0, 20, word)
+    canvas.showPage()
+    canvas.translate(0, 20)
+    canvas.drawPath(word_outline(getFont(Face.BOLD.value).face, word, 100), stroke=0, fill=1, fillMode=FILL_NON_ZERO)
+    canvas.save()
+
+    as_text, as_shape = pictures(file.getvalue())
+    differences = ImageChops.difference(as_text, as_shape).histogram()
+    black = as_text.histogram()[0]
+    assert sum(differences[200:]) < black / 100  # only the smoothing of the edges differs
