@@ -27,6 +27,7 @@ from designer.report.content import (
     Section,
     Table,
     Tone,
+    walk,
 )
 from designer.report.evidence import Evidence
 from designer.report.origins import ASSUMED
@@ -48,7 +49,7 @@ from designer.runbook.steps import (
     StaffRole,
     where_text,
 )
-from designer.runbook.writers.name_lists import with_named_lists
+from designer.runbook.writers.on_paper import LEFT_OUT, function_definitions, shortened
 
 _MOST_VMS = 250
 """Above this, simulating every migration takes minutes and the chapter becomes too long to read."""
@@ -82,23 +83,25 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False, printed: Colle
         )
         return Section(msg("Runbook"), (Paragraph(text),))
     try:
-        runbook, lists = with_named_lists(assemble(design, on=evidence.project.document.date))
+        runbook = assemble(design, on=evidence.project.document.date)
     except SimulationRefused as refused:
         return Section(
             msg("Runbook"), (Callout(msg("The procedures cannot be simulated"), refused.message, Tone.CAUTION),)
         )
     runbook = _with_references(runbook, evidence, printed)
     is_assumed = bool(assumed_writes(design))
+    procedures = tuple(_procedure(runbook, procedure, assumed=is_assumed) for procedure in runbook.procedures)
     return Section(
         msg("Runbook"),
         (
             Paragraph(_intro()),
+            *_about_long_lists(procedures),
             *((Paragraph(PREAMBLE), Commands(runbook.dialect.preamble)) if runbook.dialect.preamble else ()),
             *((Checklist(runbook.errors, label=msg("Prerequisites:")),) if runbook.errors else ()),
             _overview(runbook, assumed=is_assumed),
             _contacts(),
-            *_name_lists(lists),
-            *(_procedure(runbook, procedure, assumed=is_assumed) for procedure in runbook.procedures),
+            *_functions(function_definitions(runbook)),
+            *procedures,
             _drills(),
         ),
     )
@@ -139,10 +142,21 @@ def _intro() -> Message:
     )
 
 
-def _name_lists(definitions: str) -> Iterator[Section]:
+def _about_long_lists(procedures: Sequence[Section]) -> Iterator[Paragraph]:
+    if any(isinstance(block, Commands) and LEFT_OUT in block.text for block in walk(tuple(procedures))):
+        yield Paragraph(
+            msg(
+                "Long lists of data are not printed. A command that has {mark} in their place is not complete: run "
+                "its step from the script runbook.ps1, and keep a copy of the script outside the cluster.",
+                mark=LEFT_OUT,
+            )
+        )
+
+
+def _functions(definitions: str) -> Iterator[Section]:
     if definitions:
         text = msg("The commands use these definitions. Enter them first in every PowerShell session that you open.")
-        yield Section(msg("Lists of names"), (Paragraph(text), Commands(definitions)))
+        yield Section(msg("Common functions"), (Paragraph(text), Commands(definitions)))
 
 
 def _overview(runbook: Runbook, *, assumed: bool) -> Table:
@@ -198,8 +212,13 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
     if procedure is runbook.procedures[0] and runbook.blanks:
         blanks = tuple(msg("{name}: {about}", name=f"${blank.name}", about=blank.about) for blank in runbook.blanks)
         blocks.append(Checklist(blanks, label=msg("Set these variables in every new session:")))
-        blocks.append(Commands("\n".join(blank.assignment for blank in runbook.blanks)))
+        assignments = shortened("\n".join(blank.assignment for blank in runbook.blanks))
+        blocks.append(Commands(assignments))
+        if LEFT_OUT in assignments:
+            text = msg("Not complete: the list {mark} is in the parameter of this name in runbook.ps1.", mark=LEFT_OUT)
+            blocks.append(Paragraph(text, Look.NOTE))
     earlier = runbook.procedures[: runbook.procedures.index(procedure)]
+    printed = procedure
     if procedure.word == "BuildStandby" and earlier:
         known = {step.title for step in earlier[0].steps}
         own = tuple(step for step in procedure.steps if step.title not in known)
@@ -216,8 +235,9 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
                 procedure=earlier[0].title,
                 steps=shared,
             )
-        blocks, procedure = [*blocks, Paragraph(text)], replace(procedure, steps=own)
-    return Section(procedure.title, (*blocks, *_step_sections(procedure, assumed=assumed, earlier=earlier)))
+        blocks.append(Paragraph(text))
+        printed = replace(procedure, steps=own)
+    return Section(procedure.title, (*blocks, *_step_sections(printed, procedure, assumed=assumed, earlier=earlier)))
 
 
 def _writes_note() -> Message:
@@ -229,16 +249,19 @@ def _writes_note() -> Message:
 
 
 def _step_sections(
-    procedure: RunbookProcedure, *, assumed: bool = False, earlier: Sequence[RunbookProcedure] = ()
+    printed: RunbookProcedure, in_script: RunbookProcedure, *, assumed: bool, earlier: Sequence[RunbookProcedure]
 ) -> list[Section]:
-    """One section per step, or per series of steps. A step that is printed in an ``earlier`` procedure refers to it."""
+    """One section per step, or per series of steps. A step that is printed in an ``earlier`` procedure refers to it.
+
+    ``in_script`` is the same procedure with all its steps, as the script numbers them.
+    """
     sections = []
-    for steps in _headed(procedure):
+    for steps in _headed(printed):
         first = steps[0]
         if first.series is None or len(steps) == 1:
-            sections.append(_repeated(first.title, steps, earlier) or _step(first, assumed=assumed))
+            sections.append(_repeated(first.title, steps, earlier) or _step(first, in_script, assumed=assumed))
         else:
-            sections.append(_repeated(first.series, steps, earlier) or _series(first.series, steps))
+            sections.append(_repeated(first.series, steps, earlier) or _series(first.series, steps, in_script))
     return sections
 
 
@@ -254,11 +277,13 @@ def _repeated(title: Message, steps: tuple[RunbookStep, ...], earlier: Sequence[
     first = next((procedure for procedure in earlier if steps in _headed(procedure)), None)
     if first is None or isinstance(steps[0], Branch):
         return None
+    if any(LEFT_OUT in shortened(command.text) for step in steps for command in (*step.commands, *step.looks)):
+        return None  # the other procedure would send the reader to its own place in the script
     text = msg("Do the step of this name in “{procedure}”.", procedure=first.title)
     return Section(title, (Checklist((text,)),), whole=True)
 
 
-def _step(step: RunbookStep, *, assumed: bool) -> Section:
+def _step(step: RunbookStep, in_script: RunbookProcedure, *, assumed: bool) -> Section:
     blocks: list[Block] = []
     is_usual = step.owner is StaffRole.CLUSTER and step.time_us is None and step.places == (ANY_NODE,)
     if step.is_done and not is_usual:
@@ -268,7 +293,7 @@ def _step(step: RunbookStep, *, assumed: bool) -> Section:
     blocks += [Paragraph(note) for note in step.notes if not isinstance(step, Branch)]
     if step.points:
         blocks.append(Checklist(tuple(map(with_numbered_ranges, step.points))))
-    blocks += _commands((step,))
+    blocks += _commands((step,), in_script)
     if step.wait is not None:
         blocks.append(Paragraph(step.wait.text))
     if isinstance(step, Branch):
@@ -278,7 +303,7 @@ def _step(step: RunbookStep, *, assumed: bool) -> Section:
     return Section(step.title, tuple(blocks), whole=True)
 
 
-def _series(title: Message, steps: tuple[RunbookStep, ...]) -> Section:
+def _series(title: Message, steps: tuple[RunbookStep, ...], in_script: RunbookProcedure) -> Section:
     """Similar steps under one heading, each with its own check box."""
     times = [step.time_us for step in steps if step.time_us is not None]
     points = tuple(
@@ -291,7 +316,7 @@ def _series(title: Message, steps: tuple[RunbookStep, ...]) -> Section:
         for step in steps
     )
     byline = _byline(_owner_text(steps[0].owner, sum(times) or None), _places(steps))
-    return Section(title, (byline, *_commands(steps), Checklist(points)), whole=True)
+    return Section(title, (byline, *_commands(steps, in_script), Checklist(points)), whole=True)
 
 
 def _places(steps: tuple[RunbookStep, ...]) -> tuple[Message, ...]:
@@ -308,13 +333,25 @@ def _owner_text(owner: StaffRole, time_us: int | None) -> Message:
     return msg("{who}; expected time {time}", who=owner.label, time=duration_text(time_us))
 
 
-def _commands(steps: tuple[RunbookStep, ...]) -> Iterator[Block]:
+def _commands(steps: tuple[RunbookStep, ...], in_script: RunbookProcedure) -> Iterator[Block]:
     """Yield the steps' commands, under the name of their machine or array if there are several."""
     placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.looks))
+    is_complete = True
     for place, same in groupby(placed, key=lambda pair: pair[0]):
         if len(_places(steps)) > 1:
             yield Paragraph(where_text(place), Look.NOTE)
-        yield Commands("\n".join(command.text for _, command in same))
+        text = "\n".join(shortened(command.text) for _, command in same)
+        is_complete = is_complete and LEFT_OUT not in text
+        yield Commands(text)
+    if not is_complete:
+        yield Paragraph(_script_reference(steps[0], in_script), Look.NOTE)
+
+
+def _script_reference(step: RunbookStep, in_script: RunbookProcedure) -> Message:
+    """A procedure can have equal steps, so this one is found by its identity."""
+    number = next(number for number, other in enumerate(in_script.steps, start=1) if other is step)
+    call = f"runbook.ps1 -Procedure {in_script.word} -From {number}"
+    return msg("Not complete: for the data at {mark}, run this step with {call}.", mark=LEFT_OUT, call=call)
 
 
 def _drills() -> Section:

@@ -20,6 +20,7 @@ from designer.report.sections.runbook import runbook_section
 from designer.report.typesetting.pdf import pdf
 from designer.runbook.assemble import assemble as assemble_runbook
 from tests.support.shipped import sample_project
+from tests.support.unstretched import replicated
 
 RULER = BundledRuler()
 
@@ -139,3 +140,23 @@ def test_a_resync_whose_writes_nobody_entered_is_marked_as_assumed(evidence: Evi
     assert any(note.startswith("† The write throughput of the LUNs is to be confirmed") for note in assumed)
     assert any(note.startswith("Storage administrator; expected time") for note in assumed)
     assert not [note for note in notes_of(runbook_section(known)) if "†" in note]
+
+
+@pytest.mark.slow
+def test_a_step_without_its_data_names_its_own_number_in_the_script() -> None:
+    """The standby's Build is printed without the steps that it shares, so its printed numbers are not the script's."""
+    design = replicated(2, 2, vms=60)
+    section = runbook_section(gather(Project(designs=(design,)), ENGLISH, RULER))
+    assert section is not None
+    steps_in_script = {procedure.word: procedure.steps for procedure in assemble_runbook(design).procedures}
+
+    incomplete = 0
+    for step in (block for block in walk((section,)) if isinstance(block, Section) and block.whole):
+        is_incomplete = any(isinstance(block, Commands) and "<...>" in block.text for block in step.blocks)
+        reference = re.search(r"Not complete: .* runbook.ps1 -Procedure (\w+) -From (\d+)", " ".join(notes_of(step)))
+        assert is_incomplete == bool(reference)
+        if reference:
+            incomplete += 1
+            assert steps_in_script[reference[1]][int(reference[2]) - 1].title == step.title
+    assert incomplete
+    assert any(note.startswith("Long lists of data are not printed") for note in notes_of(section))
