@@ -35,6 +35,7 @@ from designer.report.sections.findings import findings_section
 from designer.report.sections.glossary import glossary_section
 from designer.report.sections.hld import networks, operations, scope
 from designer.report.sections.hld.chapters import HLD_WRITERS, OPENS_PAGE
+from designer.report.sections.hld.implementation import implementation_chapter
 from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.inventory import infrastructure
@@ -257,6 +258,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.SECURITY: lambda evidence: operations.security_section(evidence.chosen.design),
     Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
     Chapter.MONITORING: lambda evidence: operations.monitoring_section(evidence.chosen.design),
+    Chapter.IMPLEMENTATION: implementation_chapter,
     Chapter.CHANGES: changes_section,
     Chapter.ALL_CHANGES: all_changes_section,
     Chapter.STORAGE: storage_chapter,

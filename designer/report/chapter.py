@@ -36,6 +36,7 @@ class Chapter(StrEnum):
     FAILURES = "failures"
     FINDINGS = "findings"
     CAPACITY = "capacity"
+    IMPLEMENTATION = "implementation"
     MATERIALS = "materials"
     SINGLE_POINTS = "single-points"
     AVAILABILITY = "availability"
@@ -82,6 +83,7 @@ _TITLES = {
     Chapter.FAILURES: msg("Failure modes and effects"),
     Chapter.FINDINGS: msg("Findings"),
     Chapter.CAPACITY: msg("Capacity"),
+    Chapter.IMPLEMENTATION: msg("Implementation"),
     Chapter.MATERIALS: msg("Bill of materials"),
     Chapter.SINGLE_POINTS: msg("Single points of failure"),
     Chapter.AVAILABILITY: msg("Availability"),
@@ -121,6 +123,7 @@ _CHAPTERS = {
         Chapter.SECURITY,
         Chapter.BACKUP,
         Chapter.MONITORING,
+        Chapter.IMPLEMENTATION,
         Chapter.MATERIALS,
         Chapter.RUNBOOK,
         Chapter.TESTS,

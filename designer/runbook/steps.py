@@ -1,6 +1,6 @@
 """The runbook's data model: roles, commands, steps and procedures."""
 
-from enum import StrEnum
+from enum import Enum, StrEnum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -40,6 +40,18 @@ class DesignSchedule(StrEnum):
     ADDRESSES = "addresses"
     CABLES = "cables"
     ZONES = "zones"
+
+
+class KeyStep(Enum):
+    """Marks a step that the implementation plan names, and says in which of its phases.
+
+    The exit criteria of a check are also those of the phase.
+    """
+
+    BUILD = auto()
+    BUILD_CHECK = auto()
+    MOVE = auto()
+    MOVE_CHECK = auto()
 
 
 @record
@@ -111,6 +123,7 @@ class RunbookStep:
     wait: Wait | None = None
     schedule: DesignSchedule | None = None
     scheduled: tuple[Message, ...] = ()
+    key_step: KeyStep | None = None
 
     def place_of(self, command: RunbookCommand) -> Message:
         """Return the machine or array on which one of the step's commands runs."""

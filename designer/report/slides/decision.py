@@ -14,7 +14,7 @@ from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side
 from designer.report.story.advice import ClientAdvice
 from designer.report.story.headlines import risks_headline
-from designer.report.story.implementation import phases
+from designer.report.story.implementation import phase_names
 from designer.report.story.told_risks import told_risks
 
 _RISKS = Rect(BODY_BOX.x, 112, BODY_BOX.width, 384)
@@ -52,7 +52,7 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
     caveats = advice.design_caveats or tuple(filter(None, (open_errors_text((chosen,)),)))
     if caveats:
         paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
-    names = [phase.name for phase in phases(chosen.design)]
+    names = phase_names(chosen.design)
     steps = [
         typesetter.panel(box, typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY))
         for box, name in zip(side_by_side(_PHASES, len(names), gap=10), names, strict=True)

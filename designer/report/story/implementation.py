@@ -1,21 +1,166 @@
-"""How a design is put into service: the phases from ordering to hand-over."""
+"""How a design is put into service: the phases from ordering to hand-over.
+
+The work of Build and of the move, and their exit criteria, are those of the runbook's key steps. The tests are those of
+the test plan. So a product that adds a step or a test changes the plan too, and nothing is written twice.
+"""
+
+from collections.abc import Sequence
 
 from designer.base.record import record
-from designer.base.texts import Message, msg_in
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import LossKind, parse_target
+from designer.resilience.evaluation.matrix import events_of
+from designer.runbook.acceptance.migration import simulate_migration
+from designer.runbook.acceptance.plan import MIGRATION, plan_tests, tested_events
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.dialect import dialect_of
+from designer.runbook.products.storage import in_sync
+from designer.runbook.steps import KeyStep, RunbookProcedure
+from designer.storage.copies import has_second_copy
+from designer.storage.racks import SiteText, worded_for
+
+_ORDER = msg_in("phase", "Order")
+_BUILD = msg_in("phase", "Build")
+_TEST = msg_in("phase", "Test")
+_MOVE = msg_in("phase", "Move the VMs")
+_HAND_OVER = msg_in("phase", "Hand over")
+
+_LOST_PARTS: dict[LossKind, Message | SiteText] = {
+    LossKind.NODE: msg_in("failure of", "a server"),
+    LossKind.DRIVE: msg_in("failure of", "a drive"),
+    LossKind.ARRAY: msg_in("failure of", "an array"),
+    LossKind.SWITCH: msg_in("failure of", "a switch"),
+    LossKind.LINK: msg_in("failure of", "a link"),
+    LossKind.WITNESS: msg_in("failure of", "the witness"),
+    LossKind.SITE: SiteText(msg_in("failure of", "a whole site"), msg_in("failure of", "a whole rack")),
+}
+"""The tested failures that the plan names, from the smallest to the largest."""
 
 
 @record
 class ImplementationPhase:
+    """A phase: its short name, what is done, and what must be true before the next begins."""
+
     name: Message
+    work: Message
+    exit_criteria: Message
+
+
+def phase_names(design: Design) -> tuple[Message, ...]:
+    """Return the names in their order. A design without nodes has no phases, and one without VMs has no move."""
+    if not design.nodes:
+        return ()
+    if any(vm.is_vm for vm in design.vms):
+        return _ORDER, _BUILD, _TEST, _MOVE, _HAND_OVER
+    return _ORDER, _BUILD, _TEST, _HAND_OVER
 
 
 def phases(design: Design) -> tuple[ImplementationPhase, ...]:
-    """Return the phases in their order. A design without nodes has none, and one without VMs has no move."""
-    if not design.nodes:
+    """Return the phases with their content, which takes the time of writing the runbook's Build."""
+    names = phase_names(design)
+    if not names:
         return ()
-    names = [msg_in("phase", "Order"), msg_in("phase", "Build"), msg_in("phase", "Test")]
-    if any(vm.is_vm for vm in design.vms):
-        names.append(msg_in("phase", "Move the VMs"))
-    names.append(msg_in("phase", "Hand over"))
-    return tuple(ImplementationPhase(name) for name in names)
+    building = tuple(procedures_of(design, dialect_of(design)).building())
+    every = (_order(design), _build(design, building), _test(design), _move(design, building), _hand_over())
+    return tuple(phase for phase in every if phase.name in names)
+
+
+def reuses_equipment(design: Design) -> bool:
+    """Whether the client already owns a server or an array of the design, which may run VMs today."""
+    return any(node.owned for node in design.nodes) or any(array.owned for array in design.arrays)
+
+
+def _order(design: Design) -> ImplementationPhase:
+    work = [msg("Order the parts and licences, and prepare what you provide.")]
+    exit_criteria = [msg("Everything is delivered and ready for use.")]
+    if reuses_equipment(design):
+        work.append(msg("Make room on the equipment that is reused."))
+        exit_criteria.append(msg("No production VM depends on a server or volume that will be set up anew."))
+    return ImplementationPhase(_ORDER, sentences(*work), sentences(*exit_criteria))
+
+
+def _build(design: Design, building: Sequence[RunbookProcedure]) -> ImplementationPhase:
+    """A second cluster repeats the steps of the first, so the title of its procedure stands for them."""
+    titles: list[Message] = []
+    for procedure in building:
+        own = _titles((procedure,), KeyStep.BUILD, KeyStep.BUILD_CHECK)
+        repeats_steps = any(title in titles for title in own)
+        titles += [procedure.title] if repeats_steps else own
+    exit_criteria = sentences(*_checks(building, KeyStep.BUILD_CHECK), _copies_in_sync(design))
+    return ImplementationPhase(_BUILD, _as_sentences(titles), exit_criteria)
+
+
+def _test(design: Design) -> ImplementationPhase:
+    # Without rows of failures, the plan has only the planned moves, and no failure needs to be evaluated.
+    moves = plan_tests(design, (), simulate_migration(design)[0])
+    failures = tuple(tested_events(design, events_of(design)))
+    work = [
+        msg_n(
+            "Run the {n} test of the test plan with test VMs.",
+            "Run the {n} tests of the test plan with test VMs.",
+            len(moves) + len(failures),
+        )
+    ]
+    if any(test.event == MIGRATION for test in moves):
+        work.append(msg("Live migrate a VM under load."))
+    if any(test.event != MIGRATION for test in moves):
+        work.append(msg("Fail over to the standby site and back."))
+    if parts := _lost_parts(design, failures):
+        work.append(msg("Cause the failure of {parts}, one at a time.", parts=parts))
+    exit_criteria = msg("Every test is within its limit for outage and data loss, or you have accepted the deviation.")
+    return ImplementationPhase(_TEST, sentences(*work), exit_criteria)
+
+
+def _move(design: Design, building: Sequence[RunbookProcedure]) -> ImplementationPhase:
+    exit_criteria = sentences(
+        *_checks(building, KeyStep.MOVE_CHECK),
+        _copies_in_sync(design),
+        msg("The owners of the applications confirm that they work."),
+    )
+    work = _as_sentences(_titles(building, KeyStep.MOVE, KeyStep.MOVE_CHECK))
+    return ImplementationPhase(_MOVE, work, exit_criteria)
+
+
+def _hand_over() -> ImplementationPhase:
+    return ImplementationPhase(
+        _HAND_OVER,
+        msg("Record the installed state, and take your administrators through the runbook."),
+        msg("The as-built documentation is signed."),
+    )
+
+
+def _titles(procedures: Sequence[RunbookProcedure], *marks: KeyStep) -> list[Message]:
+    """Return the titles of the steps with these marks, each once."""
+    titles = []
+    for procedure in procedures:
+        titles += [step.title for step in procedure.steps if step.key_step in marks]
+    return list(dict.fromkeys(titles))
+
+
+def _checks(procedures: Sequence[RunbookProcedure], mark: KeyStep) -> list[Message]:
+    """Return the exit criteria of the steps with this mark. Of a step that both clusters have, those of the first."""
+    by_title: dict[Message, Message] = {}
+    for procedure in procedures:
+        for step in procedure.steps:
+            if step.key_step is mark:
+                by_title.setdefault(step.title, step.exit_criteria)
+    return list(by_title.values())
+
+
+def _copies_in_sync(design: Design) -> Message | None:
+    """Return the runbook's health check of the volumes that have a second copy."""
+    copied = tuple(lun for lun in design.luns if has_second_copy(design, lun))
+    return in_sync(design, copied) if copied else None
+
+
+def _lost_parts(design: Design, failures: Sequence[str]) -> tuple[Message, ...]:
+    tested = set()
+    for event in failures:
+        losses = parse_target(event, design)[0]
+        tested.update(loss.kind for loss in losses)
+    return tuple(worded_for(part, design) for kind, part in _LOST_PARTS.items() if kind in tested)
+
+
+def _as_sentences(titles: Sequence[Message]) -> Message:
+    return sentences(*(msg("{text}.", text=title) for title in titles))

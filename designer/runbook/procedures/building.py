@@ -1,6 +1,7 @@
 """The procedure that builds and validates the cluster (see docs/runbook.md), and the acceptance tests."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
@@ -32,6 +33,7 @@ from designer.runbook.quoting import quoted
 from designer.runbook.steps import (
     EVERY_NODE,
     AcceptanceTest,
+    KeyStep,
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
@@ -125,7 +127,9 @@ def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Runbook
 def _features_step(design: Design, dialect: Dialect) -> RunbookStep:
     if is_plain_host(design):
         installed = msg("The role is installed and still present after a restart.")
-        return RunbookStep(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
+        return RunbookStep(
+            msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed, key_step=KeyStep.BUILD_CHECK
+        )
     replicas = bool(replica_volumes(design))
     return RunbookStep(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")
@@ -141,12 +145,13 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield from disks.format_step(design, dialect)
     for kind in storage_steps(design):
         yield from kind.prepare_volumes(design)
-    yield _validation_step(design)
+    yield replace(_validation_step(design), key_step=KeyStep.BUILD_CHECK)
     yield RunbookStep(
         msg("Create the cluster"),
         (cmdlets.create(design),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Up.", "{nodes} are Up.", len(design.nodes), nodes=_names(design)),
+        key_step=KeyStep.BUILD,
     )
 
 
@@ -209,6 +214,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
         _quorum_exit_criteria(design, non_voting=tuple(node.name for node in non_voting)),
         points=tuple(witness_points(design)),
         notes=tuple(notes),
+        key_step=KeyStep.BUILD_CHECK,
     )
 
 
@@ -314,6 +320,7 @@ def _enabler_step(design: Design) -> Iterator[RunbookStep]:
             msg("Turn Delay Failback on.") if settings.delay_failback else msg("Turn Delay Failback off."),
         ),
         references=("S1",),
+        key_step=KeyStep.BUILD,
         runs_on=EVERY_NODE,
     )
 

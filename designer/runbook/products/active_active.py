@@ -19,7 +19,7 @@ from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, Instruction, commands_of
 from designer.runbook.provisioning.addressing import address_points
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, RunbookCommand, RunbookStep, StaffRole
+from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, KeyStep, RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.arbitration import arbitration_of, lacks_preference
@@ -52,7 +52,7 @@ class ActiveActiveSteps(StorageSteps):
                 _known(mirrors).mirror or _MIRROR,
             )
             step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
-            yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
+            yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True, key_step=KeyStep.BUILD)
         yield _mapping_step(design)
 
     def change_preference(self, design: Design, dialect: Dialect, home: Site, to: Site) -> Iterator[RunbookStep]:

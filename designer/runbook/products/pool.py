@@ -19,7 +19,7 @@ from designer.runbook.products.maintenance_mode import enter_maintenance_mode, l
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import name_folders
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
+from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.runbook.timing.rehearsal import RehearsedFailure
 from designer.storage.pool_quorum import copies_per_node
 
@@ -156,6 +156,7 @@ def enabling_step(command: RunbookCommand, looks: tuple[RunbookCommand, ...], se
         looks,
         seen,
         notes=(msg("The pool claims every eligible drive of the nodes."),),
+        key_step=KeyStep.BUILD,
         owner=StaffRole.STORAGE,
         is_condition=True,
     )

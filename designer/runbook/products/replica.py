@@ -24,7 +24,7 @@ from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE
 from designer.runbook.provisioning.networks import replication_networks
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
+from designer.runbook.steps import ANY_NODE, KeyStep, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import kind_of
 from designer.storage.selection import replica_volumes
@@ -127,6 +127,7 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         (RunbookCommand(_create(design, groups), _SOURCES, by_hand=True, runs_on=ANY_NODE),),
         (RunbookCommand("Get-SRPartnership", _SOURCES),),
         msg("Every partnership is listed."),
+        key_step=KeyStep.BUILD,
         points=tuple(_log_points(design, groups)),
         notes=(
             msg("All data on the destination volumes is overwritten."),

@@ -12,7 +12,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import MOST_LINES, Row, array_of, repeated
 from designer.runbook.provisioning.networks import SET_VM_TYPE_PARAMETER
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import RunbookCommand, RunbookStep
+from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order
 
 _SOURCES = ("S60", "S6")
@@ -68,6 +68,7 @@ def start_step(design: Design) -> RunbookStep:
         tuple(RunbookCommand(text, _SOURCES) for text in (starting, clearing) if text),
         (RunbookCommand("Get-ClusterGroup"),),
         msg("Every role is Online on its assigned node."),
+        key_step=KeyStep.MOVE_CHECK,
     )
 
 

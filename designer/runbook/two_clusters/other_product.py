@@ -10,7 +10,7 @@ from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.provisioning.virtual_tpm import certificate_step
-from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole, name_of
+from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
 from designer.runbook.two_clusters import failover
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED
 from designer.runbook.two_clusters.sites import SET_UP, link_step
@@ -38,12 +38,19 @@ def manual_set_up(clusters: Clusters) -> RunbookProcedure:
     steps = (
         link_step(clusters, msg("The ports that the product's documentation lists are open between the sites.")),
         *certificate_step(clusters.design, clusters.replicated),
-        RunbookStep(msg("Install the replication product"), points=installing),
+        RunbookStep(msg("Install the replication product"), points=installing, key_step=KeyStep.BUILD),
         RunbookStep(
             msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", count),
             points=tuple(_jobs(clusters)),
+            key_step=KeyStep.MOVE,
         ),
-        RunbookStep(msg("Send the first copy"), seen=_CURRENT, time_us=copy_us, notes=(FIRST_COPY_NOTE,)),
+        RunbookStep(
+            msg("Send the first copy"),
+            seen=_CURRENT,
+            time_us=copy_us,
+            notes=(FIRST_COPY_NOTE,),
+            key_step=KeyStep.MOVE_CHECK,
+        ),
         RunbookStep(msg("Prepare the failover plan"), points=plan),
     )
     return _in_product(clusters, replace(SET_UP, steps=steps, time_us=copy_us))

@@ -22,7 +22,7 @@ from designer.runbook.provisioning.single_host import FOLDER, host_path
 from designer.runbook.provisioning.virtual_tpm import certificate_step
 from designer.runbook.provisioning.vm_adapters import adapter_rows, connections
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import EVERY_NODE, RunbookProcedure, RunbookStep, Wait, name_of
+from designer.runbook.steps import EVERY_NODE, KeyStep, RunbookProcedure, RunbookStep, Wait, name_of
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
 from designer.runbook.two_clusters.sites import SET_UP, link_step
@@ -157,6 +157,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
             msg("Test the connection in both directions"),
             looks=tuple(tests),
             seen=msg("Every node reports a successful connection."),
+            key_step=KeyStep.BUILD,
         ),
         *certificate_step(clusters.design, clusters.replicated),
         _enabling_step(clusters, dialect),
@@ -174,6 +175,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
             ),
             references=("S441",),
             wait=copy_wait(primary, copy_us),
+            key_step=KeyStep.MOVE_CHECK,
         ),
         *_network_steps(clusters),
     )
@@ -233,6 +235,7 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
         (command(*lines, source="S273"),),
         notes=(*notes, msg("After a crash, resynchronization starts automatically between 18:30 and 06:00.")),
         references=("S442",),
+        key_step=KeyStep.MOVE,
     )
 
 

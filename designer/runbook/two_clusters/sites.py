@@ -10,7 +10,7 @@ from designer.replica.clusters import Clusters, each_cluster
 from designer.replica.links import replica_links
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
-from designer.runbook.steps import NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole, name_of
+from designer.runbook.steps import NETWORK_DEVICES, KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
 
 SET_UP = RunbookProcedure("BuildReplication", msg("Set up replication"), (msg("Once, after both sites are built."),))
 
@@ -42,5 +42,9 @@ def link_step(clusters: Clusters, *ports: Message) -> RunbookStep:
     )
     routed = msg("The management networks of both sites are routed to each other, and all names resolve at both.")
     return RunbookStep(
-        msg("Connect the sites"), points=(*links, routed, *ports), owner=StaffRole.NETWORK, runs_on=NETWORK_DEVICES
+        msg("Connect the sites"),
+        points=(*links, routed, *ports),
+        owner=StaffRole.NETWORK,
+        runs_on=NETWORK_DEVICES,
+        key_step=KeyStep.BUILD,
     )
