@@ -1,4 +1,4 @@
-"""Generate the design document of a project as PDF, Word or Excel: analyse, assemble, write."""
+"""Generate the design document of a project as PDF, Word or Excel, or its slides: analyse, assemble, write."""
 
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
@@ -30,6 +30,8 @@ if TYPE_CHECKING:
 Progress = Callable[[float], None]
 DocumentKind = Literal["pdf", "docx", "xlsx"]
 DOCUMENT_KINDS: tuple[DocumentKind, ...] = get_args(DocumentKind)
+ReportKind = Literal[DocumentKind, "pptx"]
+REPORT_KINDS: tuple[ReportKind, ...] = get_args(ReportKind)
 _SHARE_OF_SUBJECT, _ANALYSED, _ASSEMBLED = 0.25, 0.25, 0.75
 
 
@@ -43,7 +45,7 @@ def report(  # noqa: PLR0913 - the document's options
     also: Collection[Chapter] = (),
     reproducible: bool = False,
     progress: Progress | None = None,
-    kind: DocumentKind = "pdf",
+    kind: ReportKind = "pdf",
     paper: Paper | None = None,
     word_template: bytes | None = None,
     warn: Callable[[Message], None] | None = None,
@@ -58,16 +60,19 @@ def report(  # noqa: PLR0913 - the document's options
     ``paper`` overrides the template's page size. ``word_template`` is a .docx or .dotx file whose styles a Word
     document takes. ``warn`` is told of a choice without a reason, outdated texts, and unprintable characters.
     ``collected`` is the installed cluster, which the as-built document compares with the design.
+
+    The ``kind`` "pptx" gives the slides, on which the profile, the chapters and the paper have no effect.
     """
     if paper is not None:
         template = project.document.template.evolve(paper=paper)
         project = project.evolve(document=project.document.evolve(template=template))
     early = scaled_progress(progress, 0.0, _SHARE_OF_SUBJECT * 1.5) if progress else None  # it reports two thirds
-    compares = (
-        kind != "xlsx"
-        and design_id is None
-        and prints_comparison(project, profile, printed_chapters(project.document, profile, without, also))
-    )
+    if kind == "xlsx" or design_id is not None:
+        compares = False
+    elif kind == "pptx":
+        compares = len(project.designs) > 1
+    else:
+        compares = prints_comparison(project, profile, printed_chapters(project.document, profile, without, also))
     subject = find_subject(project, design_id, early, with_comparison=compares)
     if warn is not None:
         for warning in filter(None, (subject.warning, *text_warnings(project, subject.design))):
@@ -104,9 +109,11 @@ class DocumentWriter:
         self._evidence: Evidence | None = None
         self._trees: dict[tuple[Profile, Sheet | None], Document] = {}
 
-    def write(self, profile: Profile, kind: DocumentKind, progress: Progress) -> bytes:
+    def write(self, profile: Profile, kind: ReportKind, progress: Progress) -> bytes:
         if kind == "xlsx":
             return self._workbook(progress)
+        if kind == "pptx":
+            return self.slides(progress)
         later = scaled_progress(progress, _ASSEMBLED, 1.0)
         if kind == "pdf":
             tree = self._tree(profile, None, progress)
@@ -130,16 +137,30 @@ class DocumentWriter:
             warn=self._warnings.append,
         )
 
+    def slides(self, progress: Progress) -> bytes:
+        """Return the PowerPoint file. With several variants, the subject needs its comparison."""
+        from designer.report.office.powerpoint.writer import powerpoint  # noqa: PLC0415 - only slides need it
+        from designer.report.slides.compose import build_deck  # noqa: PLC0415 - as above
+
+        deck = build_deck(self._gathered(scaled_progress(progress, 0.0, _ANALYSED)))
+        later = scaled_progress(progress, _ANALYSED, 1.0)
+        return powerpoint(deck, self.translator, reproducible=self.reproducible, progress=later)
+
     def warnings(self) -> tuple[Message, ...]:
         """Name the unprintable characters and the replaced Word fields in all that was written."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
-    def _tree(self, profile: Profile, sheet: Sheet | None, progress: Progress) -> Document:
+    def _gathered(self, progress: Progress) -> Evidence:
         if self._evidence is None:
-            early = scaled_progress(progress, 0.0, _ANALYSED)
-            self._evidence = evidence_for(self.subject, self.translator, self.ruler, today=self._today, progress=early)
+            self._evidence = evidence_for(
+                self.subject, self.translator, self.ruler, today=self._today, progress=progress
+            )
+        return self._evidence
+
+    def _tree(self, profile: Profile, sheet: Sheet | None, progress: Progress) -> Document:
+        gathered = self._gathered(scaled_progress(progress, 0.0, _ANALYSED))
         if (profile, sheet) not in self._trees:
-            evidence = replace(self._evidence, collected=self.collected, sheet=sheet)
+            evidence = replace(gathered, collected=self.collected, sheet=sheet)
             date, middle = date_text(evidence.date), scaled_progress(progress, _ANALYSED, _ASSEMBLED)
             self._trees[profile, sheet] = assemble(
                 evidence, profile, date, self.without, also=self.also, progress=middle

@@ -61,7 +61,9 @@ def main_job(inside: Runner, folder: Path) -> None:
     expect('"completed"' in geocluster("simulate", _PROJECT, "--migrate", "VM-01", "--to", "S1", "--json"), "no move")
     geocluster("export", _PROJECT, "-o", "out", "--language", "cs")
     geocluster("draw", _PROJECT, "-o", "trial.png")
-    for name, start in (("out/hld.pdf", b"%PDF"), ("out/lld.docx", b"PK"), ("trial.png", b"\x89PNG")):
+    geocluster("report", _PROJECT, "-o", "slides.pptx")
+    starts = {"out/hld.pdf": b"%PDF", "out/lld.docx": b"PK", "trial.png": b"\x89PNG", "slides.pptx": b"PK"}
+    for name, start in starts.items():
         expect((folder / name).read_bytes().startswith(start), f"{name} is not of its type")
 
 

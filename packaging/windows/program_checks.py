@@ -46,6 +46,8 @@ def run_main_job(wine: Wine, program: Path, folder: Path, version: str, *, langu
     simulated = geocluster("simulate", *design, "--migrate", "vm-01", "--to", "s1", "--json")
     output = geocluster("export", *design, "-o", exported.name, "--issue", "1.0", timeout_s=600)
     expect(exported.name in output, f"export printed: {output}")
+    geocluster("report", *design, "-o", "slides.pptx", timeout_s=600)
+    expect(zipfile.is_zipfile(folder / "slides.pptx"), "slides.pptx is not a PowerPoint file.")
     texts = {"check": geocluster("check", *design, codes=(0, 1)), "simulate": str(json.loads(simulated))}
     texts |= {name: _text_of(exported / name) for name in ("hld.pdf", "lld.docx", "runbook.md", "runbook.ps1")}
     for name, text in texts.items():

@@ -27,7 +27,7 @@ LATER = (
     *("comparison", "engine", "film", "inventory", "report", "runbook"),
     *("analysis.availability", "analysis.rule", "resilience.failover", "resilience.evaluation.verdict"),
     *("app.modes", "app.panels.guide", "app.panels.properties", "app.panels.tables", "app.search", "app.tour"),
-    *("docx", "networkx", "numpy", "openpyxl", "pypdfium2", "reportlab.platypus", "PySide6.QtNetwork"),
+    *("docx", "networkx", "numpy", "openpyxl", "pptx", "pypdfium2", "reportlab.platypus", "PySide6.QtNetwork"),
 )
 
 

@@ -17,7 +17,10 @@ from designer.app.services.preferences import Preferences
 from designer.app.services.settings_store import ChoiceSetting, Flag
 from designer.persistence.log_file import log_path, recent_errors
 
-_PACKAGES = ("babel", "networkx", "numpy", "openpyxl", "pillow", "pydantic", "pypdfium2", "python-docx", "reportlab")
+_PACKAGES = (
+    *("babel", "networkx", "numpy", "openpyxl", "pillow", "pydantic", "pypdfium2"),
+    *("python-docx", "python-pptx", "reportlab"),
+)
 
 
 def versions() -> tuple[str, ...]:

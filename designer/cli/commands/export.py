@@ -28,7 +28,7 @@ def run(arguments: Namespace, console: Console) -> int:
     ticks = {item: tuple(offered_formats(item)) for item in Deliverable}
     order = HandoverOrder(
         named_place(arguments.output),
-        ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.ANIMATIONS: ()},
+        ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.SLIDES: (), Deliverable.ANIMATIONS: ()},
         console.translator.language,
         design_id=None if arguments.design is None else design.id,
         version=arguments.issue,

@@ -1,4 +1,4 @@
-"""``geocluster report``: the design document as PDF, Word or Excel."""
+"""``geocluster report``: the design document as PDF, Word or Excel, or the slides as PowerPoint."""
 
 from argparse import Namespace
 from pathlib import Path, PurePath
@@ -15,7 +15,7 @@ from designer.model.project_data.authoring import Paper
 from designer.persistence.files import load
 from designer.persistence.template_file import load_template
 from designer.report.chapter import Chapter
-from designer.report.document import DOCUMENT_KINDS, DocumentKind, report
+from designer.report.document import REPORT_KINDS, ReportKind, report
 from designer.report.profile import Profile
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ _WORD_TEMPLATES = (".docx", ".dotx", ".docm", ".dotm")
 
 def add_options(options: Options) -> None:
     add_project_options(options, design=False)
-    options.option("-o", "--output", metavar="OUT.pdf|.docx|.xlsx", required=True, about=msg("output file"))
+    options.option("-o", "--output", metavar="OUT.pdf|.docx|.xlsx|.pptx", required=True, about=msg("output file"))
     options.choice("--profile", Profile, default="hld", about=msg("document type"))
     chapters = tuple(Chapter)
     options.repeatable(
@@ -64,6 +64,8 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     kind = _kind_of(arguments.output)
     refuse_onto_input(arguments.output, arguments.file)
+    if kind == "pptx":
+        _refuse_document_options(arguments)
     collected = _collected(arguments)
     if both := tuple(chapter for chapter in arguments.also if chapter in arguments.without):
         raise UsageError(
@@ -76,7 +78,7 @@ def run(arguments: Namespace, console: Console) -> int:
         project, word_template = _with_template(project, arguments.template, kind)
     PreparedOutput(b"", arguments.output).discard()  # an unwritable destination is reported before the long part
     warnings: list[Message] = []
-    working = msg("Generating the document")
+    working = msg("Generating the slides") if kind == "pptx" else msg("Generating the document")
     data = report(
         project,
         profile=Profile(arguments.profile),
@@ -95,8 +97,26 @@ def run(arguments: Namespace, console: Console) -> int:
     write_deliverable(data, arguments.output, console, project)
     for warning in warnings:
         console.note(warning)
-    console.note(msg("Document written to {file}.", file=arguments.output))
+    if kind == "pptx":
+        console.note(msg("Slides written to {file}.", file=arguments.output))
+    else:
+        console.note(msg("Document written to {file}.", file=arguments.output))
     return 0
+
+
+def _refuse_document_options(arguments: Namespace) -> None:
+    """The slides have no profile, chapters or paper."""
+    is_given = {
+        "--profile": Profile(arguments.profile) is not Profile.HLD,
+        "--with": bool(arguments.also),
+        "--without": bool(arguments.without),
+        "--paper": arguments.paper is not None,
+        "--collected": arguments.collected is not None,
+    }
+    for option, given in is_given.items():
+        if given:
+            message = msg("{option} does not apply to slides. Leave it out.", option=option)
+            raise UsageError("option-not-for-slides", message)
 
 
 def _collected(arguments: Namespace) -> "CollectedCluster | None":
@@ -113,14 +133,14 @@ def _collected(arguments: Namespace) -> "CollectedCluster | None":
     return read_collected(arguments.collected)
 
 
-def _kind_of(output: str) -> DocumentKind:
-    for kind in DOCUMENT_KINDS:
+def _kind_of(output: str) -> ReportKind:
+    for kind in REPORT_KINDS:
         if output.lower().endswith(f".{kind}"):
             return kind
-    raise unknown_format(output, DOCUMENT_KINDS, "report-suffix")
+    raise unknown_format(output, REPORT_KINDS, "report-suffix")
 
 
-def _with_template(project: Project, name: str, kind: DocumentKind) -> tuple[Project, bytes | None]:
+def _with_template(project: Project, name: str, kind: ReportKind) -> tuple[Project, bytes | None]:
     """Return the project with a saved template applied, or unchanged with the content of a Word template."""
     suffix = PurePath(name).suffix.lower()
     if suffix == ".json":

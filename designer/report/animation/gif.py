@@ -1,6 +1,6 @@
 """A film as a looping GIF: one palette for all frames, and only the pixels that change."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import cast
 
@@ -35,7 +35,13 @@ def gif(
 ) -> bytes:
     """Return the GIF, at most ``limit`` pixels wide and high."""
     progress(0.0)
-    raster, shown = Raster(film, palette, limit), samples(film, per_second, most=_MOST_FRAMES)
+    return gif_of_samples(Raster(film, palette, limit), samples(film, per_second, most=_MOST_FRAMES), palette, progress)
+
+
+def gif_of_samples(
+    raster: Raster, shown: Sequence[TimedCue], palette: Palette, progress: Callable[[float], None]
+) -> bytes:
+    """Return a GIF of these cues, in this order. Each is shown until its ``end_s``."""
     typical = shown[:: max(1, len(shown) // _PALETTE_FRAMES)]
     colours = _colours(palette, raster.frames(sample.cue for sample in typical))
     first = Image.new("P", raster.size)
@@ -83,7 +89,7 @@ def _cell(colour: _Colour) -> _Colour:
 
 
 def _indexed(
-    raster: Raster, shown: tuple[TimedCue, ...], colours: list[_Colour], progress: Callable[[float], None]
+    raster: Raster, shown: Sequence[TimedCue], colours: list[_Colour], progress: Callable[[float], None]
 ) -> Iterator[tuple[Image.Image, float]]:
     """Yield each frame as a greyscale image of palette indices, with the time at which it ends."""
     lookup = Image.new("P", (1, 1))

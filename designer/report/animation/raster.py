@@ -25,13 +25,16 @@ _MAX_SCALE = 2.0
 
 
 class Raster:
-    """Draws frames that fit into ``limit`` pixels. Width and height are even, as video encoders require."""
+    """Draws frames that fit into ``limit`` pixels. Width and height are even, as video encoders require.
 
-    def __init__(self, film: Playable, palette: Palette, limit: tuple[int, int]) -> None:
+    A frame shows ``view``: the film's bounds and a ``margin``, in the points of its scenes.
+    """
+
+    def __init__(self, film: Playable, palette: Palette, limit: tuple[int, int], margin: float = _MARGIN) -> None:
         self._film, self._palette = film, palette
-        self._view = film.captioned_bounds.grown(_MARGIN).whole()
-        self._scale = min(limit[0] / self._view.width, limit[1] / self._view.height, _MAX_SCALE)
-        width, height = (2 * ceil(round(side * self._scale) / 2) for side in (self._view.width, self._view.height))
+        self.view = film.captioned_bounds.grown(margin).whole()
+        self._scale = min(limit[0] / self.view.width, limit[1] / self.view.height, _MAX_SCALE)
+        width, height = (2 * ceil(round(side * self._scale) / 2) for side in (self.view.width, self.view.height))
         self.size = width, height
 
     def frames(self, cues: Iterable[Cue]) -> Iterator[Image.Image]:
@@ -60,7 +63,7 @@ class Raster:
         before: Scene | None = None
         for cue in cues:
             scene = self._film.captioned(cue)
-            area = self._aligned(self._view.grown(_BLEED) if before is None else _difference(before, scene))
+            area = self._aligned(self.view.grown(_BLEED) if before is None else _difference(before, scene))
             before = scene
             if area is None:
                 yield None
@@ -68,7 +71,7 @@ class Raster:
                 yield Scene(tuple(item for item in scene.items if item.bounds.overlaps(area, _BLEED))), area
 
     def _pixels(self, x: float, y: float) -> tuple[float, float]:
-        return (x - self._view.x) * self._scale, (y - self._view.y) * self._scale
+        return (x - self.view.x) * self._scale, (y - self.view.y) * self._scale
 
     def _aligned(self, area: Rect | None) -> Rect | None:
         """Round an area outwards to even pixels, because a video has one colour for two by two of them."""
@@ -76,7 +79,7 @@ class Raster:
             return None
         left, top = (2 * floor(value / 2) / self._scale for value in self._pixels(area.x, area.y))
         right, bottom = (2 * ceil(value / 2) / self._scale for value in self._pixels(area.right, area.bottom))
-        return Rect(self._view.x + left, self._view.y + top, right - left, bottom - top)
+        return Rect(self.view.x + left, self.view.y + top, right - left, bottom - top)
 
 
 def _difference(before: Scene, after: Scene) -> Rect | None:

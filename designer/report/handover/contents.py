@@ -46,6 +46,8 @@ def planned_files(
     for item in (Deliverable.HLD, Deliverable.LLD, Deliverable.TABLES):
         write = partial(documents.write, Profile.LLD if item is Deliverable.LLD else Profile.HLD)
         yield from ((f"{item}.{kind}", partial(write, kind)) for kind in DOCUMENT_KINDS if kind in ticks[item])
+    if "pptx" in ticks[Deliverable.SLIDES]:
+        yield "slides.pptx", documents.slides
     yield from ((f"runbook.{kind}", partial(procedures, kind)) for kind in ticks[Deliverable.RUNBOOK])
     pictures = [kind for kind in PICTURE_KINDS if kind in ticks[Deliverable.DIAGRAMS]]
     yield from ((f"{view}.{kind}", partial(drawn, view, kind)) for view in order.views for kind in pictures)

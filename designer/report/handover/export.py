@@ -21,7 +21,7 @@ from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
 
-_EFFORTS = {".pdf": 6, ".docx": 4, ".html": 4, ".mp4": 30}
+_EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".mp4": 30}
 """Rough times for the progress bar; any other file counts as 1."""
 _ASSESSED, _GENERATED = 0.15, 0.98
 

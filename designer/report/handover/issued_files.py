@@ -2,8 +2,8 @@
 
 The files themselves are asked, not the project: the version may be of another project, of an earlier release, or of a
 project that was not saved afterwards. The cover of an issued document gives its version and the status Final. The
-runbook, tables and diagrams have no cover, and belong to the documents beside them. A version that is exported without
-any document gets a hidden note with its name instead.
+slides, runbook, tables and diagrams have no such cover, and belong to the documents beside them. A version that is
+exported without any document gets a hidden note with its name instead.
 """
 
 import html
@@ -27,6 +27,7 @@ from designer.report.terms import STATUS
 VERSION_NOTE = ".geocluster-version"
 DOCUMENTS = ("hld.pdf", "lld.pdf", "hld.docx", "lld.docx")
 _WITHOUT_COVER = (
+    "slides.pptx",
     "tables.xlsx",
     "runbook.md",
     "runbook.ps1",

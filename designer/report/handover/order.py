@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 class Deliverable(StrEnum):
     HLD = "hld"
     LLD = "lld"
+    SLIDES = "slides"
     TABLES = "tables"
     RUNBOOK = "runbook"
     DIAGRAMS = "diagrams"
@@ -32,6 +33,7 @@ class Deliverable(StrEnum):
 _OFFERS = {
     Deliverable.HLD: (msg("High-level design"), {"pdf": "PDF", "docx": "Word"}),
     Deliverable.LLD: (msg("Low-level design"), {"pdf": "PDF", "docx": "Word"}),
+    Deliverable.SLIDES: (msg("Slides"), {"pptx": "PowerPoint"}),
     Deliverable.TABLES: (msg("Tables"), {"xlsx": "Excel"}),
     Deliverable.RUNBOOK: (msg("Runbook"), {"md": "Markdown", "ps1": "PowerShell"}),
     Deliverable.DIAGRAMS: (msg("Diagrams"), {"svg": "SVG", "png": "PNG", "drawio": "draw.io"}),

@@ -1,1 +1,1 @@
-"""The document as a Word file, and its tables as an Excel workbook."""
+"""The document as a Word file, its tables as an Excel workbook, and the slides as a PowerPoint file."""

@@ -1,10 +1,12 @@
-"""What Word and Excel files share: the time stamp and the ZIP container."""
+"""What Word, Excel and PowerPoint files share: their properties and the ZIP container."""
 
 import io
 import zipfile
 from collections.abc import Mapping
 from datetime import UTC, datetime
 
+LOCALES = {"en": "en-GB", "cs": "cs-CZ"}
+LONGEST_PROPERTY = 255
 _NO_DATE = datetime(2000, 1, 1, tzinfo=UTC)
 
 

@@ -10,7 +10,7 @@ from designer.app.widgets.parts import named
 from designer.base.texts import Message, Translator
 from designer.report.handover.order import Deliverable, offered_formats
 
-_OFF_AT_FIRST = {"runbook", "diagrams", "animations", "animations.mp4"}
+_OFF_AT_FIRST = {"slides", "runbook", "diagrams", "animations", "animations.mp4"}
 
 
 class DeliverableTicks(QWidget):
@@ -38,6 +38,12 @@ class DeliverableTicks(QWidget):
         stored = self._preferences.export_ticks
         for key, tick in self.buttons.items():
             tick.setChecked(key in stored if stored else key not in _OFF_AT_FIRST)
+        for item in Deliverable:
+            keys = [f"{item}.{suffix}" for suffix in offered_formats(item)]
+            # Ticks that an earlier release stored have no format for a deliverable that is new.
+            if not any(self.buttons[key].isChecked() for key in (item.value, *keys)):
+                self.buttons[keys[0]].setChecked(True)
+        for tick in self.buttons.values():
             tick.toggled.connect(self._store)
 
     def ticked(self) -> dict[Deliverable, list[str]]:

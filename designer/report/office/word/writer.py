@@ -13,7 +13,7 @@ from designer.drawing.graphics.xml_text import xml_safe
 from designer.model.project_data.authoring import Paper
 from designer.model.project_data.register import DocumentDetails
 from designer.report.content import Document
-from designer.report.office.archive import repacked, time_stamp
+from designer.report.office.archive import LOCALES, LONGEST_PROPERTY, repacked, time_stamp
 from designer.report.office.word.body import Body
 from designer.report.office.word.flow import BodyWriter
 from designer.report.office.word.margin_fields import settle_fields
@@ -24,8 +24,6 @@ from designer.report.office.word.styles import catalogue
 from designer.report.office.word.stylesheet import Stylesheet
 from designer.report.paper import Sheet
 
-_LOCALES = {"en": "en-GB", "cs": "cs-CZ"}
-_LONGEST_PROPERTY = 255
 _SHARE_OF_BLOCKS = 0.9
 _TEMPLATE_ALLOWANCE = 40.0
 """Points kept free for a template's larger heading and wider font, and for the identity line in its footer."""
@@ -52,7 +50,7 @@ def word(  # noqa: PLR0913 - the document's options
     file = blank() if template is None else from_template(template)
     portrait, landscape = page_setups(file, paper, document.template.paper, has_template=template is not None)
     widths = (portrait.sheet.room_width, landscape.sheet.room_width)
-    styles = Stylesheet(file, catalogue(document.template, widths), _LOCALES[translator.language])
+    styles = Stylesheet(file, catalogue(document.template, widths), LOCALES[translator.language])
     decorator = Decorator(file, document, styles, translator)
     decorator.decorate(portrait, landscape)
     flow = BodyWriter(styles, translator, ruler, PageSetup(decorator.cover(portrait.properties), portrait.sheet))
@@ -93,9 +91,9 @@ def _describe(file: WordFile, document: Document, translator: Translator, *, rep
         "comments": document.marks.origin,
         "identifier": document.marks.document_id,
         "version": document.marks.version,
-        "language": _LOCALES[translator.language],
+        "language": LOCALES[translator.language],
     }
     for name, text in texts.items():
-        setattr(properties, name, xml_safe(translator.render(text))[:_LONGEST_PROPERTY])
+        setattr(properties, name, xml_safe(translator.render(text))[:LONGEST_PROPERTY])
     properties.created = properties.modified = time_stamp(document.date, reproducible=reproducible)
     properties.revision = 1

@@ -1,0 +1,58 @@
+"""The layouts that New Slide offers, and which of them a slide of the deck takes."""
+
+from dataclasses import replace
+
+from designer.base.record import record
+from designer.base.texts import Message, msg_in
+from designer.drawing.graphics.geometry import Rect
+from designer.report.office.powerpoint.markup import PlaceholderKey
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic, TextArea
+
+TITLE = PlaceholderKey("title", 0, "Title")
+COVER_TITLE = PlaceholderKey("ctrTitle", 0, "Title")
+SUBTITLE = PlaceholderKey("subTitle", 1, "Subtitle")
+FOOTER = PlaceholderKey("ftr", 11, "Footer")
+SLIDE_NUMBER = PlaceholderKey("sldNum", 12, "Slide Number")
+
+_COLUMN_GAP = 32.0
+_LEFT_COLUMN = replace(BODY_BOX, width=(BODY_BOX.width - _COLUMN_GAP) / 2)
+_RIGHT_COLUMN = replace(_LEFT_COLUMN, x=BODY_BOX.right - _LEFT_COLUMN.width)
+
+
+@record
+class MasterLayout:
+    """``kind`` is the layout's type in the schema. A layout has a placeholder for text or a table in each box."""
+
+    kind: str
+    name: Message
+    content_boxes: tuple[Rect, ...] = ()
+
+    @property
+    def title_key(self) -> PlaceholderKey:
+        return COVER_TITLE if self is COVER else TITLE
+
+    @property
+    def content_keys(self) -> tuple[PlaceholderKey, ...]:
+        if self is COVER:
+            return (SUBTITLE,)
+        return tuple(PlaceholderKey("obj", number + 1, "Content") for number in range(len(self.content_boxes)))
+
+
+COVER = MasterLayout("title", msg_in("slide layout", "Title Slide"))
+_ONE_CONTENT = MasterLayout("obj", msg_in("slide layout", "Title and Content"), (BODY_BOX,))
+_TWO_CONTENTS = MasterLayout("twoObj", msg_in("slide layout", "Two Content"), (_LEFT_COLUMN, _RIGHT_COLUMN))
+_TITLE_ONLY = MasterLayout("titleOnly", msg_in("slide layout", "Title Only"))
+LAYOUTS = (COVER, _ONE_CONTENT, _TWO_CONTENTS, _TITLE_ONLY)
+
+
+def layout_of(slide: Slide) -> MasterLayout:
+    """Choose the layout with as many placeholders as the slide fills, so that none stays empty."""
+    if slide.topic is SlideTopic.TITLE:
+        return COVER
+    count = sum(1 for part in slide.parts if is_content(part))
+    return {0: _TITLE_ONLY, 1: _ONE_CONTENT}.get(count, _TWO_CONTENTS)
+
+
+def is_content(part: SlidePart) -> bool:
+    """Whether the part belongs in a placeholder. Panels and pictures are shapes of their own."""
+    return isinstance(part, SlideTable) or (isinstance(part, TextArea) and part.fill is None)
