@@ -33,6 +33,7 @@ DOCUMENT_KINDS: tuple[DocumentKind, ...] = get_args(DocumentKind)
 ReportKind = Literal[DocumentKind, "pptx"]
 REPORT_KINDS: tuple[ReportKind, ...] = get_args(ReportKind)
 _SHARE_OF_SUBJECT, _ANALYSED, _ASSEMBLED = 0.25, 0.25, 0.75
+_SLIDES_ANALYSED, _SLIDES_COMPOSED = 0.05, 0.15
 
 
 def report(  # noqa: PLR0913 - the document's options
@@ -142,8 +143,9 @@ class DocumentWriter:
         from designer.report.office.powerpoint.writer import powerpoint  # noqa: PLC0415 - only slides need it
         from designer.report.slides.compose import build_deck  # noqa: PLC0415 - as above
 
-        deck = build_deck(self._gathered(scaled_progress(progress, 0.0, _ANALYSED)))
-        later = scaled_progress(progress, _ANALYSED, 1.0)
+        evidence = self._gathered(scaled_progress(progress, 0.0, _SLIDES_ANALYSED))
+        deck = build_deck(evidence, scaled_progress(progress, _SLIDES_ANALYSED, _SLIDES_COMPOSED))
+        later = scaled_progress(progress, _SLIDES_COMPOSED, 1.0)
         return powerpoint(deck, self.translator, reproducible=self.reproducible, progress=later)
 
     def warnings(self) -> tuple[Message, ...]:

@@ -47,6 +47,7 @@ from designer.report.slides.deck import (
     TextArea,
     VerticalAnchor,
 )
+from designer.report.slides.typesetter import BODY_SIZE, DETAIL_SIZE, NOTE_SIZE, TITLE_SIZE
 
 LOGO_RELATION = "logo"
 MASTER_ID = 2**31
@@ -54,9 +55,9 @@ MASTER_ID = 2**31
 INHERITED_FRAME = "<a:bodyPr/><a:lstStyle/>"
 
 _BODY = PlaceholderKey("body", 1, "Text")
-_BODY_SIZES = (20.0, 18.0, 16.0, 16.0, 16.0)
+_BODY_SIZES = (BODY_SIZE, DETAIL_SIZE, NOTE_SIZE, NOTE_SIZE, NOTE_SIZE)
 """The text sizes of the five levels of a new list."""
-_BODY_SPACING = 10.0
+_BODY_SPACING = BODY_SIZE / 2
 _TITLE_PROMPT = msg_in("slide layout", "Click to add a title")
 _TEXT_PROMPT = msg_in("slide layout", "Click to add text")
 _COLOUR_MAP = (
@@ -66,17 +67,15 @@ _COLOUR_MAP = (
 
 
 class MasterWriter:
-    """Takes the look of the titles from the deck, which begins with its title slide and has at least one more."""
+    """The title slide's layout takes its boxes and text sizes from the deck's first slide."""
 
     def __init__(self, deck: Deck, translator: Translator, logo: Bitmap | None) -> None:
         self._deck, self._translator, self._logo = deck, translator, logo
         self._text = SlideTextWriter(deck)
         self._ids = count(FIRST_SHAPE_ID)
-        # A long title was set smaller, so the largest has the regular size.
-        self._title = max((slide.title for slide in deck.slides[1:]), key=lambda title: title.paragraphs[0].size)
 
     def master(self, layout_relations: Sequence[str]) -> str:
-        title_frame = text_frame(self._title.anchor) + "<a:lstStyle/>"
+        title_frame = text_frame(VerticalAnchor.MIDDLE) + "<a:lstStyle/>"
         body_frame = text_frame(VerticalAnchor.TOP) + "<a:lstStyle/>"
         shapes = [
             self._placeholder(TITLE, TITLE_BOX, title_frame + self._prompt(_TITLE_PROMPT)),
@@ -89,7 +88,7 @@ class MasterWriter:
         for number, relation in enumerate(layout_relations, start=1):
             layouts += f'<p:sldLayoutId id="{MASTER_ID + number}" r:id="{relation}"/>'
         background = '<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>'
-        title_style = self._style(self._title.paragraphs[0], HEADING_FILL, font="+mj-lt")
+        title_style = self._style(SlideText("", TITLE_SIZE, is_bold=True), HEADING_FILL, font="+mj-lt")
         return (
             f"<p:sldMaster {NAMESPACES}><p:cSld>{background}{_tree(shapes)}</p:cSld>{_COLOUR_MAP}"
             f'<p:sldLayoutIdLst>{layouts}</p:sldLayoutIdLst><p:hf hdr="0" dt="0"/>'
@@ -108,7 +107,7 @@ class MasterWriter:
 
     def default_style(self) -> str:
         """Return the language and the look of text outside the placeholders."""
-        style = self._style(SlideText("", _BODY_SIZES[1]), self._text.theme.fill(Role.TEXT))
+        style = self._style(SlideText("", DETAIL_SIZE), self._text.theme.fill(Role.TEXT))
         return f'<a:defPPr><a:defRPr lang="{self._text.locale}"/></a:defPPr>{style}'
 
     def _cover_shapes(self) -> list[str]:
