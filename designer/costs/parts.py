@@ -118,7 +118,7 @@ def server_with_rdma_text(design: Design, node: Node) -> Message:
 
 def model_text(array: Array) -> Message | str:
     """Name the array's model. A product that is tied to no array has the placeholder "SAN"."""
-    return msg("(model to be chosen)") if array.model == "SAN" else model_name(array) or "–"
+    return msg("(vendor-neutral)") if array.model == "SAN" else model_name(array) or "–"
 
 
 def switch_text(switch: Switch) -> Message:

@@ -256,7 +256,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.NETWORKS: _networks,
     Chapter.DIRECTORY: lambda evidence: operations.directory_section(evidence.chosen.design),
     Chapter.SECURITY: lambda evidence: operations.security_section(evidence.chosen.design),
-    Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
+    Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design, evidence.project.prices),
     Chapter.MONITORING: lambda evidence: operations.monitoring_section(evidence.chosen.design),
     Chapter.IMPLEMENTATION: implementation_chapter,
     Chapter.CHANGES: changes_section,

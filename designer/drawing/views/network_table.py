@@ -62,7 +62,7 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
         item = placed(network.id, marks, rect, 0, element_id=element_id, hint=msg("{items}", items=tuple(cells)))
         yield replace(item, spots=tuple(_spots(rect, widths, fields)))
     if any(planned.is_proposed for planned in plan.subnets.values()):
-        note = msg("{sign} Proposed, because no subnet is entered.", sign=_PROPOSED)
+        note = msg("{sign} Proposed, for the client to confirm.", sign=_PROPOSED)
         yield placed("networks:note", _row(lettering, (note,), (width,), DIM), rect.moved(0, _ROW), 0, element_id="")
 
 

@@ -67,6 +67,11 @@ def automatic_rtt_us(distance_km: int, product: StorageProduct | None) -> int:
     return min(_UNKNOWN_RTT_US, product.max_rtt_us.value // 4)
 
 
+def is_latency_assumed(link: NetworkLink | ReplicationLink) -> bool:
+    """Whether the link's latency was neither typed nor derived from a distance."""
+    return not link.distance_km and not is_fixed(link, ValueKind.LATENCY)
+
+
 def _with_links_at(design: Design, distance_km: int) -> Design:
     link_ids = {link.id for link in inter_site_links(design)}
     product = next(iter(products_of(design)), None)

@@ -5,14 +5,14 @@ from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.costs.kind_texts import quoted_details
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
-from designer.planning.network.circuit_speeds import needs_fcip
-from designer.planning.network.fabrics import inter_switch_links
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
+from designer.report.story.left_out import FCIP_GATEWAYS, left_out_of_bill
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
 from designer.requirements.differences import differences
@@ -54,8 +54,9 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         labels = tuple(msg("“{title}”", title=design.label) for design in outdated)
         text = msg("The automatic sizes of {variants} are out of date; Resize updates them.", variants=labels)
         yield OpenItem(text, CheckPlace.REQUIREMENTS)
-    if any(needs_fcip(subject.design, circuit.rate_mbit) for circuit in inter_switch_links(subject.design)):
-        text = msg("At the available bandwidth, Fibre Channel needs FCIP gateways. They are not in the bill.")
+    yield from _cheaper_node_count(subject)
+    if FCIP_GATEWAYS in left_out_of_bill(subject.assessment):
+        text = msg("Fibre Channel between the sites needs FCIP gateways. They are not in the bill.")
         yield OpenItem(text, CheckPlace.PRICES)
     suggestion = subject.comparison and subject.comparison.suggestion
     if suggestion and subject.assessment.meets_targets:
@@ -73,6 +74,14 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
             names=names,
         )
         yield OpenItem(text, CheckPlace.VERSIONS)
+
+
+def _cheaper_node_count(subject: DocumentSubject) -> Iterator[OpenItem]:
+    """The search takes seconds, so it covers only the documented variant, unless the architect has chosen that."""
+    if subject.project.recommended is not None:
+        return
+    if hint := cheaper_counts(subject.project, like=subject.design).get(subject.design.id):
+        yield OpenItem(hint, CheckPlace.COMPARE)
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:

@@ -10,6 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg_in
 from designer.costs.bill import CostFigure, billed_costs
 from designer.model.design import Design
+from designer.model.link import LinkProtocol
 from designer.model.node import Edition
 from designer.model.surroundings import BoxIcon
 from designer.model.workload import WorkloadKind
@@ -73,7 +74,8 @@ def _is_called(need: Message, name: str) -> bool:
 
 def _further_needs(design: Design) -> list[Message]:
     needs = [BACKUP]
-    if any(needs_fcip(design, circuit.rate_mbit) for circuit in inter_switch_links(design)):
+    has_fcip_link = any(link.protocol is LinkProtocol.FCIP and not link.owned for link in design.replication_links)
+    if has_fcip_link or any(needs_fcip(design, circuit.rate_mbit) for circuit in inter_switch_links(design)):
         needs.append(FCIP_GATEWAYS)
     if design.vms:
         needs.append(_MIGRATION)

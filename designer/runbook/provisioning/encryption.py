@@ -18,10 +18,14 @@ ADD_KEY_PROTECTOR = when(f"(Get-VMKeyProtector {_VM}).Length -le 4", f"Set-VMKey
 _ENCRYPT = (*ADD_KEY_PROTECTOR, f"Set-VMSecurity {_VM} -EncryptStateAndVmMigrationTraffic $true")
 
 
+def encrypts_migrations(design: Design) -> bool:
+    """Whether Build encrypts the live migrations of this cluster's generation 2 VMs."""
+    return bool(design.network_links) and all(facts(era).encrypts_migration for era in design.eras)
+
+
 def encryption_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:
     rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in vms if vm_generation(vm) == 2]
-    is_supported = dialect is Dialect.W2016 and all(facts(era).encrypts_migration for era in design.eras)
-    if rows and is_supported and design.network_links:
+    if rows and dialect is Dialect.W2016 and encrypts_migrations(design):
         yield RunbookStep(
             msg("Encrypt the live migrations of the VMs"),
             (RunbookCommand(repeated(rows, *_ENCRYPT), ("S60", "S66")),),

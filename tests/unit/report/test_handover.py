@@ -183,7 +183,7 @@ def test_outdated_sizes_and_unbilled_gateways_are_open_items():
         ]
 
     outdated = "The automatic sizes of “stretched” are out of date; Resize updates them."
-    gateways = "At the available bandwidth, Fibre Channel needs FCIP gateways. They are not in the bill."
+    gateways = "Fibre Channel between the sites needs FCIP gateways. They are not in the bill."
     limited = edited(unnamed(network=NetworkLayout.CONVERGED), SetFact("stretched", "max-link", 1000))
 
     assert outdated in texts(limited)

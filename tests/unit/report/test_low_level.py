@@ -211,6 +211,7 @@ def test_one_table_says_what_the_client_provides():
         "Circuits of “LAN A”",
         "Circuits of “LAN B”",
         "Circuits of “Replication”",
+        "Latency (RTT)",
         "Cable routes",
         "Active Directory and DNS",
         "Witness",

@@ -133,7 +133,7 @@ class ArchitectureWriter(ABC):
         return ()
 
     def wan(self, _design: Design) -> Message | None:
-        """Return the requirement for a routed link, which takes the place of one for latency."""
+        """Return what replication between two clusters needs of their link."""
         return None
 
     @abstractmethod
@@ -143,6 +143,10 @@ class ArchitectureWriter(ABC):
     def directory(self, design: Design) -> Iterable[Message | None]:
         accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)
         return *domain_sentences(design, accounts), *controller_sentences(design)
+
+    def security(self, _design: Design) -> Message:
+        """Open the security chapter with what must be protected."""
+        return msg("All data stays at one site, so its security rests on that site and on who administers the servers.")
 
     def exposures(self, _design: Design) -> Iterable[Message]:
         """Security: what is exposed besides the cluster."""

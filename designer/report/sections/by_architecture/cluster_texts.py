@@ -77,8 +77,12 @@ def witness_phrase(design: Design, unplaced: Message) -> Message:
 
 def domain_sentences(design: Design, accounts: Message) -> Iterator[Message]:
     if not real_clusters(design):
-        yield msg("The servers are members of one domain.")
+        yield msg("The servers are members of one domain, and rely on the client's domain controllers and DNS.")
         return
+    if design.cluster.name_services_outside:
+        yield msg("The design relies on the client's domain controllers and DNS, which run outside the cluster.")
+    else:
+        yield msg("The design needs a domain controller and DNS outside the cluster, which the client provides.")
     yield accounts
     if oldest_era(design) in eras_before(limits.STARTS_WITHOUT_DIRECTORY.value):
         yield msg("On this Windows version the cluster cannot start without a domain controller.")
@@ -93,8 +97,6 @@ def controllers_of(design: Design) -> list[str]:
 def controller_sentences(design: Design) -> Iterator[Message]:
     if controllers := controllers_of(design):
         yield msg("Domain controllers on these nodes: {vms}.", vms=named(design, controllers))
-    if not design.cluster.name_services_outside and real_clusters(design):
-        yield msg("The design does not yet have a domain controller and a DNS server outside the cluster.")
 
 
 def name_services_need(design: Design, need: Message) -> tuple[Message, Message]:
@@ -106,7 +108,9 @@ def witness_needs(cluster: Design, title: Message) -> Iterator[tuple[Message, Me
     if witness is not None and witness.kind is WitnessKind.CLOUD:
         yield title, msg("An Azure storage account that every node reaches on TCP 443.")
     elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
-        yield title, msg("A file share ({host}) that every node reaches on TCP 445.", host=cluster.name_of(host))
+        name = cluster.name_of(host)
+        where = msg("in {vm}", vm=name) if witness.hosted_by else at_site_text(name)
+        yield title, msg("A file share {where} that every node reaches on TCP 445.", where=where)
 
 
 def link_rates(design: Design) -> tuple[Message, ...]:

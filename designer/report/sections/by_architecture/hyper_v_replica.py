@@ -71,8 +71,7 @@ class HyperVReplicaWriter(TwoClustersWriter):
     def wan(self, design: Design) -> Message:
         port = clusters_of(design).settings.authentication.tcp_port
         link = msg(
-            "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
-            rate=rate_text(int(replica_load(design).link_mbit)),
+            "Replication needs {need}, with TCP {port} open between the hosts.",
             need=rate_text(replica_load(design).needed_mbit),
             port=str(port),
         )
@@ -88,7 +87,7 @@ class HyperVReplicaWriter(TwoClustersWriter):
 
     def exposures(self, design: Design) -> Iterator[Message]:
         if clusters_of(design).settings.authentication is ReplicaAuthentication.KERBEROS:
-            yield msg("With Kerberos, replication is not encrypted: encrypt the WAN, or use certificates.")
+            yield msg("With Kerberos, replication is not encrypted, so it needs a private or encrypted WAN.")
         else:
             yield msg("Certificates encrypt the replication. It stops when one expires.")
         yield from super().exposures(design)

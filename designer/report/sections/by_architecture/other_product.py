@@ -50,15 +50,13 @@ class OtherProductWriter(TwoClustersWriter):
         return sentences(*(msg("{title}: {value}.", title=title, value=value) for title, value in facts))
 
     def wan(self, design: Design) -> Message:
-        load = replica_load(design)
         return msg(
-            "A link of {rate}, of which replication needs {need}. For the ports, see the product's documentation.",
-            rate=rate_text(int(load.link_mbit)),
-            need=rate_text(load.needed_mbit),
+            "Replication needs {need}. For the ports, see the product's documentation.",
+            need=rate_text(replica_load(design).needed_mbit),
         )
 
     def exposures(self, design: Design) -> Iterator[Message]:
-        yield msg("Unless the product encrypts the replication, encrypt the WAN.")
+        yield msg("Unless the product encrypts the replication, it needs a private or encrypted WAN.")
         yield from super().exposures(design)
 
     def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:

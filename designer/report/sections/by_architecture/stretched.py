@@ -106,6 +106,12 @@ class StretchedWriter(ArchitectureWriter):
     def directory(self, design: Design) -> Iterable[Message | None]:
         return *super().directory(design), _records(design)
 
+    def security(self, design: Design) -> Message:
+        return SiteText(
+            msg("The VMs' data crosses between the sites, so both sites and their links need the same protection."),
+            msg("The VMs' data crosses between the racks, so both racks and their links need the same protection."),
+        ).in_document(design)
+
     def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
         unused = [texts_for(product).unused_timings for product in products_of(design)] or [frozenset()]
         own = titles if swaps_roles(design) else titles | _REVERSAL

@@ -8,7 +8,7 @@ from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.risk_texts import left_out_text
 from designer.assessment.targets import rpo_text
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import duration_text, exact_duration_text, rate_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
@@ -154,8 +154,10 @@ class TwoClustersWriter(ArchitectureWriter):
         if clusters.settings.changes_addresses:
             yield msg("The VMs register new addresses after a failover, so their DNS records need a short TTL.")
 
+    def security(self, _design: Design) -> Message:
+        return msg("The standby site holds a full copy of the replicated VMs, so it needs the primary's protection.")
+
     def exposures(self, _design: Design) -> Iterator[Message]:
-        yield msg("The standby site holds a full copy of the replicated VMs, and needs the same protection.")
         yield msg(
             "A failover should be reserved to named administrators: if only the link is down, both copies of a VM "
             "then run."
@@ -211,7 +213,7 @@ def _layout(design: Design) -> Message:
 def _extent(design: Design) -> Message:
     clusters = clusters_of(design)
     pair = (clusters.primary, clusters.standby)
-    primary, standby = (tuple(site.place or site.name for site in cluster.sites[:1]) or "–" for cluster in pair)
+    primary, standby = (_place(cluster) for cluster in pair)
     bare = len(production_vms(design)) - len(clusters.replicated)
     return sentences(
         msg(
@@ -228,6 +230,10 @@ def _extent(design: Design) -> Message:
         else msg("Each cluster has its own quorum and storage, so neither needs the other to keep running."),
         msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
     )
+
+
+def _place(cluster: Design) -> Text:
+    return site_text(cluster.sites[0].place or cluster.sites[0].name) if cluster.sites else "–"
 
 
 def _times_note(design: Design) -> Message:

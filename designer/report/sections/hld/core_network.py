@@ -1,37 +1,31 @@
 """Where a design with switches meets the client's network: gateways, loop prevention, and what the client provides."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 
 from designer.analysis.figures.replication_link import (
     estimated_rate_text,
-    independent_paths,
     link_loads,
     needed_rate_text,
     rack_loads,
 )
-from designer.base.grouping import multimap
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import milliseconds_text, rate_text
+from designer.base.units import rate_text
 from designer.costs.materials import mediator_host
 from designer.help.network_names import networks_text
 from designer.model.design import Design
-from designer.model.link import Network, NetworkLink, ReplicationLink
-from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
-from designer.planning.network.circuit_speeds import needs_fcip
-from designer.planning.network.fabrics import inter_switch_links
+from designer.model.link import Network
+from designer.planning.network.cables import Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of, used_witness_paths
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.terms import medium_text
+from designer.report.sections.hld.circuits import circuit_orders, diversity_text, order_sentences
+from designer.report.sections.hld.latency import latency_sentences
 from designer.storage.racks import SiteText
 
-_FCIP = msg(
-    "The Fibre Channel switches cannot run at the available bandwidth, so their circuits need FCIP gateways, "
-    "which are not in the bill."
-)
 _Row = tuple[Text, Message]
 
 
@@ -62,24 +56,15 @@ def core_network_topics(design: Design) -> Iterator[_Row]:
 
 def client_topics(design: Design) -> Iterator[_Row]:
     """Yield what the client provides, with one row for each party or place."""
-    if links := design.network_links + design.replication_links:
-        mtus = [
-            network.mtu
-            for cable in (cables_of(design) if design.switches else ())
-            if cable.use in BETWEEN_SITES and (cable.a.port or design.replica is None)
-            for network in _networks_on(design, cable)
-        ]
-        is_diverse = len({link.route or link.id for link in design.network_links}) > 1 or any(
-            independent_paths((link,)) > 1 for link in design.replication_links
-        )
+    if orders := circuit_orders(design):
         text = sentences(
+            *order_sentences(design, orders),
+            diversity_text(design, orders),
             *_needs(design, needed_rate_text),
-            writer_of(design).wan(design) or msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
-            msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
-            _FCIP if any(needs_fcip(design, circuit.rate_mbit) for circuit in inter_switch_links(design)) else None,
-            msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
+            writer_of(design).wan(design),
         )
         yield SiteText(msg("From the carrier"), msg("Between the racks")).in_document(design), text
+    yield from _latency(design)
     if design.switches:
         uplinks = Counter(cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.UPLINK)
         ports = tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in uplinks.items())
@@ -99,13 +84,9 @@ def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Mess
             yield msg("Storage traffic needs {rate}.", rate=rounded(load.required_mbit))
 
 
-def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
-    """Give the one latency, or each with the links that have it."""
-    names = multimap((link.rtt_us, link.name) for link in links)
-    if len(names) == 1:
-        return milliseconds_text(links[0].rtt_us)
-    each = (msg("{value} ({origin})", value=milliseconds_text(rtt), origin=tuple(own)) for rtt, own in names.items())
-    return msg("{items}", items=tuple(each))
+def _latency(design: Design) -> Iterator[_Row]:
+    if parts := tuple(latency_sentences(design)):
+        yield msg("Latency (RTT)"), sentences(*parts)
 
 
 def _gateways(design: Design) -> Iterator[_Row]:
@@ -190,29 +171,16 @@ def _routing(design: Design) -> Iterator[_Row]:
 def _circuits(design: Design) -> Iterator[_Row]:
     if design.network_links and (wan := writer_of(design).wan(design)):
         yield "WAN", wan
-        if not any(link.switches for link in design.network_links):
-            return
     yield from ((msg("Bandwidth"), need) for need in _needs(design, estimated_rate_text))
-    between = [cable for cable in cables_of(design) if cable.use in BETWEEN_SITES]
-    for link in design.network_links + design.replication_links:
-        for is_fibre_channel in (False, True):
-            own = [c for c in between if c.link == link.id and (c.use is CableUse.ISL) == is_fibre_channel]
-            if own:
-                mtus = [network.mtu for network in _networks_on(design, own[0])]
-                text = sentences(
-                    msg(
-                        "{n} × {medium}, with a latency (RTT) of at most {rtt}.",
-                        n=len(own),
-                        medium=medium_text(own[0].rate_mbit, is_fibre_channel=is_fibre_channel),
-                        rtt=milliseconds_text(link.rtt_us),
-                    ),
-                    _FCIP if is_fibre_channel and needs_fcip(design, own[0].rate_mbit) else None,
-                    msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
-                    msg("Transparent to LACP and spanning tree.") if mtus else None,
-                    msg("Cable route: {route}.", route=link.route) if link.route else None,
-                    msg("No two share a duct.") if len(own) > 1 and not link.route else None,
-                )
-                yield msg("Circuits of “{name}”", name=link.name), text
+    for link, orders in group_by(circuit_orders(design), lambda order: order.link).items():
+        has_several = sum(order.count for order in orders) > 1
+        text = sentences(
+            *order_sentences(design, orders),
+            msg("Cable route: {route}.", route=link.route) if link.route else None,
+            msg("No two share a duct.") if has_several and not link.route else None,
+        )
+        yield msg("Circuits of “{name}”", name=link.name), text
+    yield from _latency(design)
     if len(routes := {link.route for link in design.network_links + design.replication_links} - {""}) > 1:
         yield (
             msg("Cable routes"),

@@ -7,18 +7,23 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
+from designer.costs.bill import billed_costs
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.products import mediator_of, products_of
 from designer.model.tiers import tier_groups
+from designer.model.vm_generation import vm_generation
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import local_pools
+from designer.replica.clusters import each_cluster, local_pools
 from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.story.left_out import BACKUP, priced_as
+from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
 
@@ -35,19 +40,18 @@ def security_section(design: Design) -> Section | None:
     if not design.nodes:
         return None
     exposures = (*writer_of(design).exposures(design), *(_exposures(design) if real_clusters(design) else ()))
-    return Section(msg("Security"), (Bullets(exposures),)) if exposures else None
+    opener = Paragraph(writer_of(design).security(design))
+    return Section(msg("Security"), (opener, Bullets(exposures)) if exposures else (opener,))
 
 
-def backup_section(design: Design) -> Section | None:
+def backup_section(design: Design, prices: PriceList = NO_PRICES) -> Section | None:
     """What the design requires of a backup; None if it has no data."""
     if not design.luns and not (design.vms and hosts_with_own_disks(design)):
         return None
     logs, tiers = log_volumes(design), tuple(it.name for it in tier_groups(design) if it.is_from_backup)
     text = sentences(
-        msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
-        if protected_volumes(design) or replicated_vms(design)
-        else None,
-        *writer_of(design).backup_advice,
+        *_need_for_backup(design),
+        _backup_in_bill(design, prices),
         msg("Recovery from a disaster rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
         msg(
             "The volumes to protect have a capacity of {size}.",
@@ -70,24 +74,43 @@ def monitoring_section(design: Design) -> Section | None:
     """What to monitor for the design's products; None if it has no nodes."""
     if not design.nodes:
         return None
-    intro = msg("Redundancy hides a first failure, so monitoring outside the cluster must report these conditions:")
-    if not real_clusters(design):
-        intro = msg("Monitoring on another machine must report these conditions:")
+    if real_clusters(design):
+        need = msg("The cluster must be monitored from outside, because its redundancy hides a first failure.")
+    else:
+        need = msg("A server cannot report its own failure, so it must be monitored from another machine.")
+    intro = sentences(need, msg("The client's monitoring must report these conditions:"))
     return Section(msg("Monitoring"), (Paragraph(intro), Bullets(tuple(dict.fromkeys(_alerts(design))))))
 
 
-def _exposures(design: Design) -> Iterator[Message]:
-    if all(facts(era).encrypts_migration for era in design.eras):
-        yield msg(
-            "Live migration sends a VM's memory unencrypted: enable EncryptStateAndVmMigrationTraffic, or encrypt "
-            "the link."
+def _need_for_backup(design: Design) -> tuple[Message, ...]:
+    advice = writer_of(design).backup_advice
+    if protected_volumes(design) or replicated_vms(design):
+        return msg("The VMs still need a backup, because a deletion or ransomware reaches every replica."), *advice
+    return advice or (msg("The data is not replicated, so the backup is its only other copy."),)
+
+
+def _backup_in_bill(design: Design, prices: PriceList) -> Message:
+    if items := priced_as(BACKUP, design, billed_costs(design, prices)):
+        return msg("For backup, the bill has only {items}.", items=tuple(msg("“{title}”", title=it) for it in items))
+    return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")
+
+
+def _migration_exposure(design: Design) -> Message:
+    if not all(facts(era).encrypts_migration for era in design.eras):
+        return msg(
+            "This Windows version cannot encrypt a live migration, so it needs an isolated or encrypted network."
         )
-    else:
-        yield msg("This Windows version cannot encrypt a live migration: isolate its network, or encrypt the link.")
-    if design.replication_links and any(vm.kept_local for vm in design.vms):
-        yield msg("The replication link and both sites hold the replicated data, and need the same protection.")
-    elif design.replication_links:
-        yield msg("The replication link and both sites hold all data, and need the same protection.")
+    generations = {vm_generation(vm) for vm in design.vms}
+    if 2 not in generations or not any(map(encrypts_migrations, each_cluster(design))):
+        return msg("Live migration is not encrypted, so it needs an isolated or encrypted network.")
+    return sentences(
+        msg("Live migration is encrypted for each VM, unless the link itself is encrypted."),
+        msg("Generation 1 VMs are the exception, and need a private or encrypted link.") if 1 in generations else None,
+    )
+
+
+def _exposures(design: Design) -> Iterator[Message]:
+    yield _migration_exposure(design)
     kind = None if design.witness is None else design.witness.kind
     if kind is WitnessKind.CLOUD:
         yield msg("The cloud witness depends on an access key: switch to the other key before regenerating it.")

@@ -24,10 +24,12 @@ from designer.costs.parts import FABRIC, OTHER, BomItem, PartGroup, box_parts, l
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price
 from designer.planning.network.cables import CableUse, cables_of
+from designer.planning.network.fabrics import fabric_switches
 from designer.report.chapter import HLD_TITLES, Chapter
-from designer.report.content import Align, Cell, Column, Row, Section, Table, Text, highlighted
+from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, Text, highlighted
+from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.sections.hld.core_network import client_topics
-from designer.report.sections.inventory.materials import bill_note
+from designer.report.sections.inventory.materials import bill_note, left_out_text
 from designer.report.sections.topics import topics_table
 
 _Items = Counter[tuple[Message, Price]]
@@ -47,17 +49,44 @@ def purchase_section(assessment: Assessment) -> Section | None:
     )
     note = sentences(*licensing, bill_note(design, cost))
     columns = (Column(msg("Item"), share=6), Column(msg("Count"), Align.RIGHT))
+    caption = msg("Equipment, links and licences")
     if cost is None:
-        bill = Table("", columns, tuple((title, str(count)) for (title, _), count in items.items()), note)
+        bill = Table(caption, columns, tuple((title, str(count)) for (title, _), count in items.items()), note)
     else:
-        bill = Table("", *_priced(columns, items, cost), note)
-    provided = topics_table(msg("You provide"), msg("Requirement"), client_topics(design))
-    return Section(HLD_TITLES[Chapter.MATERIALS], (bill, provided))
+        bill = Table(caption, *_priced(columns, items, cost), note)
+    provided = topics_table(
+        msg("You provide"), msg("Requirement"), client_topics(design), caption=msg("What the client provides")
+    )
+    opener = sentences(_equipment_text(design), _total_text(cost), left_out_text(design, cost))
+    return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener), bill, provided))
+
+
+def _equipment_text(design: Design) -> Message:
+    switches = len(design.switches) + len(fabric_switches(design)) if design.switches else 0
+    counts = (
+        (len(design.nodes), msg_n("{n} server", "{n} servers", len(design.nodes))),
+        (len(design.arrays), msg_n("{n} array", "{n} arrays", len(design.arrays))),
+        (switches, msg_n("{n} switch", "{n} switches", switches)),
+    )
+    return msg("The design needs {equipment}.", equipment=tuple(text for count, text in counts if count))
+
+
+def _total_text(cost: CostFigure | None) -> Message:
+    if cost is None:
+        return msg("The bill has no prices, and is the basis for quotations.")
+    amount = money_text(cost.total, cost.currency)
+    if cost.yearly:
+        amount = msg_n("{amount} over {n} year", "{amount} over {n} years", cost.years, amount=amount)
+    if cost.is_example:
+        amount = marked_as_example(amount)
+    if cost.is_complete:
+        return msg("The whole bill comes to {amount}.", amount=amount)
+    return msg("The items that have a price come to {amount}.", amount=amount)
 
 
 def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
     design = assessment.design
-    parts = listed_parts(design)
+    parts = sorted(listed_parts(design), key=_position)
     for part in parts:
         if part.owned:
             yield marked_existing(_title(design, part)), NO_PRICE, part.count
@@ -77,6 +106,11 @@ def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
             yield part.title, price, part.count
 
 
+def _position(part: BomItem) -> int:
+    """Fibre Channel switches count as other costs, but a reader looks for them beside the Ethernet switches."""
+    return list(PartGroup).index(PartGroup.SWITCHES if part.kind == FABRIC else part.group)
+
+
 def _title(design: Design, part: BomItem) -> Message:
     """Add what a quotation needs and the price list does not distinguish."""
     details = []
@@ -89,10 +123,19 @@ def _title(design: Design, part: BomItem) -> Message:
             details.append(msg_n("{n} port", "{n} ports", -(-ports // len(design.arrays))))
     elif part.kind == FABRIC and design.switches and any(cable.use is CableUse.ISL for cable in cables_of(design)):
         details.append(msg("with long-distance buffer credits and licence"))
+    elif part.group is PartGroup.LINKS:
+        details += _circuits(design, part)
     title = part.title
     for detail in details:
         title = msg("{first}, {second}", first=title, second=detail)
     return title
+
+
+def _circuits(design: Design, part: BomItem) -> Iterator[Message]:
+    """A replication link has one price, but the carrier delivers a circuit for each path."""
+    orders = [order for order in circuit_orders(design) if order.link.id in part.subjects]
+    if orders and orders[0].count > 1:
+        yield msg("as {circuits}", circuits=circuits_text(orders[:1]))
 
 
 def _priced(first: tuple[Column, ...], items: _Items, cost: CostFigure) -> tuple[tuple[Column, ...], tuple[Row, ...]]:

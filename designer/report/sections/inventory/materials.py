@@ -53,17 +53,17 @@ from designer.costs.parts import (
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
-from designer.model.node import Edition, Node
+from designer.model.node import Node
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.site import Site
 from designer.model.switch import Switch
-from designer.model.workload import WorkloadKind
 from designer.planning.network.cables import CableUse, cables_of, device_names, ethernet_cables
 from designer.planning.network.fabrics import FabricSwitch, fabric_switches, switch_id
 from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.story.left_out import left_out_of
 from designer.report.terms import medium_text
 from designer.topology.carriers import is_on_routes
 
@@ -106,7 +106,8 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
         )
         sums = _amounts(cost, cost.purchase, cost.yearly, cost.total)
         rows.append(("", Cell(_total_title(cost), strong=True), "", *(Cell(text, strong=True) for text in sums)))
-    table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), bill_note(design, cost))
+    note = sentences(left_out_text(design, cost), bill_note(design, cost))
+    table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), note)
     return Section(msg("Bill of materials"), (table,))
 
 
@@ -141,7 +142,7 @@ def bill_list(design: Design, prices: PriceList) -> Table:
         *(Column(title, Align.RIGHT) for title in (msg("Unit cost per year"), PURCHASE, EACH_YEAR, msg("Years"))),
     )
     variant = msg("{title}: {values}.", title=msg("Variant"), values=design.label)
-    return Table("", columns, tuple(rows), sentences(variant, bill_note(design, cost)))
+    return Table("", columns, tuple(rows), sentences(variant, left_out_text(design, cost), bill_note(design, cost)))
 
 
 def _groups(design: Design, cost: CostFigure | None) -> tuple[tuple[Message, tuple[_Item, ...]], ...]:
@@ -165,24 +166,21 @@ def _total_title(cost: CostFigure | None) -> Message:
     return marked_as_example(title) if cost is not None and cost.is_example else title
 
 
+def left_out_text(design: Design, cost: CostFigure | None) -> Message | None:
+    """Say what the client needs besides the bill."""
+    items = left_out_of(design, cost)
+    if not items:
+        return None
+    if _priced(cost, OTHER):
+        return msg("Unless its other costs cover them, the bill leaves out {items}.", items=items)
+    return msg("The bill leaves out {items}.", items=items)
+
+
 def bill_note(design: Design, cost: CostFigure | None) -> Message:
     return sentences(
         recovery_rights_text(design),
-        msg(
-            "Each cable and link needs a transceiver at both ends, and each link a patch lead to the carrier. Boot "
-            "drives, the network of the management controllers, racks, core switches and CALs are not "
-            "included."
-        )
-        if design.switches and (design.network_links or design.replication_links)
-        else msg("Transceivers, boot drives, out-of-band management, racks, core switches and CALs are not included.")
+        msg("Transceivers, patch leads, boot drives and out-of-band management are not included.")
         if design.switches
-        else msg("Racks, cabling, network switches and CALs are not included."),
-        msg("This does not apply to items that are listed.") if cost and cost.boxes else None,
-        msg("Hyper-V Server does not license Windows in the VMs.")
-        if any(node.edition is Edition.HYPERV for node in design.nodes)
-        else None,
-        msg("SQL Server licences are not included either; the client provides them.")
-        if any(role.kind is WorkloadKind.SQL_SERVER for role in design.vms)
         else None,
         None if cost is None else msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", cost.years),
         None if cost is None else missing_prices(design, cost),

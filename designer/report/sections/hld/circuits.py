@@ -1,0 +1,113 @@
+"""The circuits between the sites, in the terms in which they are ordered from a carrier.
+
+They are the links of the bill. A design with switches has a cable for each circuit; in one without, a network link is
+one circuit, and a replication link has one for each path.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from designer.analysis.figures.replication_link import independent_paths
+from designer.base.grouping import group_by
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in
+from designer.base.units import rate_text
+from designer.costs.materials import circuits_of, host_circuits
+from designer.costs.parts import marked_existing
+from designer.model.design import Design
+from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
+from designer.planning.extent import inter_site_links
+from designer.planning.network.cables import Cable, CableUse
+from designer.planning.network.circuit_speeds import circuit_mbit, needs_fcip
+from designer.planning.network.routing import planned_networks
+from designer.topology.carriers import carriers_of
+
+_FIBRE_CHANNEL = msg_in("circuit", "Fibre Channel")
+_LAYER_2 = msg_in("circuit", "Ethernet layer 2")
+_ROUTED = msg_in("circuit", "routed IP")
+_FCIP = msg("The Fibre Channel switches cannot run at the available bandwidth, so their circuits need FCIP gateways.")
+
+
+@record
+class CircuitOrder:
+    """Equal circuits of one link. ``mtu`` is that of the VLANs on them, or 0 if the design has none."""
+
+    link: NetworkLink | ReplicationLink
+    count: int
+    kind: Message
+    rate_mbit: int
+    purpose: Message
+    mtu: int = 0
+    owned: bool = False
+
+
+def circuit_orders(design: Design) -> list[CircuitOrder]:
+    """Return the network links, then the replication links that are not carried by them, then the hosts' own."""
+    orders = [_network_order(design, link) for link in design.network_links]
+    orders += [_replication_order(design, link) for link in design.replication_links if not carriers_of(design, link)]
+    replication_links = {link.id: link for link in design.replication_links}
+    for (rate_mbit, _), circuits in host_circuits(design).items():
+        link = replication_links[circuits[0].link]
+        orders.append(CircuitOrder(link, len(circuits), _FIBRE_CHANNEL, rate_mbit, msg("for the hosts' storage paths")))
+    return orders
+
+
+def circuits_text(orders: Sequence[CircuitOrder]) -> Message:
+    """Count equal circuits: "2 × Fibre Channel at 4 Gbit/s"."""
+    count, first = sum(order.count for order in orders), orders[0]
+    return msg("{count} × {kind} at {rate}", count=count, kind=first.kind, rate=rate_text(first.rate_mbit))
+
+
+def order_sentences(design: Design, orders: Sequence[CircuitOrder]) -> Iterator[Message]:
+    """Yield what to order, with equal circuits of several links in one sentence."""
+    for alike in group_by(orders, lambda order: (order.kind, order.rate_mbit, order.purpose, order.owned)).values():
+        text = msg("{circuits} {purpose}.", circuits=circuits_text(alike), purpose=alike[0].purpose)
+        yield marked_existing(text) if alike[0].owned else text
+    if mtu := max((order.mtu for order in orders), default=0):
+        yield msg("Layer 2 must carry tagged IP packets of {mtu} bytes, LACP and spanning tree.", mtu=str(mtu))
+    is_cabled = bool(design.switches)
+    if is_cabled and any(order.kind == _FIBRE_CHANNEL and needs_fcip(design, order.rate_mbit) for order in orders):
+        yield _FCIP
+
+
+def diversity_text(design: Design, orders: Sequence[CircuitOrder]) -> Message | None:
+    """Demand separate routes where the failure analysis counts on them."""
+    between = inter_site_links(design)
+    routes = {link.route or link.id for link in between if isinstance(link, NetworkLink)}
+    has_own_paths = any(
+        isinstance(order.link, ReplicationLink) and independent_paths((order.link,)) > 1 for order in orders
+    )
+    if len(routes) > 1 or has_own_paths:
+        return msg("Circuits that serve the same purpose share no duct, carrier equipment or power.")
+    return None
+
+
+def _network_order(design: Design, link: NetworkLink) -> CircuitOrder:
+    if link not in inter_site_links(design):
+        return CircuitOrder(link, 1, _ROUTED, link.rate_mbit, msg("to the third site"), owned=link.owned)
+    is_layer_2 = bool(link.switches) or (design.is_stretched and _stretches_a_subnet(design, link))
+    if any(link in carriers_of(design, mirror) for mirror in design.replication_links):
+        purpose = msg("for the LAN and replication")
+    else:
+        purpose = msg("for the LAN") if design.is_stretched else msg("for replication")
+    mtu = _largest_mtu(design, circuits_of(design, link)) if is_layer_2 else 0
+    return CircuitOrder(link, 1, _LAYER_2 if is_layer_2 else _ROUTED, link.rate_mbit, purpose, mtu, link.owned)
+
+
+def _stretches_a_subnet(design: Design, link: NetworkLink) -> bool:
+    carried = [network for network in design.networks if not link.networks or network.id in link.networks]
+    return any(network.stretched for network in carried)
+
+
+def _replication_order(design: Design, link: ReplicationLink) -> CircuitOrder:
+    purpose = msg("for replication")
+    if cables := circuits_of(design, link):
+        kind = _FIBRE_CHANNEL if cables[0].use is CableUse.ISL else _LAYER_2
+        mtu = _largest_mtu(design, cables)
+        return CircuitOrder(link, len(cables), kind, cables[0].rate_mbit, purpose, mtu, link.owned)
+    kind = _FIBRE_CHANNEL if link.protocol is LinkProtocol.FC else msg_in("circuit", "Ethernet (layer 2 or routed)")
+    return CircuitOrder(link, link.paths, kind, circuit_mbit(link), purpose, owned=link.owned)
+
+
+def _largest_mtu(design: Design, cables: Sequence[Cable]) -> int:
+    carried = {network for cable in cables for network in cable.networks}
+    return max((network.mtu for network in planned_networks(design) if network.id in carried), default=0)

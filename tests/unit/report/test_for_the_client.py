@@ -1,0 +1,111 @@
+"""The high-level design says only what is known, and what the client can order from."""
+
+import re
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import ENGLISH
+from designer.model.era import Era
+from designer.model.link import LinkProtocol
+from designer.model.prices import NamedCost, Price, PriceList
+from designer.model.surroundings import BoxIcon, ExternalBox
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.sizing.distance import with_site_distance
+from designer.report.assemble import assemble
+from designer.report.content import Paragraph, texts_in, texts_of
+from designer.report.languages import document_translators
+from designer.report.profile import Profile
+from designer.report.sections.hld.core_network import client_topics
+from designer.report.sections.hld.operations import (
+    backup_section,
+    directory_section,
+    monitoring_section,
+    security_section,
+)
+from designer.report.sections.hld.purchase import purchase_section
+from designer.report.story.left_out import left_out_of_bill
+from tests.support.blueprints import built
+from tests.support.designs import changed_all
+from tests.support.shipped import gathered, sample_project
+
+SMALL = built(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, vms=2))
+MIRRORED = sample_project("active-active").main_design()
+"""Pure ActiveCluster over 30 km, with two LAN routes of 25 Gbit/s and two replication paths of 4 Gbit/s."""
+
+
+def plain(text) -> str:
+    return ENGLISH.render(text).replace("\u00a0", " ")
+
+
+def provided(design) -> dict[str, str]:
+    return {plain(topic): plain(text) for topic, text in client_topics(design)}
+
+
+def left_out(design, *costs: NamedCost) -> list[str]:
+    return [plain(item) for item in left_out_of_bill(Assessment(design, prices=PriceList(named_costs=costs)))]
+
+
+def test_the_carrier_gets_the_circuits_that_the_bill_has():
+    order = provided(MIRRORED)["From the carrier"]
+    bill = purchase_section(Assessment(MIRRORED)).blocks[1]
+    counts = {plain(title): count for title, count in bill.rows}
+
+    assert "2 × Ethernet layer 2 at 25 Gbit/s for the LAN. 2 × Fibre Channel at 4 Gbit/s for replication." in order
+    assert "share no duct" in order
+    assert counts["Inter-site network link, 25 Gbit/s, 30 km"] == "2"
+    assert counts["Replication link with 2 paths, 8 Gbit/s, 30 km, as 2 × Fibre Channel at 4 Gbit/s"] == "1"
+    assert [title[:8] for title in counts][2:4] == ["Ethernet", "Fibre Ch"]
+
+
+def test_the_limit_of_latency_is_the_product_s_and_the_distance_gives_what_to_expect():
+    """Light takes 0.3 ms for 30 km and back, and the equipment adds 0.1 ms."""
+    latency = provided(MIRRORED)["Latency (RTT)"]
+
+    assert latency.startswith("At most 11 ms for replication, the assumed limit of Pure ActiveCluster.")
+    assert latency.endswith("The expected latency is 0.4 ms.")
+
+
+def test_without_a_distance_no_latency_is_expected_and_the_assumption_is_no_limit():
+    latency = provided(with_site_distance(with_automatic_links(MIRRORED), 0))["Latency (RTT)"]
+
+    assert latency.startswith("At most 11 ms")
+    assert "expected" not in latency
+    assert latency.endswith("assume 1 ms.")
+
+
+def with_automatic_links(design):
+    """Make the links' lengths and latencies automatic."""
+    return changed_all(changed_all(design, "network_links", set_values=()), "replication_links", set_values=())
+
+
+def test_the_bill_leaves_out_what_has_no_price():
+    box = ExternalBox(id="box", name="Veeam", icon=BoxIcon.BACKUP, price=Price(once=9000))
+    move, unpriced = NamedCost(name="Migrace VM", price=Price(once=5000)), NamedCost(name="Installation")
+
+    assert left_out(SMALL)[:3] == ["backup", "the migration of the VMs", "installation services"]
+    assert left_out(SMALL.evolve(boxes=(box,)), move, unpriced)[0] == "installation services"
+    assert "FCIP gateways" in left_out(changed_all(SMALL, "replication_links", protocol=LinkProtocol.FCIP))
+    assert "immutable copy, are not in the bill" in plain(backup_section(SMALL).blocks[0].text)
+    assert "the bill has only “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
+
+
+def test_the_closing_chapters_open_with_a_sentence_and_give_the_architect_no_orders():
+    writers = (directory_section, security_section, backup_section, monitoring_section)
+    sections = (*(write(SMALL) for write in writers), purchase_section(Assessment(SMALL)))
+    text = " ".join(map(plain, texts_in(sections)))
+
+    assert all(isinstance(section.blocks[0], Paragraph) for section in sections)
+    assert not re.search(r"not yet|enable |to be chosen", text)
+    assert "A file share at the third site" in text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sample", ["quorum", "active-active", "stretch-or-replicate"])
+def test_no_default_site_name_is_capitalised_inside_a_sentence(sample):
+    evidence = gathered(sample)
+    texts = tuple(texts_of(assemble(evidence, Profile.HLD, "")))
+    inside = re.compile(r"\w[ ,]+\(?((Primary|Secondary|Third) site|(Primární|Sekundární|Třetí) lokalita)")
+
+    for translator in document_translators(evidence.project.document, ENGLISH):
+        assert [text for text in map(translator.render, texts) if inside.search(text)] == []
