@@ -1,16 +1,33 @@
 """What a failure does to a design, in figures and in words. Whoever shows a conclusion reads these facts."""
 
+from collections.abc import Collection
 from enum import IntEnum
 from math import inf
 
 from designer.assessment.outcome_words import Impact, left_out_note, pause_length
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
 from designer.model.policy import FailureCase
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.storage.failover_table import DataLoss
+
+_LONGEST_OF_TIERS = ("rto_s", "outage_s", "rpo_s", "io_pause_s", "loses_only_copy")
+_SUMS_OF_TIERS = (
+    "stopped_count",
+    "down_count",
+    "harmed_count",
+    "unreachable_count",
+    "paused_count",
+    "migrated_count",
+    "moved_count",
+    "planned_off_count",
+    "left_off",
+    "not_started",
+    "misfits",
+    "left_out",
+)
 
 
 class Recovery(IntEnum):
@@ -77,12 +94,24 @@ class Effect:
     needs_resync: bool = False
     planned_off_count: int = 0
     """Those of ``left_out`` whose tier is restored from backup."""
+    loses_only_copy: bool = False
+    """Whether some of ``left_out`` have no copy of their disks left."""
     by_tier: tuple[tuple[str, "Effect"], ...] = ()
     """The effect on each tier's VMs alone, by name and in start order."""
 
     def of_tier(self, name: str | None) -> "Effect":
         """None stands for all VMs."""
         return self if name is None else dict(self.by_tier)[name]
+
+    def of_tiers(self, names: Collection[str]) -> "Effect":
+        """Return the effect on some tiers together: the words of the gravest, the longest times, and all counts."""
+        by_tier = tuple((name, effect) for name, effect in self.by_tier if name in names)
+        joined, *others = sorted((effect for _, effect in by_tier), key=lambda effect: effect.gravity, reverse=True)
+        for other in others:
+            longest = {name: max(getattr(joined, name), getattr(other, name)) for name in _LONGEST_OF_TIERS}
+            sums = {name: getattr(joined, name) + getattr(other, name) for name in _SUMS_OF_TIERS}
+            joined = evolve(joined, **longest, **sums)
+        return evolve(joined, by_tier=by_tier)
 
     @property
     def left_out_note(self) -> Message | None:
@@ -135,6 +164,14 @@ class WorstCase:
     """The worst of each figure over one or more failures, which need not be the same failure for every figure."""
 
     effects: tuple[Effect, ...]
+
+    def of_tiers(self, names: Collection[str]) -> "WorstCase":
+        return WorstCase(tuple(effect.of_tiers(names) for effect in self.effects))
+
+    @property
+    def most_left_out(self) -> Effect:
+        """The failure that is worst for the VMs which the design does not cover."""
+        return max(self.effects, key=lambda effect: (effect.loses_only_copy, len(effect.left_out)))
 
     @property
     def gravest(self) -> Effect:

@@ -1,6 +1,6 @@
 """Turn the evaluator's verdicts into effects, and evaluate every single failure."""
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from enum import StrEnum
 from math import inf
 
@@ -181,6 +181,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         misfits=worse.misfits,
         left_out=worse.left_out,
         planned_off_count=planned_off_count(design, worse),
+        loses_only_copy=_loses_only_copy(design, instants, worse.left_out, worse.after),
         protection_note=protection_note(design, worse),
         needs_resync=bool(worse.resync_due),
         is_race=bool(verdict.branches),
@@ -248,9 +249,8 @@ def _endings(verdict: Verdict) -> Iterator[Verdict]:
 def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Verdict) -> float:
     """An asynchronous replica lags by its cycles. Lost storage that leaves a VM without any copy has no bound."""
     if ending.data_loss is DataLoss.NONE:
-        loses_storage = any(loss.kind in {LossKind.SITE, LossKind.ARRAY} for instant in instants for loss in instant)
-        stranded = (design.vm(vm.vm) for vm in left_down(ending) if vm.outcome is Outcome.O)
-        return inf if loses_storage and any(_has_lost_disks(design, vm, ending.after) for vm in stranded) else 0.0
+        stranded = (vm.vm for vm in left_down(ending) if vm.outcome is Outcome.O)
+        return inf if _loses_only_copy(design, instants, stranded, ending.after) else 0.0
     if ending.data_loss is DataLoss.INTERVAL:
         return replica_lag_s(design, ending)
     luns = design.luns
@@ -258,6 +258,12 @@ def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Ver
         luns = tuple(design.lun(key) for vm in ending.vms for key in design.vm(vm.vm).luns)
     cycle_s = max((lun.cycle_s for lun in luns if lun.mode is ReplicationMode.ASYNC), default=0)
     return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
+
+
+def _loses_only_copy(design: Design, instants: tuple[Instant, ...], vm_ids: Iterable[str], after: Condition) -> bool:
+    """Whether a site or an array is lost with the only current disks of one of these VMs."""
+    loses_storage = any(loss.kind in {LossKind.SITE, LossKind.ARRAY} for instant in instants for loss in instant)
+    return loses_storage and any(_has_lost_disks(design, design.vm(vm_id), after) for vm_id in vm_ids)
 
 
 def _has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> bool:

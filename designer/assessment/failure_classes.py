@@ -1,7 +1,7 @@
 """The failures of a design by class: every single one, and the combinations that do harm of their own."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from math import inf
 
@@ -9,12 +9,14 @@ from designer.analysis.outage_causes import Cause, cause_of
 from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import Evaluation, evaluation_of, single_evaluations
+from designer.assessment.failure_lines import FailureLine
 from designer.assessment.failure_names import Event, PartClass, Parts, class_name, parts_of
 from designer.assessment.node_pairs import can_pairs_add_harm
 from designer.assessment.sequences import failure_then_site_evaluations, site_then_node_evaluations
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.model.design import Design
+from designer.model.tiers import TierGroup, tier_groups
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
 from designer.resilience.cluster.outcome import VmVerdict, grounds_of
 from designer.resilience.evaluation.matrix import events_of
@@ -42,6 +44,15 @@ class FailureClass:
     cause: Cause | None
     risky: tuple[tuple[Event, Effect], ...]
     risk_cause: Cause | None
+    tier_causes: tuple[tuple[str, Cause | None], ...] = ()
+    """The cause of each tier's gravest effect, by the tier's name."""
+
+    def of_line(self, line: FailureLine) -> "FailureClass":
+        """Return the class as the VMs of one line of a table see it."""
+        if not line.tiers:
+            return self
+        causes = (cause for name, cause in self.tier_causes if name in line.tiers and cause is not None)
+        return evolve(self, worst=line.worst, cause=next(causes, None))
 
     @property
     def is_single(self) -> bool:
@@ -67,7 +78,10 @@ def failure_classes(design: Design) -> tuple[FailureClass, ...]:
             gravest = max((evaluation for _, evaluation in listed), key=lambda evaluation: evaluation.effect.gravity)
             _, riskiest = max(listed, key=lambda member: (member[0] in risky, member[1].effect.gravity))
             name = class_name(design, parts, [evaluation.instants for _, evaluation in listed])
-            classes.append(FailureClass(parts, name, worst, _cause(design, gravest), events, _cause(design, riskiest)))
+            cause, risk_cause = _cause(design, gravest), _cause(design, riskiest)
+            evaluated = [evaluation for _, evaluation in listed]
+            by_tier = tuple((group.name, _tier_cause(design, evaluated, group)) for group in tier_groups(design))
+            classes.append(FailureClass(parts, name, worst, cause, events, risk_cause, by_tier))
     return tuple(sorted(classes, key=_order))
 
 
@@ -95,13 +109,25 @@ def _evaluations(design: Design) -> list[Evaluation]:
     ]
 
 
-def _cause(design: Design, evaluation: Evaluation) -> Cause | None:
-    """Attribute the harm to a stale copy, which costs most, or else to the obstacle that most of its VMs meet."""
+def _tier_cause(design: Design, evaluations: Sequence[Evaluation], group: TierGroup) -> Cause | None:
+    gravest = max(evaluations, key=lambda evaluation: evaluation.effect.of_tier(group.name).gravity)
+    return _cause(design, gravest, group)
+
+
+def _cause(design: Design, evaluation: Evaluation, group: TierGroup | None = None) -> Cause | None:
+    """Attribute the harm to a stale copy, which costs most, or else to the obstacle that most of its VMs meet.
+
+    With a ``group``, only the harm to that tier's VMs counts.
+    """
     verdict = evaluation.verdict
-    if evaluation.effect.data_loss is DataLoss.SINCE_SUSPEND:
+    if evaluation.effect.of_tier(group.name if group else None).data_loss is DataLoss.SINCE_SUSPEND:
         return Cause.STALE_COPY
+    counted = verdict
+    if group is not None:
+        vm_ids = {vm.id for vm in group.vms}
+        counted = evolve(verdict, vms=tuple(vm for vm in verdict.vms if vm.vm in vm_ids))
     alike: dict[object, list[VmVerdict]] = {}
-    for vm in left_down(verdict) or losing_writes(verdict):
+    for vm in left_down(counted) or losing_writes(counted):
         alike.setdefault((grounds_of(vm), design.group_of(vm.vm) is None), []).append(vm)
     causes = Counter[Cause]()
     for vms in alike.values():

@@ -193,6 +193,12 @@ def left_out_note(count: int, planned: int = 0) -> Message:
     return as_planned if planned == count else msg("{first}; {second}", first=bare, second=as_planned)
 
 
+def stay_off_note(design: Design, count: int) -> Message:
+    if has_only_vms(design):
+        return msg_n("{n} VM stays off", "{n} VMs stay off", count)
+    return msg_n("{n} role stays off", "{n} roles stay off", count)
+
+
 def planned_off_count(design: Design, verdict: Verdict) -> int:
     return sum(is_from_backup(design, design.vm(vm_id)) for vm_id in verdict.left_out)
 
@@ -240,11 +246,7 @@ def _race_impact(design: Design, verdict: Verdict) -> Impact:
 def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     notes = []
     if off := len(verdict.not_started):
-        notes.append(
-            msg_n("{n} VM stays off", "{n} VMs stay off", off)
-            if has_only_vms(design)
-            else msg_n("{n} role stays off", "{n} roles stay off", off)
-        )
+        notes.append(stay_off_note(design, off))
     stranded = affected(verdict.vms) if fails_over_in_part(design, verdict) else ()
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
         notes.append(left_out_note(off, planned_off_count(design, verdict)))

@@ -1,12 +1,14 @@
 """What a class of failure does, worded for the client."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from math import inf
 
 from designer.analysis.outage_causes import Cause
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_lines import FailureLine
+from designer.assessment.outcome_words import left_out_note, stay_off_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.help.role_texts import has_only_vms
@@ -15,6 +17,10 @@ from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 
 _OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
+_ONLY_IN_RACE = SiteText(
+    msg("This happens only if the wrong site wins the race for the witness."),
+    msg("This happens only if the wrong rack wins the race for the witness."),
+)
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -22,39 +28,54 @@ _DATA_LOSSES = {
 
 
 def what_happens(design: Design, failure: FailureClass) -> Message:
-    """Describe any class in a sentence or two, without its time and its loss of data."""
-    worst, effect = failure.worst, failure.worst.gravest
-    if failure.cause is not None:
-        is_some, most_off = 0 < worst.off_count < len(design.vms), _most_off(worst)
-        mechanism = failure_words_of(design).mechanisms[failure.cause]
-        if is_some and failure.cause in _OF_PLACE and all(design.vm(key).kept_local for key in most_off.left_off):
-            mechanism = msg("VMs that are kept at one site cannot fail over.")
-        counts = _off_and_waiting(design, worst) if is_some else None
-        others = _recoveries(design, most_off) if is_some and most_off.by_tier else ()
-        return _with_race(design, worst, sentences(*others, mechanism, counts, _left_out(design, worst, most_off)))
-    most_off = max(worst.effects, key=lambda each: each.planned_off_count)
-    planned = (
-        _left_out(design, worst, effect if effect.stopped_count else most_off) if most_off.planned_off_count else None
-    )
+    """Say in a sentence or two what a class does to the VMs that the design covers, without time and loss of data."""
+    worst = failure.worst
+    effect = worst.gravest
+    if effect.is_harmful:
+        return _harm(design, failure)
     if effect.stopped_count:
         is_exposed = effect.needs_resync and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
-        return sentences(*_recoveries(design, effect), exposure, planned)
+        return sentences(*_recoveries(design, effect), exposure)
+    running = msg("The VMs keep running.")
+    if worst.io_pause_s:
+        running = msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
-    running = (
-        msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
-        if worst.io_pause_s
-        else msg("The VMs keep running.")
-    )
-    if planned:
-        running = (
-            msg("The others keep running; disks pause for {time}.", time=worst.io_pause_text)
-            if worst.io_pause_s
-            else msg("The others keep running.")
-        )
-    is_all_off = most_off.planned_off_count == len(design.vms)
-    notes_text = (msg("{title}.", title=capitalised(note)) for note in notes)
-    return sentences(planned, None if is_all_off else running, *notes_text)
+    return sentences(running, *(msg("{title}.", title=capitalised(note)) for note in notes))
+
+
+def who_stays_off(design: Design, line: FailureLine, lines: Sequence[FailureLine]) -> Message:
+    """Count the VMs that a line leaves out, and name their site if another of the ``lines`` tells of the other one."""
+    note = left_out_note(len(line.effect.left_out), line.effect.planned_off_count)
+    same_tiers = (other for other in lines if other is not line and set(other.tiers) & set(line.tiers))
+    if all(other.effect.left_out for other in same_tiers):
+        return msg("{title}.", title=note)
+    site = design.site(design.node(design.vm(line.effect.left_out[0]).node).site)
+    return msg("If {site} is hit, {harm}.", site=failure_words_of(design).site_name(design, site), harm=note)
+
+
+def _harm(design: Design, failure: FailureClass) -> Message:
+    """Give the cause, with the VMs that restart in spite of it, or with those that stay off if not all do."""
+    worst = failure.worst
+    is_some_off = 0 < worst.off_count < len(design.vms)
+    mechanisms = failure_words_of(design).mechanisms
+    causes = [] if failure.cause is None else [failure.cause]
+    if worst.rpo_s and worst.lossiest.splits_brain and Cause.SPLIT_BRAIN not in causes:
+        causes.append(Cause.SPLIT_BRAIN)
+    told = [mechanisms[cause] for cause in causes]
+
+    most_off = _most_off(worst)
+    are_kept_local = all(design.vm(vm_id).kept_local for vm_id in most_off.left_off)
+    if is_some_off and failure.cause in _OF_PLACE and are_kept_local:
+        told[0] = msg_n("{n} VM cannot leave its site.", "{n} VMs cannot leave their site.", worst.off_count)
+        told.extend(_also_down(most_off))
+    elif is_some_off:
+        told.append(msg("{title}.", title=stay_off_note(design, worst.off_count)))
+        told.extend(_also_down(most_off))
+
+    restarts = _recoveries(design, worst.gravest) if worst.gravest.is_automatic else ()
+    race = worded_for(_ONLY_IN_RACE, design) if _needs_lost_race(worst) else None
+    return sentences(*restarts, *told, race)
 
 
 def consequence(design: Design, worst: WorstCase) -> Message:
@@ -86,8 +107,12 @@ def _most_off(worst: WorstCase) -> Effect:
     return max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
 
 
+def _needs_lost_race(worst: WorstCase) -> bool:
+    return all(effect.can_end_well for effect in worst.effects if effect.is_harmful)
+
+
 def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:
-    if not all(effect.can_end_well for effect in worst.effects if effect.is_harmful):
+    if not _needs_lost_race(worst):
         return harm
     texts = SiteText(
         msg("Only if the wrong site wins the race for the witness: {harm}", harm=harm),
@@ -133,15 +158,15 @@ def _data_loss(worst: WorstCase) -> Message | None:
 
 
 def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
-    effect = _most_off(worst)
-    waiting, cut_off = effect.waiting_count, effect.unreachable_count
-    return sentences(
-        _stay_off(design, worst.off_count),
-        msg_n("{n} VM is unreachable.", "{n} VMs are unreachable.", cut_off) if cut_off else None,
-        msg_n("Another {n} waits for an administrator.", "Another {n} wait for an administrator.", waiting)
-        if waiting
-        else None,
-    )
+    return sentences(_stay_off(design, worst.off_count), *_also_down(_most_off(worst)))
+
+
+def _also_down(effect: Effect) -> Iterator[Message]:
+    """Count the VMs that are down beside those that stay off."""
+    if count := effect.unreachable_count:
+        yield msg_n("{n} VM is unreachable.", "{n} VMs are unreachable.", count)
+    if count := effect.waiting_count:
+        yield msg_n("Another {n} waits for an administrator.", "Another {n} wait for an administrator.", count)
 
 
 def _stay_off(design: Design, count: int) -> Message:

@@ -42,6 +42,8 @@ class Risk:
     data_rank: int = 0
     is_repetition: bool = False
     """It reads the same as the loss of a site or its array, which ranks higher."""
+    assumption: Message | None = None
+    """For a risk that is only assumed, a sentence on how the annual downtime allows for it."""
 
     @property
     def statement(self) -> Message:
@@ -111,11 +113,17 @@ def _failed_failover(
     time = duration_text(microseconds(decision_s + max(effect.rto_s for effect in restarts)))
     count = round(1 / (1 - coverage))
     cause = msg("an automatic failover fails (assumed: 1 in {count})", count=count)
+    assumption = msg(
+        "One automatic recovery in {count} is assumed to fail, and then to take an administrator about {time}.",
+        count=count,
+        time=time,
+    )
     site_losses = [effect for effect in singles if effect.case is FailureCase.SITE and effect.rto_s]
     if not all(effect.is_automatic for effect in site_losses):
         cause = msg("an automatic restart fails (assumed: 1 in {count})", count=count)
     consequence = msg("The VMs wait for an administrator, about {time}.", time=time)
-    yield Risk(cause, cause, consequence, msg("Test the failover twice a year."), None, (1 - coverage) * harm)
+    advice = msg("Test the failover twice a year.")
+    yield Risk(cause, cause, consequence, advice, None, (1 - coverage) * harm, assumption=assumption)
 
 
 def _campus(design: Design) -> Iterator[Risk]:

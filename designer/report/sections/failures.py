@@ -5,13 +5,14 @@ from dataclasses import replace
 from functools import reduce
 
 from designer.analysis.caveats import Result, caveats_note
-from designer.assessment.effect import Effect
+from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of
+from designer.assessment.failure_lines import FailureLine, failure_lines
 from designer.assessment.failure_rating import rate_failure, rate_verdict
-from designer.assessment.outcome_words import Judgement, impact_of
+from designer.assessment.outcome_words import Judgement, impact_of, left_out_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.record import evolve
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.record import evolve, record
+from designer.base.texts import Decimal, Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.model.design import Design
@@ -31,9 +32,8 @@ from designer.report.content import (
 )
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.tier_texts import outage_note
 from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.cluster.outcome import Outcome, affected
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
@@ -43,6 +43,17 @@ from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.recovery import recovery_procedures
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
+
+
+@record
+class _Result:
+    """What a failure does to one group of VMs. ``effect`` is None for VMs that the design does not cover."""
+
+    outcome: Cell
+    outage: Cell
+    data_lost: Cell
+    procedure: Text
+    effect: Effect | None = None
 
 
 def failures_section(
@@ -65,8 +76,11 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     design = variant.design
     rows: list[Row] = []
     for group, row, effect in _effects(variant):
-        if effect.rto_s or effect.is_harmful or effect.planned_off_count:
-            rows.append((*_row(variant, group, row, leaves_off=False)[:-1], _procedure(design, row.verdict, effect)))
+        if effect.rto_s or effect.is_harmful or effect.left_out:
+            title: Cell | Text = _title(design, group, row)
+            for result in _results(design, row, effect):
+                rows.append((title, result.outcome, result.outage, result.data_lost, result.procedure))
+                title = ""
     columns = (
         Column(msg("Failure"), share=3),
         Column(msg("Outcome"), share=3, least=100),
@@ -77,7 +91,6 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     intro = sentences(
         msg("These failures stop VMs or can lose data. The Excel export lists all failures, with explanations."),
         msg("Outage is the time until the last affected VM is running again."),
-        outage_note(variant.assessment),
         caveats_note(design, Result.RECOVERY),
     )
     table = Table(msg("Failure modes of variant {label}", label=design.label), columns, tuple(rows))
@@ -89,14 +102,12 @@ def failure_list(variant: AnalysedDesign) -> Table:
     design = variant.design
     rows: list[Row] = []
     for group, row, effect in _effects(variant):
-        title, outcome, _, _, explanation = _row(variant, group, row, leaves_off=False)
-        seconds = msg("{value}\u00a0s", value=Decimal(effect.outage_s, 1))
-        outage = replace(_outage(design, effect), text=outage_text(None) if effect.outage_us is None else seconds)
-        lost, left_off = _data_lost(design, row, effect), str(len(effect.not_started))
-        late = msg("missed") if exceeds_rto(design, effect) else ""
-        rows.append(
-            (title, outcome, outage, late, lost, left_off, _procedure(design, row.verdict, effect), explanation)
-        )
+        title, explanation = _title(design, group, row), _example(design, group, row)
+        for result in _results(design, row, effect):
+            outage, late, left_off = _outage_in_figures(design, result)
+            rows.append(
+                (title, result.outcome, outage, late, result.data_lost, left_off, result.procedure, explanation)
+            )
     columns = (
         Column(msg("Failure")),
         Column(msg("Outcome")),
@@ -108,6 +119,16 @@ def failure_list(variant: AnalysedDesign) -> Table:
         Column(msg("Explanation")),
     )
     return Table("", columns, tuple(rows), caveats_note(design, Result.RECOVERY) or "")
+
+
+def _outage_in_figures(design: Design, result: _Result) -> tuple[Cell, Text, Text]:
+    """Return the outage in seconds, whether it misses the RTO, and the number of VMs that fit on no node."""
+    effect = result.effect
+    if effect is None:
+        return result.outage, "", "0"
+    seconds = msg("{value}\u00a0s", value=Decimal(effect.outage_s, 1))
+    outage = replace(result.outage, text=outage_text(None) if effect.outage_us is None else seconds)
+    return outage, msg("missed") if exceeds_rto(design, effect) else "", str(len(effect.not_started))
 
 
 def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow, Effect]]:
@@ -134,6 +155,10 @@ def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
 def _failures_table(variant: AnalysedDesign) -> Table:
     """Every failure with its outcome and explanation."""
     leaves_off = any(worse_ending(row.verdict).not_started for row in variant.failures)
+    rows: list[Row] = []
+    for group in failure_groups([(variant.design, variant.failures)]):
+        if (row := group.rows[0]) is not None:
+            rows.extend(_explained_rows(variant.design, group, row, leaves_off=leaves_off))
     return Table(
         msg("Failure modes of variant {label}", label=variant.design.label),
         (
@@ -144,11 +169,7 @@ def _failures_table(variant: AnalysedDesign) -> Table:
             *((Column(msg("VMs not started")),) if leaves_off else ()),
             Column(msg("Explanation"), share=5),
         ),
-        tuple(
-            _row(variant, group, row, leaves_off=leaves_off)
-            for group in failure_groups([(variant.design, variant.failures)])
-            if (row := group.rows[0]) is not None
-        ),
+        tuple(rows),
     )
 
 
@@ -173,36 +194,63 @@ def _resiliency_wait(variant: AnalysedDesign) -> Message | None:
     )
 
 
-def _row(variant: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> tuple[Cell | Text, ...]:
-    verdict = row.verdict
-    instants = parse_target(row.event, variant.design)
-    effect = effect_of(variant.design, instants, verdict)
-    left_off, explanation = effect.not_started, _explanation(variant.design, verdict)
-    return (
-        Cell(_title(variant.design, group, instants[0][0]), capital=True, strong=True),
-        _outcome(variant.design, verdict, effect),
-        _outage(variant.design, effect),
-        _data_lost(variant.design, row, effect),
-        *((msg("{vms}", vms=named(variant.design, left_off)),) if leaves_off else ()),
-        explanation
-        if len(group.events) == 1
-        else msg("For example {event}: {reason}", event=row.title, reason=explanation),
-    )
+def _explained_rows(design: Design, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> Iterator[Row]:
+    """Only the first row of a failure has its name and its explanation."""
+    effect = effect_of(design, parse_target(row.event, design), row.verdict)
+    title: Cell | Text = _title(design, group, row)
+    explanation: Text = _example(design, group, row)
+    for result in _results(design, row, effect):
+        not_started = result.effect.not_started if result.effect else ()
+        left_off = (msg("{vms}", vms=named(design, not_started)),) if leaves_off else ()
+        yield title, result.outcome, result.outage, result.data_lost, *left_off, explanation
+        title = explanation = ""
 
 
-def _title(design: Design, group: FailureGroup, loss: Loss) -> Message:
+def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Result]:
+    """Yield a result for each group of VMs that fares alike."""
+    for line in failure_lines(design, WorstCase((effect,))):
+        if line.is_left_out:
+            yield _left_out_result(line)
+            continue
+        own = line.effect
+        outcome = _outcome(design, row.verdict, line)
+        data_lost = _data_lost(design, row, own)
+        yield _Result(outcome, _outage(design, own), data_lost, _procedure(design, row.verdict, own), own)
+
+
+def _left_out_result(line: FailureLine) -> _Result:
+    effect = line.effect
+    outcome = Cell(line.named(left_out_note(len(effect.left_out), effect.planned_off_count)), Tone.CAUTION)
+    if line.is_restored:
+        lost = msg_in("loss of data", "since the last backup")
+        return _Result(outcome, Cell(msg("until restored")), Cell(lost), msg("Restore from backup"))
+    loss = DataLoss.POSSIBLE if effect.loses_only_copy else DataLoss.NONE
+    return _Result(outcome, Cell(outage_text(None)), Cell(DATA_LOSS[loss]), "–")
+
+
+def _example(design: Design, group: FailureGroup, row: FailureRow) -> Message:
+    """Explain a row, as an example if it stands for several failures."""
+    explanation = _explanation(design, row.verdict)
+    if len(group.events) == 1:
+        return explanation
+    return msg("For example {event}: {reason}", event=row.title, reason=explanation)
+
+
+def _title(design: Design, group: FailureGroup, row: FailureRow) -> Cell:
     """A cable route is named with the links in it."""
-    if loss.kind is not LossKind.ROUTE:
-        return group.title
-    return msg("{value} ({origin})", value=group.title, origin=named(design, cable_routes(design)[loss.id]))
+    title, loss = group.title, parse_target(row.event, design)[0][0]
+    if loss.kind is LossKind.ROUTE:
+        title = msg("{value} ({origin})", value=title, origin=named(design, cable_routes(design)[loss.id]))
+    return Cell(title, capital=True, strong=True)
 
 
-def _outcome(design: Design, verdict: Verdict, effect: Effect) -> Cell:
+def _outcome(design: Design, verdict: Verdict, line: FailureLine) -> Cell:
     """A missed RTO or RPO is named in its own column; any other reason for the colour is named here."""
-    impact, rating = impact_of(design, verdict), rate_failure(design, effect)
+    impact = line.effect.impact if line.tiers else impact_of(design, verdict)
+    rating = rate_failure(design, line.effect)
     if rating.remark is not None and rating.tone is Judgement.DOUBTFUL:
         impact = evolve(impact, notes=(*impact.notes, rating.remark))
-    return Cell(impact.text, JUDGEMENT[rating.tone])
+    return Cell(line.named(impact.text), JUDGEMENT[rating.tone])
 
 
 def _outage(design: Design, effect: Effect) -> Cell:
@@ -214,8 +262,12 @@ def _outage(design: Design, effect: Effect) -> Cell:
 
 
 def _data_lost(design: Design, row: FailureRow, effect: Effect) -> Cell:
-    losses = (row.verdict.data_loss, *(branch.data_loss for _, branch in row.verdict.branches))
-    loss = max(losses, key=LOSS_RANK.__getitem__)
+    """A race shows the greater loss. VMs that lose their only copy may lose all their data."""
+    loss = effect.data_loss
+    if effect.rpo_s and effect.is_race:
+        loss = max((branch.data_loss for _, branch in row.verdict.branches), key=LOSS_RANK.__getitem__)
+    if effect.rpo_s and loss is DataLoss.NONE:
+        loss = DataLoss.POSSIBLE
     if loss is not DataLoss.NONE and exceeds_rpo(design, effect):
         return Cell(msg("{value}, target missed", value=DATA_LOSS[loss]), Tone.BAD)
     return Cell(DATA_LOSS[loss])

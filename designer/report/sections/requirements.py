@@ -1,12 +1,9 @@
 """The compliance table: each target of the assessment beside the design's result."""
 
-from collections.abc import Iterator
-
 from designer.analysis.headroom import checked_headroom, worst_cpu_load
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import WorstCase, worst_case
-from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto, rpo_text, rto_text
+from designer.assessment.targets import TargetCheck
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
 from designer.model.design import Design
@@ -65,26 +62,6 @@ def _with_averages_note(variant: Assessment, note: Message | None) -> Message | 
     lost = tuple(dict.fromkeys(site_text(variant.design.name_of(room.lost)) for room in rooms if room and room.lost))
     text = msg("Memory and CPU are averaged over the nodes that survive the worst failure ({lost}).", lost=lost)
     return sentences(text, note) if lost else note or ""
-
-
-def achieved_table(variant: Assessment) -> Table:
-    """The worst RTO and RPO of each case, whether or not they have targets."""
-    rows = tuple(
-        (Cell(worded_for(title, variant.design), strong=True), *_achieved(variant, worst))
-        for case, title in _CASES.items()
-        if (worst := worst_case(variant.singles.in_case(case)))
-    )
-    titles = (msg("Failure"), msg("Achieved RTO (outage)"), msg("Achieved RPO (data loss)"))
-    return Table("", tuple(map(Column, titles)), rows, whole=True)
-
-
-def _achieved(variant: Assessment, worst: WorstCase) -> Iterator[Cell]:
-    loss = rpo_text(worst.lossiest)
-    if worst.lossiest.is_loss_assumed:
-        loss = msg("{value} ({origin})", value=loss, origin=msg("assumed"))
-    for time, exceeds in ((rto_text(worst.slowest), exceeds_rto), (loss, exceeds_rpo)):
-        is_missed = any(exceeds(variant.design, effect) for effect in worst.effects)
-        yield Cell(msg("{value}, target missed", value=time), Tone.BAD) if is_missed else Cell(time)
 
 
 def tiers_table(variant: Assessment) -> Table | None:

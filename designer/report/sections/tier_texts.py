@@ -47,11 +47,6 @@ def capacity_note(variant: Assessment) -> Message | None:
     return note if loss and loss.memory.nodes else None
 
 
-def outage_note(variant: Assessment) -> Message | None:
-    note = msg("Outage and data loss are not given for VMs that stay off as planned; they depend on the backup.")
-    return note if any(effect.planned_off_count for effect in variant.singles.of()) else None
-
-
 def backup_text(design: Design) -> Message | None:
     groups = [group for group in tier_groups(design) if group.is_from_backup]
     count, tiers = sum(len(group.vms) for group in groups), abbreviated_list([group.name for group in groups])

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
-from designer.assessment.effect import Effect
+from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of
+from designer.assessment.failure_lines import failure_lines
 from designer.assessment.site_link import site_switch
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.grouping import multimap
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.replica import ReplicaProduct
 from designer.model.scenario import Scenario
-from designer.model.tiers import tier_groups, tier_targets
+from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
@@ -35,22 +35,24 @@ _Test = tuple[str, Message, Message, Message]
 """The event, the step, the expected result and the pass limit."""
 _TOLERANCE = 1.5
 """Without a target, a test passes within this multiple of the estimate. It is an assumption."""
-RULES = msg(
-    "Before each test, all nodes are up, all copies are in sync and all VMs are on their home nodes. "
-    "After each test, repair the failure, clear any quarantine and restore this state. During a test, a client writes "
-    "numbered records to a VM at each site that has VMs, which shows the outage and any lost write. The pass limit is "
-    "the target. Without one, or for several failures at once, it is at least {factor} times the estimate.",
+_NO_TARGETS = RecoveryTargets(None, None, False)
+_LIMITS = msg(
+    "The time limit is the target. Without one, or for several failures at once, it is at least {factor} times the "
+    "estimate. A test also fails if more data is lost than the design allows, or if an automatic recovery needs an "
+    "administrator.",
     factor=Decimal(_TOLERANCE, 1),
 )
-
-
+_STRETCHED_RULES = msg(
+    "Before each test, all nodes are up, all copies are in sync and all VMs are on their home nodes. "
+    "After each test, repair the failure, clear any quarantine and restore this state. During a test, a client writes "
+    "numbered records to a VM at each site that has VMs, which shows the outage and any lost write."
+)
 _LOCAL_RULES = msg(
     "Before each test, all nodes are up and all VMs are on their home nodes. After each test, repair the failure, "
     "clear any quarantine and restore this state. During a test, a client writes numbered records to a VM, which shows "
-    "the outage and any lost write. The pass limit is the target. Without one, or for several failures at once, it is "
-    "at least {factor} times the estimate.",
-    factor=Decimal(_TOLERANCE, 1),
+    "the outage and any lost write."
 )
+RULES = sentences(_STRETCHED_RULES, _LIMITS)
 
 
 def rules_of(design: Design) -> Message:
@@ -60,7 +62,9 @@ def rules_of(design: Design) -> Message:
         return sentences(RULES, tiers) if tiers else RULES
     healthy = msg("That VM has a replica, and replication from the primary to the standby site is healthy.")
     repaired = msg("Before the next test, wait until every volume is Healthy and no repair job is running.")
-    return sentences(_LOCAL_RULES, healthy if design.replica else None, repaired if design.pool_nodes else None, tiers)
+    return sentences(
+        _LOCAL_RULES, healthy if design.replica else None, repaired if design.pool_nodes else None, _LIMITS, tiers
+    )
 
 
 @record
@@ -193,7 +197,7 @@ def _failure(design: Design, row: Row) -> tuple[str, Message, Message, Message, 
         method = sentences(method, _follow_up(design, effect, row))
     step = msg("{base}\n{range}", base=row.title, range=method)
     others = [vm.vm for vm in row.verdict.vms if vm.uncovered and not vm.never_ran]
-    return row.event, step, _expected(effect), _pass_limit(design, effect, others), method
+    return row.event, step, _expected_by_tier(design, effect), _pass_limit(design, effect, others), method
 
 
 def _follow_up(design: Design, effect: Effect, row: Row) -> Message | None:
@@ -221,6 +225,17 @@ def _follow_up(design: Design, effect: Effect, row: Row) -> Message | None:
     return msg("After the repair, check that replication catches up.") if row.verdict.unprotected else None
 
 
+def _expected_by_tier(design: Design, effect: Effect) -> Message:
+    lines = failure_lines(design, WorstCase((effect,)))
+    if not any(line.tiers for line in lines):
+        return _expected(effect)
+    results = []
+    for line in lines:
+        result = line.effect.left_out_note if line.is_left_out else None
+        results.append(msg("{title}.", title=line.named(result or _expected(line.effect))))
+    return sentences(*results)
+
+
 def _expected(effect: Effect) -> Message:
     meaning = effect.impact.text
     if effect.outage_us:
@@ -230,46 +245,60 @@ def _expected(effect: Effect) -> Message:
 
 
 def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Message:
-    """The targets apply to the failure of one element. Other tests may take longer, but are never held to less.
+    """Give each tier its limit. Tiers with the same limit share it, and are not named if all do.
 
     ``others`` are the disturbed VMs without a replica, to which no limit applies.
     """
-    if effect.by_tier:
-        return sentences(*_tier_limits(design, effect))
-    rto_s, rpo_s = _limits_s(effect, design.cluster.recovery_targets(effect.case or FailureCase.SITE))
-    outage_s, off = rto_s if effect.rto_s else 0, effect.left_out
+    is_missed = exceeds_rto(design, effect) or exceeds_rpo(design, effect)
+    warning = msg("The design is expected to miss this limit.") if is_missed else None
+    if not effect.by_tier:
+        return sentences(_limit(design, effect, None, others), warning)
+
+    tiers_by_limit: dict[Message, list[Message]] = {}
+    for group in tier_groups(design):
+        members = {vm.id for vm in group.vms}
+        limit = _limit(design, effect, group, [vm_id for vm_id in others if vm_id in members])
+        tiers_by_limit.setdefault(limit, []).append(group.title)
+    if len(tiers_by_limit) == 1:
+        return sentences(*tiers_by_limit, warning)
+    limits = (msg("{name}: {value}", name=tuple(names), value=limit) for limit, names in tiers_by_limit.items())
+    return sentences(*limits, warning)
+
+
+def _limit(design: Design, of_all: Effect, group: TierGroup | None, others: Sequence[str]) -> Message:
+    """Word the limits of one tier, or without a ``group`` those of all VMs."""
+    effect = of_all.of_tier(group.name if group else None)
+    if effect.planned_off_count:
+        return msg("The VMs may stay off until the repair.")
+    targets = tier_targets(design, group.tier if group else None, effect.case or FailureCase.SITE) or _NO_TARGETS
+    # The tiers start one after another, so the estimate for all keeps their limits alike.
+    estimate_s = of_all.rto_s if of_all.rto_s < inf else effect.rto_s
+    outage_s = _outage_limit_s(effect, estimate_s, targets)
+    loss_s = _loss_limit_s(effect, targets)
+    off = effect.left_out
     interrupted = [vm_id for vm_id in others if vm_id not in off]
     return sentences(
         _replicated_outage_limit(outage_s) if off or others else _outage_limit(outage_s),
-        _replicated_loss_limit(rpo_s) if off or others else _loss_limit(rpo_s),
+        _replicated_loss_limit(loss_s) if off or others else _loss_limit(loss_s),
         msg("Off until the repair: {vms}.", vms=named(design, off)) if off else None,
         msg("May be interrupted: {vms}.", vms=named(design, interrupted)) if interrupted else None,
-        msg("The design is expected to miss this limit.") if effect.rto_s > rto_s or effect.rpo_s > rpo_s else None,
     )
 
 
-def _limits_s(effect: Effect, targets: RecoveryTargets) -> tuple[float, float]:
-    rto_s, rpo_s = max(effect.rto_s * _TOLERANCE, targets.rto_s or 0), max(effect.rpo_s, targets.rpo_s or 0)
-    if effect.case is None:
-        return rto_s, rpo_s
-    return rto_s if targets.rto_s is None else targets.rto_s, rpo_s if targets.rpo_s is None else targets.rpo_s
+def _outage_limit_s(effect: Effect, estimate_s: float, targets: RecoveryTargets) -> float:
+    """The target applies to the failure of one element. Other tests may take longer, but are never held to less."""
+    if not effect.rto_s:
+        return 0
+    if effect.case is not None and targets.rto_s is not None:
+        return targets.rto_s
+    return max(estimate_s * _TOLERANCE, targets.rto_s or 0)
 
 
-def _tier_limits(design: Design, effect: Effect) -> Iterator[Message | None]:
-    """Tiers with the same limit share it, and are not named if all do."""
-    limits = []
-    for group in tier_groups(design):
-        own, targets = effect.of_tier(group.name), tier_targets(design, group.tier, effect.case or FailureCase.SITE)
-        if not (group.is_from_backup and (own.left_out or (effect.case is FailureCase.SITE and effect.rto_s))):
-            rto_s, rpo_s = _limits_s(
-                effect if effect.rto_s < inf else own, targets or RecoveryTargets(None, None, False)
-            )
-            limits.append(((rto_s, rpo_s) if effect.rto_s else (0, effect.rpo_s), group.title))
-    for (rto_s, rpo_s), names in multimap(limits).items():
-        limit = sentences(_outage_limit(rto_s), _loss_limit(rpo_s))
-        yield limit if len(names) == len(effect.by_tier) else msg("{name}: {value}", name=tuple(names), value=limit)
-    if exceeds_rto(design, effect) or exceeds_rpo(design, effect):
-        yield msg("The design is expected to miss this limit.")
+def _loss_limit_s(effect: Effect, targets: RecoveryTargets) -> float:
+    """A target can only tighten the limit: a synchronous mirror that loses writes is faulty, whatever the RPO."""
+    if effect.case is not None and targets.rpo_s is not None:
+        return min(effect.rpo_s, targets.rpo_s)
+    return effect.rpo_s
 
 
 def _outage_limit(limit_s: float) -> Message:

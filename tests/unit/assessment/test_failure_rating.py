@@ -62,11 +62,11 @@ def test_the_comparison_the_guide_and_the_film_agree(targets, tone):
 @pytest.mark.parametrize(("targets", "tone"), NODE_FAILURES)
 def test_the_documents_agree(targets, tone):
     evidence = gather(Project(designs=(one_plus_one(**targets),)), ENGLISH, FallbackRuler())
-    tables = [block for block in outages_chapter(evidence).blocks if isinstance(block, Table)]
-    recovery: Cell = tables[1].rows[0][-1]
+    (table,) = (block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
+    outage: Cell = table.rows[1][2]
 
     assert failure_list(evidence.chosen).rows[0][1].tone is JUDGEMENT[tone]
-    assert recovery.tone is (Tone.PLAIN if tone is Judgement.GOOD else JUDGEMENT[tone])
+    assert outage.tone is (Tone.PLAIN if tone is Judgement.GOOD else JUDGEMENT[tone])
 
 
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.NONE])

@@ -7,7 +7,8 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import evaluated
-from designer.assessment.risk_texts import what_happens
+from designer.assessment.failure_lines import failure_lines
+from designer.assessment.risk_texts import what_happens, who_stays_off
 from designer.assessment.target_texts import result_sentence, targets_text
 from designer.assessment.tier_results import tier_results
 from designer.assets.samples import sample
@@ -124,14 +125,18 @@ def test_every_class_of_failures_tells_of_the_vms_that_stay_off_as_planned(stret
     classes = [it for it in Assessment(stretched).failure_classes if it.worst.left_out_note]
 
     assert len(classes) > 1
-    assert all("40 VMs stay off as planned" in plain(what_happens(stretched, it)) for it in classes)
+    for failure in classes:
+        *_, last = lines = failure_lines(stretched, failure.worst)
+        assert "40 VMs stay off as planned" in plain(who_stays_off(stretched, last, lines))
 
 
 @pytest.mark.slow
-def test_the_counts_of_one_failure_never_exceed_the_vms(stretched):
+def test_the_counts_of_a_line_never_exceed_the_vms_of_its_tiers(stretched):
     for failure in Assessment(stretched).failure_classes:
-        own = plain(what_happens(stretched, failure)).partition("instead")[0]
-        assert sum(map(int, re.findall(r"(\d+) (?:VM|wait)", own))) <= len(stretched.vms), own
+        for line in failure_lines(stretched, failure.worst):
+            said = plain(what_happens(stretched, failure.of_line(line)))
+            members = [vm for vm in stretched.vms if vm.tier in line.tiers or not line.tiers]
+            assert sum(map(int, re.findall(r"(\d+) (?:VM|wait)", said))) <= len(members), said
 
 
 def test_the_smaller_array_of_the_second_site_is_estimated_from_the_former_price(replica):

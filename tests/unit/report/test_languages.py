@@ -70,14 +70,14 @@ def test_a_text_is_cut_after_the_same_sentence_in_each_language():
 @pytest.mark.parametrize(
     ("design", "site"),
     [
-        (lambda: build(Blueprint(2, 2, vms=2)), r"[\d.]+ (s|min)\|0"),
-        (campus, r"[\d.]+ (s|min)\|0"),
-        (lambda: replicated(2, 2, vms=2), r"\d+ min\|[\d.]+ min"),
-        (lambda: single_site(2, vms=2), r"until repair\|not guaranteed"),
+        (lambda: build(Blueprint(2, 2, vms=2)), r"\d+ min, manual\|kept"),
+        (campus, r"[\d.]+ (s|min)\|kept"),
+        (lambda: replicated(2, 2, vms=2), r"\d+ min, manual\|[\d.]+ min lost"),
+        (lambda: single_site(2, vms=2), r"until repair\|may be lost"),
     ],
 )
 def test_the_achieved_rto_and_rpo_need_no_targets(design, site):
     chapter = outages_chapter(gather(Project(designs=(design(),)), ENGLISH, BundledRuler()))
     text = "|".join(map(ENGLISH.render, texts_in(chapter.blocks[1:2]))).replace("\u00a0", " ")
 
-    assert re.search(rf"Achieved RTO.*Achieved RPO.*A component fails.* is lost\|{site}", text)
+    assert re.search(rf"RTO.*RPO.*\|(a site|a rack|the site)\|[^|]*\|{site}", text)

@@ -54,11 +54,10 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     table = next(
         node for node in walk((failures_section(evidence.chosen, with_codes=False),)) if isinstance(node, Table)
     )
-    achieved, classes, _ = (block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
+    (classes,) = (block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
 
     assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site", "Array P"]
-    assert all("target missed" in texts(row)[1] for row in achieved.rows)
-    assert [texts(row)[0] for row in classes.rows if "target missed" in texts(row)[2]] == [
+    assert [texts(row)[0] for row in classes.rows if isinstance(row, tuple) and "target missed" in texts(row)[2]] == [
         "a site",
         "an array",
         "a server's whole storage connection",

@@ -80,7 +80,7 @@ def test_every_loss_of_data_in_the_failure_table_is_in_the_summary():
     lossy = [failure.name for failure in assessment.failure_classes if failure.worst.rpo_s]
     causes = {risk.name: str(risk.cause) for risk in assessment.risks}
 
-    assert [row[0] for table in tables(outages_chapter(evidence))[1:] for row in table if row[3] != "kept"] == list(
+    assert [row[0] for table in tables(outages_chapter(evidence)) for row in table if row[3] != "kept"] == list(
         map(str, lossy)
     )
     assert len(lossy) > 1
@@ -131,14 +131,15 @@ def test_harm_that_depends_on_a_race_says_so():
     evidence = gathered("active-active")
     rows = {row[0]: row[1] for table in tables(outages_chapter(evidence)) for row in table}
 
-    assert rows["all links between the sites"].startswith("Only if the wrong site wins the race for the witness")
+    assert rows["all links between the sites"].endswith("only if the wrong site wins the race for the witness.")
     assert "race" not in rows["both arrays"]
 
 
 def test_one_storage_path_is_told_from_all_paths_of_a_server():
-    rows = {row[0]: row[1] for table in tables(outages_chapter(of(SMALL))) for row in table}
+    chapter = outages_chapter(of(SMALL))
+    rows = {row[0]: row[1] for table in tables(chapter) for row in table}
 
-    assert rows["a path to the storage"] == "The VMs keep running."
+    assert "a path to the storage" in str(chapter.blocks[0].text).partition("without affecting a VM")[2]
     assert "restart" in rows["a server's whole storage connection"]
 
 

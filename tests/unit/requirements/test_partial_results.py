@@ -3,6 +3,7 @@
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.assessment.failure_lines import failure_lines
 from designer.assessment.risk_texts import what_happens
 from designer.model.project import Project
 from designer.model.value_kind import ValueKind
@@ -30,5 +31,9 @@ def test_vms_that_are_kept_at_one_site_do_not_hide_the_failover_of_the_others():
     design = sample_project("stretch-or-replicate").design("three-plus-three")
     failure = next(it for it in Assessment(design).failure_classes if str(it.name) == "all switches of a site")
 
-    assert "VMs restart at the other site. VMs that are kept" in str(what_happens(design, failure))
+    *others, local = (str(what_happens(design, failure.of_line(line))) for line in failure_lines(design, failure.worst))
+
+    assert others
+    assert all("VMs restart at the other site." in said for said in others)
+    assert local == "40 VMs cannot leave their site."
     assert str(failure.worst.gravest.impact.note) == "only of the VMs that are kept at one site"

@@ -91,14 +91,16 @@ def test_the_tightest_tier_sets_the_deadline_of_the_decision(rto_s, said):
     assert said in str(steps_of(design)["Loss"][0].notes[-1])
 
 
-def test_each_tier_passes_by_its_own_targets():
+def test_each_tier_passes_by_its_own_targets_and_loses_no_more_than_expected():
     design = reversed_tiers(replicated(vms=6))
     *_, site = plan_tests(design, [row(design, "site:site-p")], None)
+    lag = re.search(r"Standard: .*?([\d.]+ min) of data lost", " ".join(str(site.expected).split()))[1]
 
     assert "2 VMs stay off as planned" in " ".join(str(site.expected).split())
     assert " ".join(str(site.limit).split()) == (
         "ERP: All VMs run within 15 min. No write is lost. "
-        "Standard: All VMs run within 4 h. At most 15 min of writes are lost. "
+        f"Standard: All VMs run within 4 h. At most {lag} of writes are lost. "
+        "Test: The VMs may stay off until the repair. "
         "The design is expected to miss this limit."
     )
 

@@ -1,24 +1,28 @@
-"""When something fails: one table by class of failure, and the expected downtime."""
+"""When something fails: one table by class of failure and by tier, and the expected downtime."""
 
 from collections.abc import Iterator, Sequence
 from math import inf
 
-from designer.analysis.availability.texts import CLASSES, minutes_text, nines_text
+from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
+from designer.analysis.availability.outages import Minutes
+from designer.analysis.availability.texts import minutes_text, nines_text
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_lines import FailureLine, failure_lines
 from designer.assessment.failure_names import arbiter_note
 from designer.assessment.failure_rating import rate_worst
-from designer.assessment.risk_texts import what_happens
+from designer.assessment.risk_texts import what_happens, who_stays_off
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.model.design import Design
+from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Tone
+from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.requirements import achieved_table, errors_note
-from designer.report.sections.tier_texts import outage_note
+from designer.report.sections.requirements import errors_note
+from designer.report.story.headlines import as_sentence, failure_headline
 from designer.report.terms import JUDGEMENT
 from designer.storage.failover_table import DataLoss
 
@@ -27,54 +31,115 @@ _LEAST_MINUTES = 0.1
 
 def outages_chapter(evidence: Evidence) -> Section | None:
     assessment = evidence.chosen.assessment
-    design, classes = assessment.design, assessment.failure_classes
+    classes = assessment.failure_classes
     if not classes:
         return None
-    intro = sentences(
-        msg("Each row is the worst case of its kind in {label}.", label=design.label),
-        writer_of(design).outages_note(assessment),
-        arbiter_note(design),
-        outage_note(assessment),
-    )
-    tables = (
-        achieved_table(assessment),
-        _table(design, msg("One failure"), [failure for failure in classes if failure.is_single]),
-        _table(design, msg("Several failures"), [failure for failure in classes if not failure.is_single]),
-    )
-    risks = (Paragraph(risk.statement) for risk in assessment.risks if not _is_in_tables(risk.effect, classes))
-    return Section(Chapter.OUTAGES.heading, (Paragraph(intro), *tables, *risks, *_downtime(assessment)))
+    unnoticed = [failure for failure in classes if _goes_unnoticed(failure)]
+    noticed = [failure for failure in classes if not _goes_unnoticed(failure)]
+    headline = failure_headline(assessment)
+    conclusion = None if headline is None else as_sentence(headline)
+    opening = sentences(conclusion, _unnoticed_text(unnoticed), *_further_risks(assessment))
+    return Section(Chapter.OUTAGES.heading, (Paragraph(opening), _table(assessment, noticed), *_downtime(assessment)))
 
 
-def _is_in_tables(effect: Effect | None, classes: Sequence[FailureClass]) -> bool:
+def _goes_unnoticed(failure: FailureClass) -> bool:
+    """Whether a single failure leaves the VMs and the protection of their data as they were."""
+    worst = failure.worst
+    is_felt = worst.rto_s or worst.rpo_s or worst.io_pause_s or worst.most_left_out.left_out
+    weakens = any(effect.protection_note for effect in worst.effects)
+    return failure.is_single and not is_felt and not weakens
+
+
+def _unnoticed_text(classes: Sequence[FailureClass]) -> Message | None:
+    if not classes:
+        return None
+    if len(classes) == 1:
+        return msg("No VM is affected if {part} fails.", part=classes[0].name)
+    return msg("Any one of these can fail without affecting a VM: {parts}.", parts=tuple(it.name for it in classes))
+
+
+def _further_risks(assessment: Assessment) -> Iterator[Message]:
+    """Tell the risks that are neither a row of the table nor an assumption of the downtime."""
+    for risk in assessment.risks:
+        if risk.assumption is None and not _is_in_table(risk.effect, assessment.failure_classes):
+            yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
+
+
+def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool:
     return any(effect is member for failure in classes for member in failure.worst.effects)
 
 
-def _table(design: Design, title: Message, classes: Sequence[FailureClass]) -> Table:
-    columns = (
-        Column(title, share=3, least=118),
-        Column(msg("What happens"), share=6),
-        Column(msg("Outage"), least=58),
-        Column(msg("Data"), least=52),
-        Column(msg("Recovery"), least=58),
+def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
+    design = assessment.design
+    has_tiers = bool(tier_groups(design))
+    groups = (
+        (msg("One failure"), [failure for failure in classes if failure.is_single]),
+        (
+            msg("Several failures, at once or before the first is repaired"),
+            [failure for failure in classes if not failure.is_single],
+        ),
     )
-    return Table("", columns, tuple(_row(design, failure) for failure in classes))
+    rows: list[Row] = []
+    for title, members in groups:
+        if members:
+            rows.append(GroupRow(title))
+        for failure in members:
+            rows.extend(_rows(design, failure, has_tiers=has_tiers))
+
+    columns = [
+        Column(msg("What fails"), share=1, least=92 if has_tiers else 118),
+        Column(msg("What happens"), share=6),
+        Column(msg("Outage (RTO)"), share=0.2, least=70),
+        Column(msg("Data (RPO)"), share=0.2, least=64),
+    ]
+    if has_tiers:
+        columns.insert(1, Column(msg("Tier"), share=0.2, least=68))
+    note = sentences(
+        msg("Recovery is automatic unless the outage says otherwise."),
+        writer_of(design).outages_note(assessment),
+        msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
+        arbiter_note(design),
+    )
+    caption = msg("The worst case of each kind of failure in {label}", label=design.label)
+    return Table(caption, tuple(columns), tuple(rows), note)
 
 
-def _row(design: Design, failure: FailureClass) -> Row:
-    worst = failure.worst
-    name = Cell(failure.name, strong=True, capital=True)
+def _rows(design: Design, failure: FailureClass, *, has_tiers: bool) -> Iterator[Row]:
+    """Yield a row for each group of VMs that fares alike. Only the first names the failure."""
+    lines = failure_lines(design, failure.worst)
+    for line in lines:
+        name = Cell(failure.name if line is lines[0] else "", strong=True, capital=True)
+        tier = (line.title or msg_in("tiers", "All"),) if has_tiers else ()
+        if line.is_left_out:
+            yield name, *tier, who_stays_off(design, line, lines), *_left_out_cells(line)
+        else:
+            yield name, *tier, what_happens(design, failure.of_line(line)), *_cells(design, line.worst)
+
+
+def _cells(design: Design, worst: WorstCase) -> tuple[Cell, Cell]:
     tone = JUDGEMENT[rate_worst(design, worst.effects).tone]
-    recovery = Cell(_recovery(worst), Tone.PLAIN if tone is Tone.GOOD else tone)
-    return name, what_happens(design, failure), _outage(design, worst, tone), _data(design, worst, tone), recovery
+    return _outage(design, worst, tone), _data(design, worst, tone)
+
+
+def _left_out_cells(line: FailureLine) -> tuple[Cell, Cell]:
+    """The design does not cover these VMs, so they miss no target."""
+    if line.is_restored:
+        return Cell(msg("until restored"), Tone.CAUTION), Cell(msg_in("data", "last backup"), Tone.CAUTION)
+    outage = Cell(msg("until repair"), Tone.CAUTION)
+    if line.effect.loses_only_copy:
+        return outage, Cell(msg_in("data", "may be lost"), Tone.CAUTION)
+    return outage, Cell(msg_in("data", "kept"))
 
 
 def _outage(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     if not worst.rto_s:
         return Cell(msg_in("outage", "none"))
     time = rto_text(worst.slowest)
+    if worst.rto_s < inf and not worst.gravest.is_automatic:
+        time = msg("{time}, manual", time=time)
     if any(exceeds_rto(design, effect) for effect in worst.effects):
         return Cell(msg("{value}, target missed", value=time), Tone.BAD)
-    return Cell(time, tone if worst.rto_s == inf else Tone.PLAIN)
+    return Cell(time, Tone.PLAIN if tone is Tone.GOOD else tone)
 
 
 def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
@@ -96,33 +161,26 @@ def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     return Cell(loss, tone)
 
 
-def _recovery(worst: WorstCase) -> Message | str:
-    if not worst.rto_s:
-        return "–"
-    return msg_in("recovery", "automatic") if worst.gravest.is_automatic else msg_in("recovery", "manual")
-
-
 def _downtime(assessment: Assessment) -> Iterator[Block]:
+    """Lead with the figure that the availability target is judged by."""
     minutes = assessment.downtime
     if minutes is None:
         return
-    causes = tuple(
-        msg("{what} {minutes}", what=title, minutes=minutes_text(value))
-        for name, title in CLASSES.items()
-        if (value := getattr(minutes, name)) >= _LEAST_MINUTES
-    )
+    has_backup_wait = minutes.excused >= _LEAST_MINUTES
+    counted = minutes.total - minutes.excused
     figure = sentences(
         msg(
             "The average VM is down for about {minutes} a year, an availability of {percent}.",
-            minutes=minutes_text(minutes.total),
-            percent=nines_text(minutes.unavailability),
+            minutes=minutes_text(counted),
+            percent=nines_text(counted / MINUTES_PER_YEAR),
         ),
-        msg("By cause: {causes}.", causes=causes) if len(causes) > 1 else None,
+        _main_cause(minutes),
         msg(
-            "VMs that are restored from backup count as down until the repair; without that, it is {minutes}.",
-            minutes=minutes_text(minutes.total - minutes.excused),
+            "The VMs that rely on backup also wait for their site or storage to be repaired, which raises the average "
+            "to {minutes}.",
+            minutes=minutes_text(minutes.total),
         )
-        if minutes.excused >= _LEAST_MINUTES
+        if has_backup_wait
         else None,
     )
     limits = sentences(
@@ -130,7 +188,20 @@ def _downtime(assessment: Assessment) -> Iterator[Block]:
             "This is an estimate from typical failure rates. Guest patching, applications, attacks and mistakes are "
             "not counted."
         ),
+        *(risk.assumption for risk in assessment.risks),
         *(approximation.text for approximation in assessment.approximations if approximation.remark is not None),
         errors_note(assessment),
     )
     yield Section(msg("Expected downtime"), (Paragraph(figure), Paragraph(limits)), whole=True)
+
+
+def _main_cause(minutes: Minutes) -> Message | None:
+    causes = (
+        (minutes.repair - minutes.excused, msg("The largest part is the wait for repairs.")),
+        (minutes.manual, msg("The largest part is the wait for an administrator.")),
+        (minutes.failover, msg("The largest part is the time that failovers take.")),
+        (minutes.restart, msg("The largest part is the time that automatic restarts take.")),
+        (minutes.planned, msg("The largest part comes from patching the servers.")),
+    )
+    most, text = max(causes, key=lambda cause: cause[0])
+    return text if most >= _LEAST_MINUTES else None

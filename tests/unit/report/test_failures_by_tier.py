@@ -1,0 +1,66 @@
+"""The failure tables and the acceptance tests are true of each tier."""
+
+import pytest
+
+from designer.assessment.effect import WorstCase
+from designer.assessment.effects import evaluated
+from designer.assessment.failure_lines import failure_lines
+from designer.model.policy import Targets
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.content import Cell, Table, walk
+from designer.report.sections.failures import failure_list, recovery_section
+from designer.report.sections.hld.outages import outages_chapter
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.evaluation.matrix import row
+from designer.runbook.acceptance.plan import plan_tests
+from tests.support.shipped import gathered, sample_project
+from tests.support.tiers import ERP, STANDARD, tiered
+
+
+def plain(cell):
+    return " ".join(str(cell.text if isinstance(cell, Cell) else cell).split())
+
+
+def rows_by_failure(block):
+    """A row without a name continues the failure above it."""
+    (table,) = (found for found in walk((block,)) if isinstance(found, Table))
+    rows, failure = {}, ""
+    for cells in table.rows:
+        if isinstance(cells, tuple):
+            name, *others = map(plain, cells)
+            failure = name or failure
+            rows.setdefault(failure, []).append(others)
+    return rows
+
+
+@pytest.mark.slow
+def test_a_backup_tier_that_loses_its_only_copy_has_its_own_row_in_every_table():
+    evidence = gathered("stretch-or-replicate")
+    high = rows_by_failure(outages_chapter(evidence))["an array"]
+    low = rows_by_failure(recovery_section(evidence.chosen))["Array P"]
+    sheet = rows_by_failure(failure_list(evidence.chosen))["Array P"]
+
+    assert high[-1][1:] == ["40 VMs stay off as planned.", "until restored", "last backup"]
+    assert low[-1][1:] == ["until restored", "since the last backup", "Restore from backup"]
+    assert sheet[-1][1:4] == ["until restored", "", "since the last backup"]
+    assert min(len(high), len(low), len(sheet)) > 1
+
+
+def test_a_backup_tier_keeps_its_data_if_only_its_servers_fail():
+    design = sample_project("stretch-or-replicate").design("three-plus-three")
+    events = ("nodes:site-p", "site:site-p", "site:site-s")
+    effects = (evaluated(design, parse_target(event, design)) for event in events)
+
+    assert [failure_lines(design, WorstCase((effect,)))[-1].is_restored for effect in effects] == [False, True, False]
+
+
+@pytest.mark.parametrize("has_tiers", [True, False])
+def test_a_synchronous_mirror_may_lose_no_write_whatever_the_rpo(has_tiers):
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD, vms=4))
+    design = design.evolve(cluster=design.cluster.evolve(targets=Targets(data_loss_s=900)))
+    if has_tiers:
+        design = tiered(design, (ERP, slice(2)), (STANDARD, slice(2, 4)))
+    limit = plain(plan_tests(design, [row(design, "site:site-p")], None)[-1].limit)
+
+    assert limit.count("No write is lost.") == (2 if has_tiers else 1)
+    assert "At most" not in limit
