@@ -113,10 +113,12 @@ class RunningChart:
         step = self._point(strip, step_us, course.counts[-1].running)
         text = _recovery_text(course, step_us) if is_recovery else course.ending
         width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
-        x = max(strip.x + 4, min(step.x - 3, self._rect.right - width))
-        yield self._lettering.line(text, Point(x, strip.y - 7), _RESULT, room=width)
+        x = min(step.x + 4, self._rect.right - width)
+        # A text that begins before the step goes above the whole strip, where no part of the curve can cross it.
+        above = strip.y if x < step.x else step.y
+        yield self._lettering.line(text, Point(x, above - 6), _RESULT, room=width)
         if is_recovery:
-            yield line(polyline((Point(step.x, strip.y - 4), step)), Role.TEXT)
+            yield line(polyline((Point(step.x, above - 4), step)), Role.TEXT)
             yield dot(step, 3.0, Role.TEXT)
 
     def _corners(self, course: VariantCourse, strip: Rect, until_us: int) -> list[Point]:

@@ -175,9 +175,16 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
             ]
             stays = not _LAST_TOGETHER <= number <= len(table.rows) - _LAST_TOGETHER
             is_last = number == len(table.rows) and not table.note
-            rows.append(GridRow(cells, stays_with_next=stays and not is_last, has_assumed=any(map(_is_assumed, row))))
+            stays = (stays and not is_last) or _is_continued(table, number)
+            rows.append(GridRow(cells, stays_with_next=stays, has_assumed=any(map(_is_assumed, row))))
     notes = _notes(table, setter, width)
     return Grid([*rows, *notes], repeated=[head], space=(0.0, 0.0 if notes else _AFTER_TABLE))
+
+
+def _is_continued(table: Table, number: int) -> bool:
+    """Whether the row after this one, counted from 1, has no name of its own, and so must not begin a page."""
+    following = table.rows[number] if number < len(table.rows) else None
+    return isinstance(following, tuple) and not _as_cell(following[0]).text
 
 
 def _notes(table: Table, setter: Typesetter, width: float) -> list[GridRow]:
