@@ -40,7 +40,8 @@ def text_of(block):
 
 
 def tables(section):
-    return [[list(map(plain, row)) for row in block.rows] for block in section.blocks if isinstance(block, Table)]
+    found = (block for block in section.blocks if isinstance(block, Table))
+    return [[list(map(plain, row)) for row in table.rows if isinstance(row, tuple)] for table in found]
 
 
 def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
