@@ -40,6 +40,13 @@ class Decimal:
 
 
 @record
+class KeptWording:
+    """A text that was rendered earlier and stored, as pairs of language and wording. The first is the fallback."""
+
+    wordings: tuple[tuple[str, str], ...]
+
+
+@record
 class Message:
     """A sentence of the catalogue and the values to put into its ``{names}``.
 
@@ -56,7 +63,7 @@ class Message:
         return ENGLISH.render(self)
 
 
-Param = str | int | float | Decimal | Message | tuple["str | Message", ...]
+Param = str | int | float | Decimal | KeptWording | Message | tuple["str | Message", ...]
 
 
 def msg(text: str, /, **params: Param) -> Message:
@@ -177,6 +184,8 @@ class Translator:
                 return self.render(value)
             case Decimal():
                 return self.number(value.value, value.digits, keep_zeros=value.keep_zeros)
+            case KeptWording():
+                return dict(value.wordings).get(self.language, value.wordings[0][1])
             case int():
                 return self.number(value)
             case float():

@@ -14,6 +14,7 @@ from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.codec import encode
+from designer.report.abbreviations import with_rto_and_rpo_explained
 from designer.report.appendices import LONG_ROWS, with_appendices
 from designer.report.authored import authored_chapter
 from designer.report.chapter import Chapter
@@ -138,6 +139,8 @@ def _body(
             chapters[key] = (PageBreak(if_full=0.5), *chapters[key])
         if progress is not None:
             progress(len(chapters) / len(keys))
+    if profile is Profile.HLD:
+        chapters = with_rto_and_rpo_explained(chapters, translator)
     if Chapter.GLOSSARY in wanted:  # built last, from the text of all other chapters
         others = tuple(chain.from_iterable(chapters.values()))
         glossary = glossary_section(map(translator.render, texts_in(others)), evidence.chosen.design)
@@ -197,7 +200,7 @@ def _quorum(evidence: Evidence, profile: Profile, *, has_failure_modes: bool) ->
 def _migration(evidence: Evidence, *, briefly: bool) -> Block | None:
     """The low-level design of a large cluster has no storyboard, to keep it short."""
     if not evidence.chosen.design.is_stretched:
-        return planned_failover_section(evidence.chosen.assessment)
+        return planned_failover_section(evidence.chosen)
     section = migration_section(evidence, briefly=briefly)
     if briefly or len(evidence.chosen.design.vms) <= LONG_ROWS:
         return section

@@ -33,6 +33,8 @@ _ORIGINS = {
 _OF_WRITES = {WriteOrigin.MEASURED: FactOrigin.MEASURED, WriteOrigin.ASSUMED: FactOrigin.DEFAULT}
 _QUESTION = re.compile(r"Warning: (Rows? \d|Column “|Sheet “|Workbook:)")
 """An import's open question, as 0.4.0 stored it."""
+_USUAL_DIRTY_RATE = "During a live migration, each VM changes 10 MiB of its memory per second, the default."
+"""Every import stores this sentence. The assumptions chapter gives the design's own rate instead."""
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
@@ -44,7 +46,9 @@ def stated_facts(project: Project, design: Design) -> Iterator[tuple[Message, Te
     if GROWTH.read(design)[""] is None and GROWTH.id not in earlier_sizing(project):
         yield GROWTH.title, msg_in("growth", "none planned"), _ORIGINS[FactOrigin.DEFAULT]
     for fact in (GROWTH, VCPU_RATIO, HEADROOM, DISTANCE, MAX_LINK):
-        if (value := fact.read(design).get("")) is not None:
+        value = fact.read(design).get("")
+        is_unknown = value is None or (fact is DISTANCE and not value)
+        if not is_unknown:
             yield fact.title, fact.text(value), _ORIGINS[fact.origin(design)]
     if items := owned_items(design):
         yield OWNED.title, equipment_text(items, (design,)), _ORIGINS[FactOrigin.STATED]
@@ -61,9 +65,11 @@ def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ..
     printed: dict[object, RegisterEntry] = {}
     english = project.document.own_words("en")
     for entry in project.registers:
-        is_question = entry.reason and is_source(entry.reason) and _QUESTION.match(english.get(entry.text, entry.text))
-        if entry.id not in hidden and not is_question:
-            is_imported = entry.reason and is_source(entry.reason)
+        text = english.get(entry.text, entry.text)
+        is_imported = entry.reason and is_source(entry.reason)
+        is_question = is_imported and _QUESTION.match(text)
+        is_usual = is_imported and text == _USUAL_DIRTY_RATE and not (entry.owner or entry.status)
+        if entry.id not in hidden and not is_question and not is_usual:
             key = (entry.text, entry.owner, entry.status) if is_imported else entry.id
             printed.setdefault(key, entry.evolve(reason="") if is_imported else entry)
     return tuple(printed.values())

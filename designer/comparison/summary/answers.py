@@ -12,7 +12,7 @@ from designer.assessment.conclusion import open_errors_text, status_sentence, ta
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
-from designer.assessment.failure_rating import rate_worst
+from designer.assessment.failure_rating import FailureRating, rate_worst
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
@@ -45,7 +45,8 @@ class OverviewAnswer:
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
-    ``loss`` is the clause of the note that says which data is lost.
+    ``loss`` is the clause of the note that says which data is lost. ``doubt`` says why a recovery that reads well is
+    rated as doubtful, for a reader who cannot open the explanation.
     """
 
     text: Message
@@ -55,6 +56,7 @@ class OverviewAnswer:
     event: str = ""
     is_best: bool = False
     loss: Message | None = None
+    doubt: Message | None = None
 
 
 def failure_answer(
@@ -98,8 +100,17 @@ def failure_answer(
         msg("misses the RTO") if is_late else None,
     )
     lost = loss if worst.rpo_s or worst.lossiest.is_loss_assumed else None
-    tone = rate_worst(design, worst.effects).tone
-    return OverviewAnswer(text, effect.explanation, note, tone, effect.event, loss=lost)
+    rating = rate_worst(design, worst.effects)
+    return OverviewAnswer(
+        text, effect.explanation, note, rating.tone, effect.event, loss=lost, doubt=_doubt(rating, worst)
+    )
+
+
+def _doubt(rating: FailureRating, worst: WorstCase) -> Message | None:
+    if rating.tone is not Judgement.DOUBTFUL:
+        return None
+    is_race = any(effect.is_race for effect in worst.effects)
+    return rating.remark or (msg("depends on a race for the witness") if is_race else None)
 
 
 def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:

@@ -67,16 +67,14 @@ def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprin
         Column(msg("Date"), least=70),
         Column(msg("Signature"), least=130),
     )
-    signers = (msg("Reviewed by"), msg("Approved by"))
+    signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
     origin = msg("Documents with the fingerprint {fingerprint} describe the same design data.", fingerprint=fingerprint)
     return Section(
         msg("Document control"),
         (
             *_sign_off_warning(evidence),
-            Table("", revisions, _revisions(evidence.project, date, evidence.translator.language)),
-            Table(
-                "", approvals, tuple((role, _ROOM_TO_SIGN, "", "") for role in signers), origin if fingerprint else ""
-            ),
+            Table(msg("Revision history"), revisions, _revisions(evidence.project, date, evidence.translator.language)),
+            Table(msg("Approval of this version"), approvals, signatures, origin if fingerprint else ""),
         ),
         plain=True,
     )

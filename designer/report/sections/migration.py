@@ -107,7 +107,7 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
     notes = (saving_note(variant.design), figures_note(variant.design), caveats_note(variant.design, Result.MIGRATION))
     if briefly and spans and timeline.outcome is RunOutcome.COMPLETED:
         times_us = {span.phase: sum(same.duration_us for same in spans if same.phase is span.phase) for span in spans}
-        story = storyboard_blocks(variant.design, timeline, times_us, Lettering(evidence.ruler, evidence.translator))
+        story = storyboard_blocks(variant, timeline, times_us, Lettering(evidence.ruler, evidence.translator))
         return Section(title, (*story, *([Paragraph(sentences(*notes), Look.NOTE)] if any(notes) else [])))
     blocks: list[Block] = [Paragraph(sentences(_intro(variant, timeline), *notes))]
     if timeline.outcome is not RunOutcome.COMPLETED:

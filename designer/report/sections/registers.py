@@ -1,16 +1,19 @@
 """The registers chapter: the targets, the sizing assumptions, and the architect's entries."""
 
+import re
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Column, Row, Section, Table, Text, Tone
+from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import Evidence
+from designer.report.sections.hld.conclusions.requirements import defaults_sentence, requirements_conclusion
 from designer.report.sections.requirements import requirements_table, tiers_table
 from designer.report.stated_facts import printed_entries, stated_facts
-from designer.requirements.table import GROWTH
+from designer.report.user_texts import own_texts
+from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
 KIND_TITLES: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirement"),
@@ -18,6 +21,13 @@ KIND_TITLES: dict[RegisterKind, Message] = {
     RegisterKind.ASSUMPTION: msg("Assumption"),
     RegisterKind.RISK: msg("Risk"),
     RegisterKind.DECISION: msg("Decision"),
+}
+_CAPTIONS: dict[RegisterKind, Message] = {
+    RegisterKind.REQUIREMENT: msg("Requirements, and how the design meets them"),
+    RegisterKind.CONSTRAINT: msg("Constraints on the design"),
+    RegisterKind.ASSUMPTION: msg("Assumptions of the project"),
+    RegisterKind.RISK: msg("Risks of the project"),
+    RegisterKind.DECISION: msg("Design decisions"),
 }
 _FIELDS: dict[str, Message] = {
     "date": msg("Date"),
@@ -29,27 +39,48 @@ _FIELDS: dict[str, Message] = {
     "status": msg("Status"),
 }
 _WIDE = frozenset({"reason", "mitigation"})
+_TEST_ID = re.compile(r"\bT-\d+")
 
 
 def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: bool = False) -> Section | None:
-    """The targets and how each is met, then one table per non-empty register."""
-    registers = printed_entries(evidence.project, evidence.chosen.design)
-    facts = tuple(stated_facts(evidence.project, evidence.chosen.design))
+    """The conclusion, the targets and how each is met, then one table per non-empty register.
+
+    ``with_tests`` says that the document has the test plan, so that tests can be cited.
+    """
+    assessment = evidence.chosen.assessment
+    registers = printed_entries(evidence.project, assessment.design)
+    if not with_tests:
+        registers = tuple(map(_without_cited_tests, registers))
+    facts = tuple(stated_facts(evidence.project, assessment.design))
     targets = requirements_table(evidence, with_tests=with_tests)
     if is_brief:
         # The builder's documents state all but the growth among the targets and the links, so a note holds that.
         facts = tuple(fact for fact in facts if fact[0] == GROWTH.title)
         if facts and targets is not None:
             targets, facts = _with_noted_fact(targets, *facts[0]), ()
-    tables = [tiers_table(evidence.chosen.assessment), targets]
-    by_kind = {kind: tuple(entry for entry in registers if entry.kind is kind) for kind in RegisterKind}
-    for kind, entries in by_kind.items():
+    elif targets is not None:
+        facts = tuple(fact for fact in facts if fact[0] not in {VCPU_RATIO.title, HEADROOM.title})
+
+    prose = "\n".join(own_texts(evidence.project))
+    tables = [tiers_table(assessment), targets]
+    for kind in RegisterKind:
+        entries = tuple(entry for entry in registers if entry.kind is kind)
         if kind is RegisterKind.ASSUMPTION:
             tables.append(_sizing_assumptions(facts))
-        tables.append(_table(kind, entries) if entries else None)
+        if entries:
+            is_referred_to = any(entry.options or entry.id in prose for entry in entries)
+            tables.append(_table(kind, entries, with_ids=is_referred_to))
     tables += [_options(entry) for entry in registers if entry.options]
-    shown = tuple(table for table in tables if table is not None)
-    return Section(Chapter.REGISTERS.heading, shown) if shown else None
+    blocks: list[Block] = [table for table in tables if table is not None]
+    if not blocks:
+        return None
+    if opening := defaults_sentence(assessment) if is_brief else requirements_conclusion(assessment):
+        blocks.insert(0, Paragraph(opening))
+    return Section(Chapter.REGISTERS.heading, tuple(blocks))
+
+
+def _without_cited_tests(entry: RegisterEntry) -> RegisterEntry:
+    return entry.evolve(verified_by="") if _TEST_ID.search(entry.verified_by) else entry
 
 
 def _with_noted_fact(table: Table, title: Message, value: Text, origin: Message) -> Table:
@@ -59,10 +90,10 @@ def _with_noted_fact(table: Table, title: Message, value: Text, origin: Message)
 
 def _sizing_assumptions(facts: tuple[Row, ...]) -> Table | None:
     columns = Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))
-    return Table("", columns, facts) if facts else None
+    return Table(msg("Basis of the sizing"), columns, facts) if facts else None
 
 
-def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...]) -> Table:
+def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: bool) -> Table:
     """Show only columns that have content; requirements always have the answer column."""
     is_requirement = kind is RegisterKind.REQUIREMENT
     used = [
@@ -76,10 +107,11 @@ def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...]) -> Table:
         Column(KIND_TITLES[kind], share=4),
         *(Column(titles[name], share=3 if name in _WIDE else 1) for name in used),
     )
-    return Table("", columns, tuple(_row(entry, used) for entry in entries))
+    first = 0 if with_ids else 1
+    return Table(_CAPTIONS[kind], columns[first:], tuple(_row(entry, used)[first:] for entry in entries))
 
 
-def _row(entry: RegisterEntry, used: list[str]) -> Row:
+def _row(entry: RegisterEntry, used: list[str]) -> tuple[Cell | Text, ...]:
     values: list[Cell | Text] = [Cell(entry.id, mono=True), entry.text]
     fields: dict[str, Cell | Text] = {name: getattr(entry, name) for name in used}
     if entry.kind is RegisterKind.REQUIREMENT and not entry.reason:

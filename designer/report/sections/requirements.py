@@ -6,14 +6,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
-from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.model.requirements import FactOrigin
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.tier_texts import members_note
-from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.storage.racks import SiteText, worded_for
 
@@ -43,25 +40,15 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
     )
     tests = {test.event: test.id for test in planned_tests(variant)} if with_tests else None
     rows = tuple(_row(it, tests) for it in variant.assessment.targets if it.target is not None and it.tier is None)
-    defaults = _defaults_note(variant.design)
-    return Table("", columns, rows, _with_averages_note(variant.assessment, defaults)) if rows else None
+    return Table(msg("Targets and results"), columns, rows, _averages_note(variant.assessment)) if rows else None
 
 
-def _defaults_note(design: Design) -> Message | None:
-    are_unconfirmed = all(fact.origin(design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
-    if not (design.cluster.has_default_targets and are_unconfirmed):
-        return None
-    if design.cluster.requirements.max_link_mbit is not None:
-        return msg("Apart from the available bandwidth, these are default targets, which the client is to confirm.")
-    return msg("These are default targets, which the client is to confirm.")
-
-
-def _with_averages_note(variant: Assessment, note: Message | None) -> Message | str:
+def _averages_note(variant: Assessment) -> Message | str:
     cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
     rooms = (cases.get(check.id) for check in variant.targets if check.target is not None)
     lost = tuple(dict.fromkeys(site_text(variant.design.name_of(room.lost)) for room in rooms if room and room.lost))
     text = msg("Memory and CPU are averaged over the nodes that survive the worst failure ({lost}).", lost=lost)
-    return sentences(text, note) if lost else note or ""
+    return text if lost else ""
 
 
 def tiers_table(variant: Assessment) -> Table | None:
@@ -80,7 +67,11 @@ def tiers_table(variant: Assessment) -> Table | None:
         Column(msg("Achieved in {label}", label=variant.design.label), share=4),
         Column(msg_in("requirement", "Status"), least=52),
     )
-    return Table("", columns, tuple(rows), members_note(variant.design)) if rows else None
+    return (
+        Table(msg("Recovery targets and results by tier"), columns, tuple(rows), members_note(variant.design))
+        if rows
+        else None
+    )
 
 
 def errors_note(variant: Assessment) -> Message | None:

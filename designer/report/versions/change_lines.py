@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assets.translations import all_default_names
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, KeptWording, Message, msg, msg_n, sentences
 from designer.costs.bill import costs, money_text
 from designer.model.design import Design
 from designer.model.project import Project
@@ -110,9 +110,19 @@ def _variant(subject: DocumentSubject, before: Design, issued: IssuedDocument | 
 
 
 def _results(issued: IssuedDocument, assessment: Assessment) -> Iterator[Message]:
+    """Give the results that changed, and then what the issued version printed for them."""
     old = issued.results_in("en")
-    if changed := [result for key, result in printed_results(assessment).items() if old.get(key) != str(result)]:
-        yield sentences(msg("These results changed."), *changed)
+    changed = {key: result for key, result in printed_results(assessment).items() if old.get(key) != str(result)}
+    if not changed:
+        return
+    earlier = [_as_issued(issued, key) for key in changed if key in old]
+    before = (msg("The previous version gave these."), *earlier) if earlier else ()
+    yield sentences(msg("These results changed."), *changed.values(), *before)
+
+
+def _as_issued(issued: IssuedDocument, key: str) -> Message:
+    wordings = tuple((result.language, result.text) for result in issued.results if result.key == key)
+    return msg("{value}", value=KeptWording(wordings))
 
 
 def _issued_cost(baseline: Baseline, issued: IssuedDocument) -> PrintedCost | None:

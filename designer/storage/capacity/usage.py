@@ -54,6 +54,12 @@ def volume_usage(design: Design) -> dict[str, VolumeUsage]:
     return {key: VolumeUsage(size, round(used[key]), unsized[key]) for key, size in sizes.items() if key in used}
 
 
+def total_usage(design: Design) -> VolumeUsage:
+    """Sum the volumes that hold a VM with a disk size."""
+    usages = volume_usage(design).values()
+    return VolumeUsage(sum(usage.size_gib for usage in usages), sum(usage.used_gib for usage in usages), 0)
+
+
 def fullest_volume(design: Design) -> VolumeUsage | None:
     return max(volume_usage(design).values(), key=lambda usage: usage.percent, default=None)
 

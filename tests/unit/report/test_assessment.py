@@ -48,7 +48,7 @@ def replica() -> Evidence:
 
 
 def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
-    (targets, *_) = registers_section(replica).blocks
+    (_, targets, *_) = registers_section(replica).blocks
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Data loss (RPO): a failed component")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in planned_tests(replica.chosen) if test.event == "link:link-lan")

@@ -85,7 +85,7 @@ def test_an_error_is_named_with_its_remedy_until_it_is_accepted_with_a_reason():
 def test_the_headroom_follows_from_the_printed_memory(nodes: tuple[int, int]):
     assessment = Assessment(build(Blueprint(*nodes, vms=6)))
     section = servers_section(assessment)
-    demand = sum(numbers(cells[-1])[0] for cells in rows(section, "Workload").values())
+    demand = sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in assessment.design.vms) / 1024
     cases = [
         [numbers(cell)[0] for cell in cells] for cells in rows(section, "Capacity").values() if "least" in cells[-1]
     ]

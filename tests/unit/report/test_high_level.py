@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.drawing.graphics.ruler import BundledRuler
@@ -97,7 +98,7 @@ def test_the_current_state_sums_the_inventory_and_is_absent_without_one():
     )
     text = text_of(current_state_section(estate))
 
-    assert "4 running VMs with 10 vCPUs and 4 GiB" in text
+    assert "4 VMs run, with 10 vCPUs and 4 GiB" in text
     assert "Other or unknown\n2" in text
     assert "The VMs that are not running are included." in text
     assert "Only running VMs" in text_of(current_state_section(estate.evolve(systems=(Count(name="Debian", count=4),))))
@@ -118,14 +119,13 @@ def test_dns_delays_clients_only_where_subnets_differ():
     routed = with_cluster(routed, access_point=AccessPoint(host_record_ttl_s=300))
 
     assert "for up to 5 min" in text_of(directory_section(routed))
-    assert "needs a new IP address" in text_of(short_networks_section(routed))
+    assert "needs a new IP address" in text_of(short_networks_section(Assessment(routed)))
     assert "DNS does not delay clients" in text_of(directory_section(SMALL))
 
 
 def test_an_empty_design_has_no_prose_chapters():
     writers = (
         networks_section,
-        short_networks_section,
         directory_section,
         security_section,
         backup_section,
@@ -133,6 +133,7 @@ def test_an_empty_design_has_no_prose_chapters():
     )
 
     assert [write(Design(id="empty", label="Empty")) for write in writers] == [None] * len(writers)
+    assert short_networks_section(Assessment(Design(id="empty", label="Empty"))) is None
 
 
 def test_durations_have_no_fractions_of_a_millisecond():

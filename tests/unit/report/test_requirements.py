@@ -26,7 +26,7 @@ def gathered(targets):
 
 
 def tables(targets):
-    return registers_section(gathered(targets)).blocks[:2]
+    return registers_section(gathered(targets)).blocks[1:3]
 
 
 def texts(row):

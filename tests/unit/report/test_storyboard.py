@@ -38,11 +38,12 @@ def test_the_frames_follow_the_storage_and_their_times_add_up(sample, count, fir
 
     lead, story, *_ = migration_section(evidence, briefly=True).blocks
 
-    total, pause = seconds_in(lead.text)
+    longest_pause, total, pause = seconds_in(lead.text)
     times = [(seconds_in(frame.time)[0], "VM paused" in labels(frame)) for frame in story.frames]
     assert [frame.number for frame in story.frames] == list(range(1, count + 1))
     assert sum(time for time, _ in times) == pytest.approx(total, rel=0.02)
     assert sum(time for time, is_paused in times if is_paused) == pytest.approx(pause, rel=0.02)
+    assert pause <= longest_pause
     assert labels(story.frames[0])[-len(first) :] == first
     assert labels(story.frames[-1])[-len(last) :] == last
     assert storage in str(lead.text)

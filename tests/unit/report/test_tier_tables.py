@@ -31,7 +31,7 @@ def words(*blocks):
 
 def test_one_table_judges_the_tiers():
     """The decision alone takes 30 min, and replication is asynchronous."""
-    tiers, *others = registers_section(evidence(), with_tests=False).blocks
+    _, tiers, *others = registers_section(evidence(), with_tests=False).blocks
     erp, standard, test = map(cells, tiers.rows[-3:])
 
     assert [(*row[:2], row[-1]) for row in (erp, standard)] == [("ERP", "1", "not met"), ("Standard", "3", "met")]

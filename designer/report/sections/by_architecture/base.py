@@ -45,8 +45,8 @@ BOOT_NOTE = msg("Times are estimates and end when the guest has booted.")
 class DesignPhrases:
     """A design in a few words.
 
-    ``need`` and ``layout`` open the summary, ``extent`` the architecture, and ``option`` stands under the variant's
-    sketch. ``title`` replaces a new project's title, where that would be untrue.
+    ``need`` and ``layout`` open the summary, ``extent`` the builder's architecture, and ``option`` stands under the
+    variant's sketch. ``title`` replaces a new project's title, where that would be untrue.
     """
 
     need: Message
@@ -104,8 +104,9 @@ class ArchitectureWriter(ABC):
             listed = msg("{first}, or if {second}", first=listed, second=cause)
         return msg("Data can also be lost if {causes}.", causes=listed)
 
-    def introduction(self, assessment: Assessment) -> Message:
-        return self.phrases(assessment.design).extent
+    @abstractmethod
+    def introduction(self, assessment: Assessment) -> Message | None:
+        """Architecture: what follows the headline."""
 
     @abstractmethod
     def operation(self, assessment: Assessment) -> Iterable[Topic]:

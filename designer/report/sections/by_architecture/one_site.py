@@ -44,6 +44,9 @@ class OneSiteWriter(ArchitectureWriter):
     def headline(self, design: Design) -> Message:
         return msg("{servers} runs the VMs at one site", servers=servers_text(design))
 
+    def introduction(self, assessment: Assessment) -> Message:
+        return _site_loss(assessment.design)
+
     def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
         del with_figures
         return _site_loss(assessment.design) if assessment.design.vms else None

@@ -31,7 +31,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.racks import SiteText, heartbeat_between_sites, worded_for
+from designer.storage.racks import SiteText, has_racks, heartbeat_between_sites, worded_for
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carriers_of
 
@@ -73,8 +73,9 @@ class StretchedWriter(ArchitectureWriter):
             return msg("{cluster}, and mirrors the protected data", cluster=cluster)
         return msg("{cluster}, and mirrors every write", cluster=cluster)
 
-    def introduction(self, assessment: Assessment) -> Message:
-        return sentences(_extent(assessment.design), *_protection(assessment))
+    def introduction(self, assessment: Assessment) -> Message | None:
+        parts = (*_extent(assessment.design), *_protection(assessment))
+        return sentences(*parts) if parts else None
 
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design
@@ -158,18 +159,17 @@ def _members(design: Design) -> Message:
     ).in_document(design)
 
 
-def _extent(design: Design) -> Message:
+def _extent(design: Design) -> Iterator[Message]:
     sites = tuple(site.place or site.name for site in cluster_sites(design))
     if len(sites) < 2:
-        return msg("The failover cluster has nodes at one site only: {sites}.", sites=sites)
+        yield msg("The failover cluster has nodes at one site only: {sites}.", sites=sites)
+        return
     ids = {site.id for site in cluster_sites(design)}
     distances = [link.distance_km for link in design.network_links if {link.a, link.b} <= ids]
     distances += [link.distance_km for link in design.replication_links]
-    if km := min(filter(None, distances), default=0):
-        extent = msg("One failover cluster spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
-    else:
-        extent = msg("One failover cluster spans {sites}.", sites=sites)
-    return SiteText(extent, msg("One failover cluster spans two racks.")).in_document(design)
+    km = min(filter(None, distances), default=0)
+    if km and not has_racks(design):
+        yield msg("It spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
 
 
 def _has_room_at_each_site(assessment: Assessment) -> bool:

@@ -73,6 +73,9 @@ class TwoClustersWriter(ArchitectureWriter):
             standby=msg_n("{n} stands by at the other site", "{n} stand by at the other site", count),
         )
 
+    def introduction(self, assessment: Assessment) -> Message:
+        return _protection(assessment.design)
+
     def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
         return production_vms(design)
 
@@ -214,19 +217,26 @@ def _extent(design: Design) -> Message:
     clusters = clusters_of(design)
     pair = (clusters.primary, clusters.standby)
     primary, standby = (_place(cluster) for cluster in pair)
+    layout = msg(
+        "Production is {first} ({primary}), and the standby is {second} ({standby}).",
+        first=servers_text(clusters.primary),
+        primary=primary,
+        second=servers_text(clusters.standby),
+        standby=standby,
+    )
+    return sentences(layout, _protection(design))
+
+
+def _protection(design: Design) -> Message:
+    clusters = clusters_of(design)
     bare = len(production_vms(design)) - len(clusters.replicated)
     return sentences(
         msg(
-            "Production is {first} ({primary}), and the standby is {second} ({standby}). {product} copies the "
-            "VMs to the standby, where they stay off until an administrator fails them over.",
-            first=servers_text(clusters.primary),
-            primary=primary,
-            second=servers_text(clusters.standby),
-            standby=standby,
+            "{product} copies the VMs to the standby, where they stay off until an administrator fails them over.",
             product=clusters.settings.title,
         ),
         None
-        if any(map(is_single_host, pair))
+        if any(map(is_single_host, (clusters.primary, clusters.standby)))
         else msg("Each cluster has its own quorum and storage, so neither needs the other to keep running."),
         msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
     )

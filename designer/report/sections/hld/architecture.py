@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from designer.assessment.settings import ChangedSetting
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.materials import arrays
 from designer.costs.parts import model_text
 from designer.model.era import facts
@@ -17,6 +17,7 @@ from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.topics import Topic, clauses, lines, topics_table
+from designer.report.story.headlines import as_sentence, design_headline
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description
 from designer.storage.selection import enabler_pairs
@@ -30,12 +31,15 @@ def architecture_section(
     description = current_description(design)
     blocks: list[Block] = [Paragraph(description)] if with_description and description else []
     if design.nodes:
-        topics = (*_equipment(variant), *writer_of(design).operation(variant.assessment), *_defaults(variant))
-        blocks += [
+        writer = writer_of(design)
+        opening = sentences(as_sentence(design_headline(design)), writer.introduction(variant.assessment))
+        topics = (*_equipment(variant), *writer.operation(variant.assessment), *_defaults(variant))
+        blocks = [
+            Paragraph(opening),
+            *blocks,
             *missing_copy_warning(design),
-            Paragraph(writer_of(design).introduction(variant.assessment)),
             *diagram,
-            topics_table(msg("Part"), msg("Design"), topics),
+            topics_table(msg("Part"), msg("Design"), topics, caption=msg("The design at a glance")),
         ]
     return Section(msg("Architecture"), (*blocks, *findings_tables(variant.findings)))
 

@@ -14,14 +14,15 @@ from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
-from designer.replica.clusters import has_only_single_hosts
+from designer.model.write_load import throughput_text
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
-from designer.report.content import Align, Bullets, Column, Section, Table
+from designer.report.content import Align, Bullets, Column, Paragraph, Section, Table
 from designer.report.sections.assumptions import timing_titles
 from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.conclusions.assumptions import assumptions_conclusion
 from designer.report.sections.topics import Topic
 from designer.storage.racks import SiteText
 
@@ -34,14 +35,13 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     if not design.vms:
         return None
     writer = writer_of(design)
-    rows = (*_times(design), *writer.assumptions(design), *_pool_reserve(design), *_reliability(assessment))
-    note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
-    if has_only_single_hosts(design):
-        note = msg("The figures rest mainly on these values, which were not measured on this hardware.")
+    rows = (*_times(assessment), *writer.assumptions(design), *_pool_reserve(design), *_reliability(assessment))
+    columns = (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2))
     return Section(
         HLD_TITLES[Chapter.ASSUMPTIONS],
         (
-            Table("", (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2)), rows, note),
+            Paragraph(assumptions_conclusion(assessment)),
+            Table(msg("The values on which the figures mainly rest"), columns, rows),
             Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(writer, caveat))),
         ),
     )
@@ -56,12 +56,16 @@ def _pool_reserve(design: Design) -> Iterator[Topic]:
         yield msg("Host reserve for Storage Spaces Direct"), memory_text(mib)
 
 
-def _times(design: Design) -> Iterator[Topic]:
+def _times(assessment: Assessment) -> Iterator[Topic]:
+    design = assessment.design
     timings, titles = design.cluster.timings, timing_titles(design)
     yield msg("Concurrent VM starts per node"), str(timings.parallel_starts)
     for name in _TIMINGS:
         if name in titles and (name != "role_change_ms" or swaps_roles(design)):
             yield titles[name], exact_duration_text(getattr(timings, name) * US_PER_MS)
+    if (switch := assessment.site_switch) is not None and switch.is_live:
+        fastest = max(vm.dirty_mib_s for vm in design.vms)
+        yield msg("Memory that a VM changes during live migration, at most"), throughput_text(fastest)
     for product in products_of(design):
         for title, value, standing in texts_for(product).assumptions(design, product):
             if standing is not Standing.PUBLISHED:

@@ -51,7 +51,9 @@ def bandwidth_table(design: Design, load: LinkLoad) -> Table:
     basis = msg("The VMs write {rate} on average.", rate=rate)
     if any(vm.kept_local for vm in design.vms):
         basis = msg("The replicated VMs write {rate} on average.", rate=rate)
-    return Table("", columns, rows, sentences(basis, _remark(design, load, links)))
+    return Table(
+        msg("From the write rate to the bandwidth"), columns, rows, sentences(basis, _remark(design, load, links))
+    )
 
 
 def _number(value: float, digits: int = 2) -> Decimal:
@@ -162,13 +164,13 @@ def _times(
 
 def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) -> Message | None:
     if load.is_between_racks or any(carriers_of(design, link) for link in links):
-        return msg("Replication shares bandwidth and failures with the cluster traffic.")
+        return None  # the other traffic explains the rate
     usual = with_sized_links(with_automatic(design, [ValueKind.BANDWIDTH]))
     usual_mbit = sum(link.rate_mbit for link in usual.replication_links if link.id in load.links)
     if not load.required_mbit or load.capacity_mbit < _AMPLE * load.required_mbit or load.capacity_mbit == usual_mbit:
         return None
     if load.assumed_mbit:
-        return msg("Measure this before choosing a slower link.")
+        return msg("A slower link may do, once the write rate has been measured.")
     return sentences(
         msg(
             "The link has {times} times the bandwidth needed.",

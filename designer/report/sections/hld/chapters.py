@@ -29,7 +29,8 @@ def storage_chapter(evidence: Evidence) -> Block | None:
 
 def networks_chapter(evidence: Evidence) -> Block | None:
     design = evidence.chosen.design
-    return short_networks_section(design, (view_figure(evidence, View.NETWORK),) if design.switches else ())
+    view = (view_figure(evidence, View.NETWORK),) if design.switches else ()
+    return short_networks_section(evidence.chosen.assessment, view)
 
 
 HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {

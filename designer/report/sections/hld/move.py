@@ -19,6 +19,8 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
         blocks.append(Paragraph(text))
     rows = [(finding.message, finding.remedy) for rule in MOVE_RULES for finding in rule.findings(design)]
     rows += [(excess.message, excess.remedy) for excess in too_large_for_hosts(design)]
+    if rows and not blocks:
+        blocks.append(Paragraph(msg("Some of the VMs need attention before they move to the new servers.")))
     if rows:
         columns = (Column(msg("Finding"), share=2), Column(msg("Remedy"), share=2))
         blocks.append(Table(msg("What needs attention before the move"), columns, tuple(rows)))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
 from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
@@ -9,6 +10,7 @@ from designer.model.products import products_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.conclusions.networks import network_conclusion
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
 from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
 from designer.report.sections.lld.hosts import host_networking_section
@@ -34,22 +36,22 @@ def networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | 
     )
 
 
-def short_networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | None:
+def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
     """Return None if the design has no network. With switches, the ``view`` lists the VLANs."""
+    design = assessment.design
     if not design.networks and not design.network_links and not design.switches:
         return None
-    opening = () if design.switches else (Paragraph(sentences(*_switching(design))), traffic_table(design))
-    topics = [*_teams(design), *writer_of(design).network_topics(design, core_network_topics(design))]
-    guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
-    table = topics_table(msg("Part"), msg("Design"), topics, sentences(*guides) if guides else "")
-    return Section(msg("Networks"), (*opening, table, *view))
-
-
-def _teams(design: Design) -> Iterator[Topic]:
-    if design.switches:
-        yield msg("Nodes"), sentences(*_teaming(design))
+    reasons = _teaming(design) if design.switches else _switching(design)
+    opening = Paragraph(sentences(network_conclusion(assessment), *reasons))
+    traffic = () if design.switches else (traffic_table(design),)
+    topics: list[Topic] = []
     if design.vm_networks:
-        yield msg("Networks of the VMs"), sentences(*vm_network_texts(design))
+        topics.append((msg("Networks of the VMs"), sentences(*vm_network_texts(design))))
+    topics += writer_of(design).network_topics(design, core_network_topics(design))
+    guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
+    note = sentences(*guides) if guides else ""
+    table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"))
+    return Section(msg("Networks"), (opening, *traffic, table, *view))
 
 
 def _switching(design: Design) -> Iterator[Message]:
@@ -72,7 +74,7 @@ def _teaming(design: Design) -> Iterator[Message]:
     if single:
         yield msg("These nodes have no team that spans two switches: {nodes}.", nodes=named(design, single))
     else:
-        yield msg("Every node has a team of ports that spans two switches; it carries the traffic of the VMs.")
+        yield msg("Every node has a team of ports that spans two switches and carries the traffic of the VMs.")
     own = {nic.network for node in design.nodes for nic in node.nics if node.ports_of(nic) != node.team}
     if separate := [network.id for network in design.networks if network.id in own]:
         yield msg("These networks have ports of their own: {networks}.", networks=named(design, separate))

@@ -12,9 +12,11 @@ from designer.report.terms import date_text
 
 def findings_tables(findings: Sequence[Finding]) -> tuple[Table, ...]:
     """Return the table of open findings and that of accepted ones, each only if it has a row."""
+    open_columns = (Column(msg("Open finding")), Column(msg("Remedy"), share=2))
+    accepted_columns = (Column(msg("Accepted finding")), Column(msg("Justification"), share=2))
     tables = (
-        Table("", (Column(msg("Open finding")), Column(msg("Remedy"), share=2)), tuple(_open_rows(findings))),
-        Table("", (Column(msg("Accepted finding")), Column(msg("Justification"), share=2)), _accepted_rows(findings)),
+        Table(msg("Weak points that remain open"), open_columns, tuple(_open_rows(findings))),
+        Table(msg("Weak points that are accepted"), accepted_columns, _accepted_rows(findings)),
     )
     return tuple(table for table in tables if table.rows)
 

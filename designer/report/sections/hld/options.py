@@ -5,8 +5,9 @@ from math import ceil
 from textwrap import shorten
 
 from designer.assessment.assess import Assessment
-from designer.assessment.target_texts import targets_text
-from designer.base.texts import Message, msg, sentences
+from designer.assessment.conclusion import targets_sentence
+from designer.assessment.outcome_words import joined
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.ranking.order import is_clearly_cheaper
 from designer.comparison.recommend import architects_choice
@@ -36,10 +37,13 @@ from designer.report.evidence import Evidence
 from designer.report.languages import cut_alike, document_translators
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.conclusions.requirements import errors_sentence
+from designer.report.story.headlines import as_sentence, options_headline
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
+_MOST_SHORTFALLS = 2
 _LONGEST_DESCRIPTION = 300
 _TITLE_WIDTH = 84.0
 
@@ -48,15 +52,29 @@ def options_chapter(evidence: Evidence) -> Block | None:
     """A single variant has no options."""
     if not evidence.is_comparison:
         return None
-    targets = Paragraph(msg("Targets: {targets}.", targets=targets_text(evidence.chosen.design)))
     blocks: tuple[Block, ...] = (
-        targets,
+        Paragraph(_conclusion(evidence)),
         *_overview(evidence),
         *_remarks(evidence),
         *_chart(evidence),
         _diagrams(evidence),
     )
     return Section(Chapter.VARIANTS.heading, blocks)
+
+
+def _conclusion(evidence: Evidence) -> Message:
+    """Name the choice, and the variants that fall short unless they are too many to name."""
+    variants = evidence.compared.assessments
+    short = [variant for variant in variants if not variant.meets_targets]
+    shortfalls = list(map(targets_sentence, short))
+    if len(short) > _MOST_SHORTFALLS:
+        shortfalls = [msg_n("{n} variant misses targets.", "{n} variants miss targets.", len(short))]
+    return sentences(
+        as_sentence(options_headline(evidence)),
+        errors_sentence(evidence.chosen.assessment),
+        *shortfalls,
+        msg("The table compares what the variants cost, and what the same failures do to each."),
+    )
 
 
 def _chart(evidence: Evidence) -> Iterator[Figure]:
@@ -130,11 +148,13 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
             (Cell(row.title, strong=True), *(_answer(row.answers[at], is_chosen=at == chosen) for at in places))
             for row in rows
         )
-        yield Table("", columns, cells, note if places.stop == len(titles) else "", whole=True)
+        caption = msg("The variants compared, continued") if start else msg("The variants compared")
+        yield Table(caption, columns, cells, note if places.stop == len(titles) else "", whole=True)
 
 
 def _answer(answer: OverviewAnswer, *, is_chosen: bool) -> Cell:
-    text = answer.text if answer.note is None else msg("{base}\n{range}", base=answer.text, range=answer.note)
+    note = joined(answer.note, answer.doubt)
+    text = answer.text if note is None else msg("{base}\n{range}", base=answer.text, range=note)
     tone = Tone.GOOD if answer.is_best and answer.tone is None else JUDGEMENT[answer.tone]
     return Cell(text, tone, strong=answer.is_best, highlighted=is_chosen)
 

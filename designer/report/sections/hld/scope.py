@@ -1,11 +1,14 @@
 """The scope and current state chapters."""
 
+from collections.abc import Callable
+from operator import attrgetter
+
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, memory_text
+from designer.base.units import gib_text, memory_text
 from designer.model.design import Design
-from designer.model.project_data.estate import EstateSummary, LeftOutReason
+from designer.model.project_data.estate import ClusterSummary, EstateSummary, LeftOutReason
 from designer.report.chapter import Chapter
-from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
+from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 
@@ -31,7 +34,9 @@ def current_state_section(estate: EstateSummary | None) -> Section | None:
     """The imported inventory; None without one."""
     if estate is None or not estate.clusters:
         return None
-    blocks: list[Block] = [Paragraph(_totals(estate)), _clusters(estate)]
+    blocks: list[Block] = [Paragraph(_totals(estate))]
+    if any(cluster.name for cluster in estate.clusters):  # otherwise the inventory may just not say
+        blocks.append(_clusters(estate))
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))
     left_out = tuple(_left_out(entry.reason, entry.vms) for entry in estate.left_out if entry.vms)
@@ -42,34 +47,51 @@ def current_state_section(estate: EstateSummary | None) -> Section | None:
 
 def _totals(estate: EstateSummary) -> Message:
     origin = tuple(part for part in (estate.source, estate.file, estate.made) if part)
+    disks_gib = sum(cluster.disk_gib for cluster in estate.clusters)
+    hosts = sum(cluster.hosts for cluster in estate.clusters)
     return sentences(
-        msg("The current state is taken from an inventory ({origin}).", origin=", ".join(origin)) if origin else None,
         msg_n(
-            "It has {n} running VM with {vcpus} vCPUs and {memory} of memory.",
-            "It has {n} running VMs with {vcpus} vCPUs and {memory} of memory.",
+            "Today {n} VM runs, with {vcpus} vCPUs and {memory} of memory.",
+            "Today {n} VMs run, with {vcpus} vCPUs and {memory} of memory.",
             estate.running,
             vcpus=estate.vcpus,
             memory=memory_text(estate.memory_mib),
         ),
+        msg("The disks take {size}.", size=gib_text(disks_gib)) if disks_gib else None,
+        msg_n("There is {n} host.", "There are {n} hosts.", hosts) if hosts else None,
         msg_n("{n} further VM is suspended.", "{n} further VMs are suspended.", estate.suspended)
         if estate.suspended
         else None,
+        msg("These figures come from an inventory ({origin}).", origin=", ".join(origin)) if origin else None,
     )
 
 
 def _clusters(estate: EstateSummary) -> Table:
-    rows: tuple[Row, ...] = tuple(
-        (
-            Cell(cluster.name or msg("Not in a cluster"), strong=True),
-            *(msg("{value}", value=n) if n else "–" for n in (cluster.hosts, cluster.running, cluster.powered_off)),
-            msg("{value}", value=cluster.vcpus) if cluster.vcpus else "–",
-            *(memory_text(mib) if mib else "–" for mib in (cluster.memory_mib, cluster.disk_gib * MIB_PER_GIB)),
-        )
-        for cluster in estate.clusters
-    )
-    counts = (msg("Hosts"), msg("Running VMs"), msg("Powered off"), msg("vCPUs"), msg("Memory"), msg("Disks"))
-    columns = (Column(msg("Cluster"), share=3), *(Column(title, Align.RIGHT) for title in counts))
-    return Table(msg("Existing clusters"), columns, rows, msg("vCPUs, memory and disks are those of running VMs."))
+    """A figure that the inventory gives for no cluster gets no column."""
+    figures: dict[Message, tuple[Callable[[ClusterSummary], int], Callable[[int], Message]]] = {
+        msg("Hosts"): (attrgetter("hosts"), _count_text),
+        msg("Running VMs"): (attrgetter("running"), _count_text),
+        msg("Powered off"): (attrgetter("powered_off"), _count_text),
+        msg("vCPUs"): (attrgetter("vcpus"), _count_text),
+        msg("Memory"): (attrgetter("memory_mib"), memory_text),
+        msg("Disks"): (attrgetter("disk_gib"), gib_text),
+    }
+    columns = [Column(msg("Cluster"), share=3)]
+    rows: list[list[Cell | Text]] = [
+        [Cell(cluster.name or msg("No cluster given"), strong=True)] for cluster in estate.clusters
+    ]
+    for title, (figure_of, text_of) in figures.items():
+        values = list(map(figure_of, estate.clusters))
+        if any(values):
+            columns.append(Column(title, Align.RIGHT))
+            for row, value in zip(rows, values, strict=True):
+                row.append(text_of(value) if value else "–")
+    note = msg("vCPUs, memory and disks are those of running VMs.")
+    return Table(msg("Existing clusters"), tuple(columns), tuple(map(tuple, rows)), note)
+
+
+def _count_text(count: int) -> Message:
+    return msg("{value}", value=count)
 
 
 def _systems(estate: EstateSummary) -> Table:

@@ -1,33 +1,26 @@
-"""The chapter on servers and capacity: the nodes, the VMs by size, and the sums behind memory, CPU and disk."""
+"""The chapter on servers and capacity: the nodes, and the sums behind memory, CPU and disk."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 
-from designer.analysis.figures.memory import node_memory
-from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.headroom import Pool, tightest_pool, worst_cpu_load
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
-from designer.assessment.memory_left import shortage
 from designer.assessment.survivors import survivors_after
-from designer.base.grouping import group_by
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
 from designer.replica.sizing import replicated_vms
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
+from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.tier_texts import capacity_note
-from designer.storage.capacity.usage import VolumeUsage, fullest_volume, volume_usage
+from designer.storage.capacity.usage import fullest_volume, total_usage
 from designer.storage.racks import SiteText
-
-_MOST_SIZES = 6
 
 
 def servers_section(assessment: Assessment) -> Section | None:
@@ -35,11 +28,9 @@ def servers_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.nodes:
         return None
-    blocks: list[Block] = [_nodes_table(design)]
+    blocks: list[Block] = [Paragraph(servers_conclusion(assessment)), _nodes_table(design)]
     if design.vms:
-        blocks += [_vms_table(design), _capacity_table(assessment)]
-    if verdict := tuple(_verdict(assessment)):
-        blocks.append(Paragraph(sentences(*verdict)))
+        blocks.append(_capacity_table(assessment))
     return Section(HLD_TITLES[Chapter.CAPACITY], tuple(blocks))
 
 
@@ -59,38 +50,8 @@ def _nodes_table(design: Design) -> Table:
         Column(msg("Memory"), Align.RIGHT),
         Column(msg("Host reserve"), Align.RIGHT),
     )
-    return Table(
-        "", columns, tuple((Cell(name_ranges(design, ids), strong=True), *cells) for cells, ids in alike.items())
-    )
-
-
-def _vms_table(design: Design) -> Table:
-    alike = group_by(design.vms, lambda vm: (str(vm.vcpus), _memory_range(vm)))
-    sizes = sorted(alike.items(), key=lambda size: -_needed_mib(design, size[1]))
-    if len(sizes) > _MOST_SIZES:
-        others = [vm for _, vms in sizes[_MOST_SIZES - 1 :] for vm in vms]
-        sizes[_MOST_SIZES - 1 :] = [(("–", msg("other sizes")), others)]
-    rows = tuple(
-        (Cell(role_counts(vms), strong=True), *cells, memory_text(_needed_mib(design, vms))) for cells, vms in sizes
-    )
-    columns = (
-        Column(msg("Workload"), share=2),
-        Column(msg("vCPUs per VM"), Align.RIGHT),
-        Column(msg("Memory per VM"), Align.RIGHT),
-        Column(msg("Demand with overhead"), Align.RIGHT),
-    )
-    return Table("", columns, rows)
-
-
-def _memory_range(vm: VirtualMachine) -> Message:
-    startup = memory_text(vm.memory.startup_mib)
-    if not vm.memory.is_dynamic:
-        return startup
-    return msg("dynamic, {startup} to {largest}", startup=startup, largest=memory_text(vm.memory.largest_mib))
-
-
-def _needed_mib(design: Design, vms: Sequence[VirtualMachine]) -> int:
-    return sum(node_memory(design.node(vm.node), (vm,)).needed_mib for vm in vms)
+    rows = tuple((Cell(name_ranges(design, ids), strong=True), *cells) for cells, ids in alike.items())
+    return Table(msg("The servers"), columns, rows)
 
 
 def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
@@ -122,7 +83,7 @@ def _capacity_table(assessment: Assessment) -> Table:
     has_buffers = any(pool.wanted_mib != pool.needed_mib for _, pool in cases)
     note = sentences(
         msg("Each row is the worst case, summed over the nodes that may run the VMs."),
-        msg("Available memory excludes the host reserve."),
+        msg("Available memory excludes the host reserve, and needed memory includes each VM's overhead."),
         capacity_note(assessment),
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
         msg("Growth adds {growth} to every need.", growth=percent_text(growth)) if growth else None,
@@ -133,7 +94,8 @@ def _capacity_table(assessment: Assessment) -> Table:
         *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages),
         *_disk_rows(design, stages),
     )
-    return Table("", (*columns, Column(msg("Target"), Align.RIGHT, least=68)), rows, note, whole=True)
+    columns = (*columns, Column(msg("Target"), Align.RIGHT, least=68))
+    return Table(msg("Memory, CPU and disk against the workload"), columns, rows, note, whole=True)
 
 
 def _memory_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
@@ -169,18 +131,16 @@ def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     target = msg("at most {limit}", limit=percent_text(100)) if is_checked else "–"
     if fullest := fullest_volume(design):
         yield GroupRow(msg("Disk in GiB, and the share that is used"))
-        usages = {msg("All volumes"): _all_volumes(design), msg("Fullest volume"): fullest}
+        total = total_usage(design)
+        usages = {msg("All volumes"): total}
+        if fullest.text != total.text:
+            usages[msg("Fullest volume")] = fullest
         for standby in with_replicas(design)[1:]:
-            usages[msg("Standby volumes")] = _all_volumes(standby)
+            usages[msg("Standby volumes")] = total_usage(standby)
         for title, usage in usages.items():
             if usage.size_gib:
                 loads = ((_number(it.used_gib), it.text, it.is_overfull) for it in map(usage.grown, stages))
                 yield title, "", _number(usage.size_gib), *_load_cells(loads), target
-
-
-def _all_volumes(design: Design) -> VolumeUsage:
-    usages = volume_usage(design).values()
-    return VolumeUsage(sum(usage.size_gib for usage in usages), sum(usage.used_gib for usage in usages), 0)
 
 
 def _load_cells(loads: Iterable[tuple[Message, Message, bool]]) -> Iterator[Cell | Text]:
@@ -194,18 +154,3 @@ def _number(value: float) -> Message:
 
 def _gib(mib: int) -> Message:
     return msg("{value}", value=Decimal(mib / MIB_PER_GIB, 1))
-
-
-def _verdict(assessment: Assessment) -> Iterator[Message]:
-    design, room = assessment.design, assessment.headroom
-    if room is None:
-        return
-    if (target := design.cluster.targets.headroom_percent) is not None and not room.meets(target):
-        yield msg("The memory headroom target of {target} is missed.", target=percent_text(target))
-    if off := len(room.not_started):
-        yield msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off)
-    elif (loss := assessment.tightest_site_loss) is not None and shortage(design, loss.memory) is not None:
-        yield msg("All VMs start only because Dynamic Memory gives them less than they demand, so they run slower.")
-        yield from filter(None, (not_counted_text(design, loss.effect.event.partition(":")[2]),))
-    elif room.pool.needed_mib <= room.pool.available_mib < room.pool.wanted_mib:
-        yield msg("In the worst case the VMs fit only because Dynamic Memory reduces their buffers.")

@@ -1,6 +1,7 @@
 """The storage chapter: what protects the data, the volumes, and the capacity that they take."""
 
 from collections import defaultdict
+from itertools import takewhile
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import msg, sentences
@@ -12,10 +13,12 @@ from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import with_replicas
-from designer.report.content import Align, Block, Cell, Column, Section, Table, Text, Tone
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.bandwidth import bandwidth_table
+from designer.report.sections.hld.conclusions.links import link_conclusions
+from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.storage import has_one_copy, store_heading
 from designer.report.sections.missing_copy import missing_copy_warning
@@ -31,11 +34,16 @@ def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Sec
     principle = (*writer_of(design).storage_principle(design), *local_storage_blocks(design))
     if not principle:
         return None
+    conclusion = storage_conclusion(assessment)
+    explanations = tuple(takewhile(lambda block: isinstance(block, Paragraph), principle))
     return Section(
         heading_in(design, Chapter.STORAGE),
         (
+            *((Paragraph(conclusion),) if conclusion else ()),
             *missing_copy_warning(design),
-            *principle,
+            *explanations,
+            *map(Paragraph, link_conclusions(assessment)),
+            *principle[len(explanations) :],
             _volumes_table(assessment),
             *(() if local_pools(design) else (_pools_table(design),)),
             *(bandwidth_table(design, load) for load in assessment.demand.links),
@@ -87,7 +95,7 @@ def _volumes_table(assessment: Assessment) -> Table:
         if design.arrays
         else ""
     )
-    return Table("", columns[:shown], tuple(row[:shown] for row in rows), note)
+    return Table(msg("The volumes and their size"), columns[:shown], tuple(row[:shown] for row in rows), note)
 
 
 def _protection(design: Design, lun: LunPair) -> Text:
@@ -113,4 +121,5 @@ def _pools_table(design: Design) -> Table:
         )
         rows.append((Cell(pool.name, strong=True), *figures))
     titles = (msg("Raw capacity"), msg("Reserve for repairs"), msg("Copies"), msg("Usable"), msg("Volumes"))
-    return Table("", (Column(msg("Pool")), *(Column(title, Align.RIGHT) for title in titles)), tuple(rows))
+    columns = (Column(msg("Pool")), *(Column(title, Align.RIGHT) for title in titles))
+    return Table(msg("Capacity of the pools"), columns, tuple(rows))

@@ -15,6 +15,8 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.report.content import Paragraph, Storyboard, StoryFrame
+from designer.report.evidence import AnalysedDesign
+from designer.report.story.headlines import as_sentence, migration_headline
 from designer.report.terms import PHASE
 from designer.runbook.acceptance.migration import typical_migration
 from designer.storage.lookup import kind_of
@@ -68,9 +70,10 @@ _STAGES = (
 
 
 def storyboard_blocks(
-    design: Design, timeline: Timeline, times_us: Mapping[Phase, int], lettering: Lettering
+    variant: AnalysedDesign, timeline: Timeline, times_us: Mapping[Phase, int], lettering: Lettering
 ) -> tuple[Paragraph, Storyboard]:
     """Tell the typical migration, which has completed. ``times_us`` holds the duration of each of its phases."""
+    design = variant.design
     scenario = typical_migration(design)
     assert scenario is not None
     assert scenario.movement is not None
@@ -91,8 +94,11 @@ def storyboard_blocks(
         )
     caption = msg("Live migration of {vm}, with estimated times", vm=vm.name)
     lead = sentences(
+        as_sentence(migration_headline(variant)),
         msg(
-            "A running VM moves from {source} to {target} in {total}, and pauses for {blackout} of that time.",
+            "In the example below, {vm} moves from {source} to {target} in {total}, and pauses for {blackout} of that "
+            "time.",
+            vm=vm.name,
             source=nodes[0].name,
             target=nodes[1].name,
             total=duration_text(timeline.total_us),

@@ -96,7 +96,8 @@ def traffic_table(design: Design) -> Table:
         Column(msg("Stretched subnet")),
     )
     shown = (True, True, any(network.vlan for network in design.networks), design.is_stretched)
-    return Table("", tuple(compress(columns, shown)), tuple(tuple(compress(row, shown)) for row in rows))
+    shown_rows = tuple(tuple(compress(row, shown)) for row in rows)
+    return Table(msg("Cluster networks"), tuple(compress(columns, shown)), shown_rows)
 
 
 def node_records_section(studied: AnalysedDesign) -> Section:

@@ -44,7 +44,7 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
             "Usable capacity is the raw capacity less the reserve, divided by the copies. Each failure is the worst "
             "of its kind."
         )
-        yield Table("", columns, rows, note, whole=True)
+        yield Table(msg("Capacity of the pools, and the failures that they survive"), columns, rows, note, whole=True)
     for host in filter(mirrored_gib, hosts_with_own_disks(design)):
         text = msg(
             "{host} stores VMs on its own drives: {drives}. RAID 1 or 10 is assumed, which gives "

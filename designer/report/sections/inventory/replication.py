@@ -20,7 +20,9 @@ from designer.resilience.evaluation.name_lists import named
 
 def replication_tables(design: Design, history: Message, own: Iterable[Topic]) -> tuple[Table, Table]:
     """The settings, with the product's ``own``, and the link."""
-    return topics_table(msg("Replication"), msg("Design"), _topics(design, history, own)), _link_table(design)
+    topics = _topics(design, history, own)
+    settings = topics_table(msg("Replication"), msg("Design"), topics, caption=msg("How the VMs are replicated"))
+    return settings, _link_table(design)
 
 
 def unreplicated_table(design: Design) -> Table:
@@ -96,4 +98,6 @@ def _link_table(design: Design) -> Table:
     is_owned = planned and all(link.owned for link in site_links(design))
     advice = msg("Owned by the client") if is_owned else msg("Measure the change rate before ordering it.")
     provided = SizingRow(msg("Link planned"), rate_text(planned) if planned else None, advice)
-    return sizing_table("", (sizes[0], provided, *sizes[1:]) if sizes else ())
+    return sizing_table(
+        msg("What replication needs, and how long it takes"), (sizes[0], provided, *sizes[1:]) if sizes else ()
+    )

@@ -217,6 +217,16 @@ def test_a_target_that_is_now_missed_is_told():
     assert result.startswith("These results changed. Targets: ")
 
 
+def test_a_changed_result_is_followed_by_the_issued_one_in_the_readers_language():
+    project = edited(issued(), SetFact(ID, "site-rto", 1))
+    sent = project.kept_baselines[-1].issued
+
+    *_, result = change_lines(subject(project))
+
+    for language in ("en", "cs"):
+        assert sent.results_in(language)["targets"] in translator(language).render(result)
+
+
 def test_a_stated_write_rate_is_one_decision_and_changes_no_vm():
     project = edited(offer(), SetWrites(ID, 50, is_peak=True), KeepBaseline("Offer"), SetWrites(ID, 150, is_peak=True))
 

@@ -1,0 +1,67 @@
+"""What the requirements come to: how many targets the design meets, and which of them nobody has confirmed."""
+
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import status_sentence
+from designer.assessment.target_texts import target_name, the_targets_text
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.model.requirements import FactOrigin
+from designer.model.tiers import tier_groups
+from designer.report.story.headlines import as_sentence, need_headline
+from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
+
+
+def requirements_conclusion(assessment: Assessment) -> Message:
+    need = as_sentence(need_headline(assessment.design))
+    return sentences(need, _targets_met(assessment), defaults_sentence(assessment))
+
+
+def defaults_sentence(assessment: Assessment) -> Message | None:
+    """Name the targets that are only the program's defaults; None if the client has stated or confirmed all."""
+    design = assessment.design
+    if not assessment.stated_targets:
+        return None
+    are_unconfirmed = all(fact.origin(design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
+    if design.cluster.has_default_targets and are_unconfirmed and not tier_groups(design):
+        if design.cluster.requirements.max_link_mbit is not None:
+            return msg("Apart from the available bandwidth, these are default targets, which the client is to confirm.")
+        return msg("These are default targets, which the client is to confirm.")
+
+    default_ids = {fact.id for fact in (HEADROOM, VCPU_RATIO) if fact.origin(design) is FactOrigin.DEFAULT}
+    names = tuple(target_name(check) for check in assessment.stated_targets if check.id in default_ids)
+    if not names:
+        return None
+    return msg_n(
+        "The target for {targets} is a default, which the client is to confirm.",
+        "The targets for {targets} are defaults, which the client is to confirm.",
+        len(names),
+        targets=names,
+    )
+
+
+def errors_sentence(assessment: Assessment) -> Message | None:
+    """Name the errors of a design that meets every target, which that claim alone would hide."""
+    if not (assessment.meets_targets and assessment.errors):
+        return None
+    return msg_n(
+        "The design still has an error, which must be corrected first: {titles}.",
+        "The design still has errors, which must be corrected first: {titles}.",
+        len(assessment.errors),
+        titles=tuple(msg("“{title}”", title=title) for title in assessment.errors),
+    )
+
+
+def _targets_met(assessment: Assessment) -> Message:
+    design, total, missed = assessment.design, len(assessment.stated_targets), assessment.missed_targets
+    if assessment.idle_count or not total:
+        return status_sentence(assessment)
+    if missed:
+        return msg_n(
+            "{label} meets {met} of {n} target, and misses {missed}.",
+            "{label} meets {met} of {n} targets, and misses {missed}.",
+            total,
+            label=design.label,
+            met=total - len(missed),
+            missed=the_targets_text(design, missed),
+        )
+    claim = msg_n("{label} meets its {n} target.", "{label} meets all {n} targets.", total, label=design.label)
+    return sentences(claim, errors_sentence(assessment))

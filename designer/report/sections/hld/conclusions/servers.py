@@ -1,0 +1,149 @@
+"""Why these servers: the failure that they must carry, what it leaves, and whether memory or CPU runs out first."""
+
+from collections.abc import Iterator
+from math import floor, inf
+
+from designer.analysis.figures.survivors import not_counted_text
+from designer.analysis.headroom import Headroom, checked_headroom, worst_cpu_load
+from designer.assessment.assess import Assessment
+from designer.assessment.memory_left import shortage
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.units import percent_text
+from designer.model.design import Design
+from designer.model.set_values import is_fixed
+from designer.model.value_kind import ValueKind
+from designer.planning.sizing.nodes import size_of, with_sized_nodes
+from designer.resilience.evaluation.reasons import never_running_text
+from designer.storage.racks import SiteText
+
+_DOUBLED_PERCENT = 100
+
+
+@record
+class _Limit:
+    """Memory or CPU in its worst case. Today's load can grow by ``spare_percent`` before it reaches the target."""
+
+    name: Message
+    case: Headroom
+    spare_percent: float
+
+
+def servers_conclusion(assessment: Assessment) -> Message:
+    design = assessment.design
+    if not design.vms:
+        return msg("The design has no VMs, so the size of the servers is not checked against a workload.")
+    if assessment.idle_count:
+        return sentences(never_running_text(assessment.idle_count), *_memory_shortage(assessment))
+    cpu = worst_cpu_load(design)
+    memory = checked_headroom(design) or cpu
+    if memory is None:
+        return msg("No server can take over the workload after a failure.")
+
+    limits = [_memory_limit(design, memory), *_cpu_limit(design, cpu)]
+    tightest = min(limits, key=lambda limit: limit.spare_percent)
+    has_room = tightest.spare_percent >= memory.growth_percent and not memory.not_started
+    missed = tuple(_missed_targets(design, memory, cpu))
+    return sentences(
+        _origin(design, tightest.case, is_enough=has_room),
+        _what_is_left(memory, cpu),
+        _room_to_grow(tightest, is_only_limit=len(limits) == 1) if has_room else None,
+        *missed,
+        *_memory_shortage(assessment),
+    )
+
+
+def _memory_limit(design: Design, room: Headroom) -> _Limit:
+    usable_mib = room.pool.available_mib * (100 - (design.cluster.targets.headroom_percent or 0)) / 100
+    return _Limit(msg_in("tighter limit", "memory"), room, _spare_percent(usable_mib, room.pool.wanted_mib))
+
+
+def _cpu_limit(design: Design, load: Headroom | None) -> Iterator[_Limit]:
+    """Without a target for the vCPUs per core, CPU sets no limit."""
+    most = design.cluster.requirements.vcpus_per_core
+    if load is not None and most is not None:
+        yield _Limit(msg_in("tighter limit", "CPU"), load, _spare_percent(most * load.pool.cores, load.pool.vcpus))
+
+
+def _spare_percent(capacity: float, load: float) -> float:
+    return round(100 * capacity / load - 100, 6) if load else inf
+
+
+def _origin(design: Design, hardest: Headroom, *, is_enough: bool) -> Message:
+    """Say where the size comes from. Only a size that the program would choose today is said to be derived."""
+    if not hardest.lost:
+        return msg("The size is checked for normal operation, since no failure adds to the load.")
+    case = SiteText(msg_in("hardest case", "the loss of a site"), msg_in("hardest case", "the loss of a rack"))
+    failure = case.in_document(design)
+    if hardest.lost in design.node_ids:
+        failure = msg_in("hardest case", "the failure of one server")
+
+    if owned := sum(node.owned for node in design.nodes):
+        return msg_n(
+            "The design reuses {n} existing server, and its capacity is checked against the hardest case, {failure}.",
+            "The design reuses {n} existing servers, and its capacity is checked against the hardest case, {failure}.",
+            owned,
+            failure=failure,
+        )
+    if is_enough and _has_derived_sizes(design):
+        return msg(
+            "The servers are sized for the hardest case, {failure}, and rounded up to a usual configuration.",
+            failure=failure,
+        )
+    return msg("The specified servers are checked against the hardest case, {failure}.", failure=failure)
+
+
+def _has_derived_sizes(design: Design) -> bool:
+    if any(is_fixed(node, kind) for node in design.nodes for kind in (ValueKind.MEMORY, ValueKind.CPU)):
+        return False
+    return list(map(size_of, design.nodes)) == list(map(size_of, with_sized_nodes(design).nodes))
+
+
+def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
+    left = msg("no memory stays free")
+    if memory.percent > 0:
+        left = msg("{share} of the memory stays free", share=memory.text)
+    if cpu is not None:
+        left = msg("{memory} and the ratio of vCPUs to cores is {ratio}", memory=left, ratio=cpu.grown.ratio_text)
+    if memory.growth_percent:
+        return msg("At worst, after {growth} growth, {left}.", growth=percent_text(memory.growth_percent), left=left)
+    return msg("At worst, {left}.", left=left)
+
+
+def _room_to_grow(limit: _Limit, *, is_only_limit: bool) -> Message | None:
+    if limit.spare_percent >= _DOUBLED_PERCENT:
+        if is_only_limit:
+            return msg("The memory would still suffice for twice today's load.")
+        return msg("The tighter limit is {part}, and even that allows twice today's load.", part=limit.name)
+    if limit.spare_percent < 1:
+        return msg("The servers have no room for growth.")
+    growth = percent_text(floor(limit.spare_percent))
+    if is_only_limit:
+        return msg("The memory allows today's load to grow by {growth}.", growth=growth)
+    return msg(
+        "The tighter limit is {part}, which allows today's load to grow by {growth} in all.",
+        part=limit.name,
+        growth=growth,
+    )
+
+
+def _missed_targets(design: Design, memory: Headroom, cpu: Headroom | None) -> Iterator[Message]:
+    least_free, most_vcpus = design.cluster.targets.headroom_percent, design.cluster.requirements.vcpus_per_core
+    if least_free is not None and not memory.meets(least_free):
+        yield msg("The memory headroom target of {target} is missed.", target=percent_text(least_free))
+    if most_vcpus is not None and cpu is not None and cpu.grown.vcpus_per_core > most_vcpus:
+        yield msg("The servers have too few cores to meet the target for vCPUs per core.")
+
+
+def _memory_shortage(assessment: Assessment) -> Iterator[Message]:
+    """Say what a lack of memory does to the VMs."""
+    design, room = assessment.design, assessment.headroom
+    if room is None:
+        return
+    if off := len(room.not_started):
+        yield msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off)
+    elif (loss := assessment.tightest_site_loss) is not None and shortage(design, loss.memory) is not None:
+        yield msg("All VMs start only because Dynamic Memory gives them less than they demand, so they run slower.")
+        yield from filter(None, (not_counted_text(design, loss.effect.event.partition(":")[2]),))
+    elif room.pool.needed_mib <= room.pool.available_mib < room.pool.wanted_mib:
+        yield msg("In the worst case the VMs fit only because Dynamic Memory reduces their buffers.")

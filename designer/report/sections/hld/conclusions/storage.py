@@ -1,0 +1,65 @@
+"""Why this storage: what its second copy achieves, and whether the volumes hold the VMs' disks."""
+
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import FailureKind
+from designer.assessment.targets import rpo_text
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import gib_text, percent_text
+from designer.editing.quick_fixes.capacity import SizedPart
+from designer.replica.clusters import each_cluster
+from designer.resilience.cluster.second_site import lacks_replication_path
+from designer.storage.capacity.usage import total_usage
+from designer.storage.racks import SiteText
+
+
+def storage_conclusion(assessment: Assessment) -> Message | None:
+    """Return None where the design is too incomplete to conclude anything."""
+    conclusions = tuple(filter(None, (_protection(assessment), _capacity(assessment))))
+    return sentences(*conclusions) if conclusions else None
+
+
+def _protection(assessment: Assessment) -> Message | None:
+    design = assessment.design
+    if not design.vms or assessment.idle_count or lacks_replication_path(design):
+        return None
+    if assessment.link_need is None:
+        return msg("No copy of the data is kept elsewhere, so after a disaster it must be restored from a backup.")
+    losses = assessment.singles.worst_case(FailureKind.SITE)
+    if losses is None:
+        return None
+    if losses.rpo_s == inf or assessment.cannot_mirror:
+        return SiteText(
+            msg("As designed, the storage does not guarantee that all data survives the loss of a site."),
+            msg("As designed, the storage does not guarantee that all data survives the loss of a rack."),
+        ).in_document(design)
+    if losses.rpo_s:
+        return msg(
+            "The second copy of the replicated data lags behind the first, so a disaster costs up to {time} of it.",
+            time=rpo_text(losses.lossiest),
+        )
+    return SiteText(
+        msg("Both sites hold a current copy of the replicated data, so the loss of either costs none of it."),
+        msg("Both racks hold a current copy of the data, so the loss of either costs none of it."),
+    ).in_document(design)
+
+
+def _capacity(assessment: Assessment) -> Message | None:
+    design = assessment.design
+    usage = total_usage(each_cluster(design)[0])
+    if not usage.size_gib:
+        return None
+    sizes = {"size": gib_text(usage.size_gib), "used": gib_text(usage.used_gib)}
+    if SizedPart.VOLUMES in assessment.short_parts:
+        return sentences(
+            msg("The volumes provide {size} for {used} of VM disks.", **sizes),
+            msg("Some of the storage is too small for what it must hold."),
+        )
+    if growth := design.cluster.requirements.planned_growth_percent:
+        return msg(
+            "The volumes provide {size} for {used} of VM disks, which leaves room for the planned growth of {growth}.",
+            growth=percent_text(growth),
+            **sizes,
+        )
+    return msg("The volumes provide {size} for {used} of VM disks.", **sizes)
