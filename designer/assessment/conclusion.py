@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import result_sentence
 from designer.base.grouping import multimap
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_clause
+from designer.base.texts import Message, msg, msg_n, sentences, with_clause
 
 
 def status_sentence(variant: Assessment) -> Message:
@@ -50,7 +50,7 @@ def with_remaining_errors(claim: Message, changed: Assessment) -> Message:
 
 def open_errors_text(variants: Iterable[Assessment]) -> Message | None:
     """Name the errors of the variants that meet every target, in sentences of their own; None if they have none."""
-    texts = [msg("{title}.", title=capitalised(clause)) for clause in _error_clauses(variants)]
+    texts = [msg("{title}.", title=clause) for clause in _error_clauses(variants)]
     return sentences(*texts) if texts else None
 
 
@@ -74,13 +74,8 @@ def _error_clauses(variants: Iterable[Assessment]) -> Iterator[Message]:
     """Variants with the same errors share one clause."""
     flawed = [variant for variant in variants if variant.meets_targets and variant.errors]
     for errors, labels in multimap((variant.errors, variant.design.label) for variant in flawed).items():
-        yield msg_n(
-            "error in {labels}: {titles}",
-            "errors in {labels}: {titles}",
-            len(errors),
-            labels=tuple(labels),
-            titles=_quoted(errors),
-        )
+        named = msg_n("the open error {titles}", "the open errors {titles}", len(errors), titles=_quoted(errors))
+        yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=tuple(labels), errors=named)
 
 
 def _quoted(titles: Iterable[Message]) -> tuple[Message, ...]:

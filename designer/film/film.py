@@ -42,10 +42,12 @@ class Film:
         translator: Translator,
         *,
         options: PictureOptions = DEFAULT_OPTIONS,
+        with_finale: bool = True,
     ) -> None:
+        """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one."""
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
         self.title: Message | str = design.label
-        self.comparison = compare_with_lateral(design, timeline)
+        self.comparison = compare_with_lateral(design, timeline) if with_finale else None
         self.beats = beats_of(design, timeline, finale_caption(self.comparison) if self.comparison else None)
         self._times_us = (*timeline.times_us, timeline.total_us)
         self._starts_s = step_starts(self.beats, self._times_us)

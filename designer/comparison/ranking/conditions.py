@@ -30,7 +30,7 @@ _FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
 
 def conditions_text(first: Assessment, rivals: Sequence[Assessment]) -> Message | None:
     """Say what the first place depends on; None if it is nothing but the stated targets and the costs."""
-    needs = tuple(filter(None, (_outside_help(first), removed_votes_text(first.design))))
+    needs = tuple(filter(None, (_outside_help(first), _voteless_nodes(first.design))))
     depends = msg("{label} depends on {needs}.", label=first.design.label, needs=needs) if needs else None
     defaults = _deciding_defaults(first, rivals)
     return sentences(depends, defaults) if depends or defaults else None
@@ -41,6 +41,11 @@ def removed_votes_text(design: Design) -> Message | None:
     if not names:
         return None
     return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names)
+
+
+def _voteless_nodes(design: Design) -> Message | None:
+    names = tuple(node.name for node in design.nodes if not node.votes)
+    return msg("{nodes} having no quorum vote", nodes=names) if names else None
 
 
 def _outside_help(variant: Assessment) -> Message | None:
@@ -63,7 +68,8 @@ def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Messa
         missed = missed_only_by(rival, first)
         if missed and all(_is_default(first.design, check) for check in missed):
             targets = the_targets_text(rival.design, missed)
-            return msg("Only a default rules out {label}: {targets}.", label=rival.design.label, targets=targets)
+            label = rival.design.label
+            return msg("{label} misses only {targets}, which we assumed.", label=label, targets=targets)
     return None
 
 

@@ -5,9 +5,10 @@ from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text
+from designer.assessment.hardware import ServerLot
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.base.units import memory_text
 from designer.costs.bill import money_text
-from designer.costs.parts import PartGroup, parts_of
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
@@ -15,12 +16,14 @@ from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypes
 from designer.report.story.advice import ClientAdvice
 from designer.report.story.headlines import risks_headline
 from designer.report.story.implementation import phase_names
+from designer.report.story.left_out import left_out_of_bill
 from designer.report.story.told_risks import told_risks
 
 _RISKS = Rect(BODY_BOX.x, 112, BODY_BOX.width, 384)
 _ORDER = Rect(BODY_BOX.x, 104, BODY_BOX.width, 316)
 _PHASES = Rect(BODY_BOX.x, 432, BODY_BOX.width, 56)
-_SPACE_BETWEEN_RISKS = 24.0
+_WIDE_SPACE = 24.0
+_MOST_LEFT_OUT = 3
 
 
 def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
@@ -32,12 +35,12 @@ def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | No
     for risk in told.risks:
         cause = typesetter.heading(capitalised(risk.cause))
         effect = typesetter.aside(sentences(risk.consequence, risk.remedy))
-        paragraphs.append(replace(cause, has_bullet=True, space_before=_SPACE_BETWEEN_RISKS))
+        paragraphs.append(replace(cause, has_bullet=True, space_before=_WIDE_SPACE))
         paragraphs.append(replace(effect, is_indented=True, space_before=4))
     backup = msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
     remark = sentences(told.other_data_losses, backup if chosen.link_need else None)
     if told.other_data_losses or chosen.link_need:
-        paragraphs.append(replace(typesetter.aside(remark, NOTE_SIZE), space_before=_SPACE_BETWEEN_RISKS))
+        paragraphs.append(replace(typesetter.aside(remark, NOTE_SIZE), space_before=_WIDE_SPACE))
     notes = (risk.sentence for risk in chosen.risks if not risk.is_repetition)
     return typesetter.slide(SlideTopic.RISKS, risks_headline(chosen), (typesetter.area(_RISKS, paragraphs),), notes)
 
@@ -48,7 +51,9 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
         return None
     own_text = typesetter.translator.render(advice.evidence.project.document.decision_asked.strip())
     request = own_text or advice.approval
-    paragraphs = [typesetter.body(request), *map(typesetter.bullet, _order(advice))]
+    paragraphs = [typesetter.bullet(text) for text in _order(advice)]
+    if request != advice.plain_approval:  # which the title says
+        paragraphs.append(replace(typesetter.heading(request, DETAIL_SIZE + 2), space_before=_WIDE_SPACE))
     caveats = advice.design_caveats or tuple(filter(None, (open_errors_text((chosen,)),)))
     if caveats:
         paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
@@ -64,29 +69,28 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
 
 def _order(advice: ClientAdvice) -> Iterator[Message]:
     """Say what is bought, what else the design depends on, and what it costs."""
-    if equipment := tuple(_equipment(advice.chosen)):
-        yield msg("To buy: {items}.", items=equipment)
+    chosen = advice.chosen
+    yield from _equipment(chosen)
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
         yield advice.ranking.depends_on
-    yield _price(advice.chosen)
+    left_out = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
+    besides = msg("It leaves out {items}, among other things.", items=left_out) if left_out else None
+    yield sentences(_price(chosen), besides)
 
 
 def _equipment(chosen: Assessment) -> Iterator[Message]:
-    parts = parts_of(chosen.design)
+    """Name the large items; the document has the bill."""
+    design = chosen.design
+    servers = [_servers_text(lot) for lot in chosen.hardware.lots]
+    arrays = [msg_n("{n} array", "{n} arrays", len(design.arrays))] if design.arrays else []
+    yield msg("The design has {items}.", items=(*servers, *arrays))
+    if any(part.owned for part in (*design.nodes, *design.arrays)):
+        yield msg("Equipment that you already own is not in the price.")
 
-    def count(group: PartGroup) -> int:
-        return sum(part.count for part in parts if part.group is group)
 
-    if servers := count(PartGroup.SERVERS):
-        yield msg_n("{n} server", "{n} servers", servers)
-    if arrays := sum(not array.owned for array in chosen.design.arrays):
-        yield msg_n("{n} array", "{n} arrays", arrays)
-    if count(PartGroup.SWITCHES):
-        yield msg("the switches")
-    if count(PartGroup.LINKS):
-        yield msg("the links between the sites")
-    if count(PartGroup.LICENCES):
-        yield msg("the licences")
+def _servers_text(lot: ServerLot) -> Message:
+    size = {"cores": msg_n("{n} core", "{n} cores", lot.cores), "memory": memory_text(lot.memory_mib)}
+    return msg_n("{n} server ({cores}, {memory})", "{n} servers ({cores}, {memory})", lot.count, **size)
 
 
 def _price(chosen: Assessment) -> Message:

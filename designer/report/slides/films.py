@@ -2,7 +2,7 @@
 
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.film.beat import BeatKind, Cue
+from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_failure
@@ -49,7 +49,7 @@ def failure_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
 
 
 def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter) -> Film:
-    film = Film(design, timeline, typesetter.ruler, typesetter.translator)
+    film = Film(design, timeline, typesetter.ruler, typesetter.translator, with_finale=False)
     return film.fitted(BODY_BOX.width, BODY_BOX.height - _CAPTION_ROOM, READABLE_TEXT)
 
 
@@ -58,13 +58,7 @@ def _film_slide(
 ) -> Slide:
     """The speaker's notes follow the film, caption by caption."""
     alt = msg("Film: {what}", what=headline)
-    part = SlideFilm(fitted_box(film.captioned_bounds, BODY_BOX), film, _poster(film), typesetter.line(alt))
+    ending = film.cue_at(film.length_s)
+    part = SlideFilm(fitted_box(film.captioned_bounds, BODY_BOX), film, ending, typesetter.line(alt))
     captions = (as_sentence(beat.title) for beat in film.beats if beat.kind is BeatKind.ACTION)
     return typesetter.slide(topic, headline, (part,), (explanation, *captions))
-
-
-def _poster(film: Film) -> Cue:
-    """Show how the run ends. Where the film closes on a chart instead, show the last picture before it."""
-    if film.finale is None:
-        return film.cue_at(film.length_s)
-    return film.step_cue(len(film.timeline.steps) - 1)

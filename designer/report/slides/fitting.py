@@ -24,6 +24,8 @@ from designer.report.slides.deck import (
 
 _SHRINK_STEPS = (1.0, 0.92, 0.85, 0.78, 0.7, 0.62)
 _SMALLEST_SIZE = 12
+_MOST_AIR = 20.0
+"""The most that a table's row grows beyond its text, where the box has room."""
 _FONT_RESERVE = 0.95
 """The share of a box's width that is counted on, because PowerPoint may set the text in a wider font."""
 
@@ -55,7 +57,8 @@ def fitted_text(area: TextArea, ruler: TextRuler) -> TextArea:
     box = text_box(area)
     for share in _SHRINK_STEPS:
         paragraphs = [_shrunk(paragraph, share) for paragraph in area.paragraphs]
-        if text_height(paragraphs, box.width, ruler) <= box.height:
+        has_whole_words = all(_words_fit(paragraph, box.width, ruler) for paragraph in paragraphs)
+        if has_whole_words and text_height(paragraphs, box.width, ruler) <= box.height:
             break
     while text_height(paragraphs, box.width, ruler) > box.height:
         longest = max(paragraphs, key=lambda paragraph: len(paragraph.text))
@@ -73,6 +76,8 @@ def fitted_table(table: SlideTable, ruler: TextRuler) -> SlideTable:
         heights = tuple(_row_height(row, table.column_widths, ruler) for row in rows)
         if sum(heights) <= table.box.height:
             break
+    air = min(max(table.box.height - sum(heights), 0.0) / len(heights), _MOST_AIR)
+    heights = tuple(height + air for height in heights)
     return replace(table, box=replace(table.box, height=sum(heights)), rows=rows, row_heights=heights)
 
 
@@ -81,6 +86,11 @@ def fitted_box(picture: Rect, room: Rect) -> Rect:
     scale = min(room.width / picture.width, room.height / picture.height)
     width, height = picture.width * scale, picture.height * scale
     return Rect(room.centre.x - width / 2, room.centre.y - height / 2, width, height)
+
+
+def _words_fit(paragraph: SlideText, width: float, ruler: TextRuler) -> bool:
+    room = (width - indent_of(paragraph)) * _FONT_RESERVE
+    return all(ruler.width(word, paragraph.size, face_of(paragraph)) <= room for word in paragraph.text.split(" "))
 
 
 def _row_height(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRuler) -> float:

@@ -11,7 +11,7 @@ from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.report.content import Cell, Text, Tone
-from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic, TextArea
 from designer.report.slides.typesetter import BODY_SIZE, SlideTypesetter, below, side_by_side
 from designer.report.story.advice import ClientAdvice
 from designer.report.story.headlines import need_headline, needed_case
@@ -36,10 +36,8 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
         remarks += _tier_remarks(design, groups)
     else:
         figures = list(_figures(design, design.cluster.recovery_targets(case)))
-        parts = [
-            typesetter.panel(box, typesetter.heading(value, _FIGURE_SIZE, Role.PRIMARY), typesetter.aside(meaning))
-            for box, (value, meaning) in zip(side_by_side(_FIGURES, len(figures), _GAP), figures, strict=True)
-        ]
+        boxes = side_by_side(_FIGURES, len(figures), _GAP)
+        parts = [_tile(box, *figure, typesetter) for box, figure in zip(boxes, figures, strict=True)]
         if design.cluster.has_default_targets:
             remarks.append(msg("These are our usual targets; please confirm them."))
     if remarks:
@@ -52,10 +50,11 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
 def _figures(design: Design, targets: RecoveryTargets) -> Iterator[tuple[Message, Message]]:
     """Yield each figure with the words that continue it."""
     if targets.rto_s is not None:
-        yield _time(targets.rto_s), msg("at most until they run again")
-    if targets.is_automatic:
+        by_themselves = msg("to restart automatically")
+        yield _time(targets.rto_s), by_themselves if targets.is_automatic else msg("to run again")
+    elif targets.is_automatic:
         yield msg_in("recovery is, as a heading", "Automatic"), msg("recovery, without an administrator")
-    elif targets.rto_s is None:
+    else:
         yield msg_in("recovery is, as a heading", "Manual"), msg("recovery is accepted")
     if targets.rpo_s == 0:
         yield msg_in("before 'may be lost'", "No data"), msg("may be lost")
@@ -63,6 +62,10 @@ def _figures(design: Design, targets: RecoveryTargets) -> Iterator[tuple[Message
         yield _time(targets.rpo_s), msg("of data may be lost")
     if growth := design.cluster.requirements.planned_growth_percent:
         yield percent_text(growth), msg("growth is allowed for")
+
+
+def _tile(box: Rect, value: Message, meaning: Message, typesetter: SlideTypesetter) -> TextArea:
+    return typesetter.panel(box, typesetter.heading(value, _FIGURE_SIZE, Role.PRIMARY), typesetter.aside(meaning))
 
 
 def _tiers_table(
@@ -74,7 +77,7 @@ def _tiers_table(
         texts = (msg("{value}", value=len(group.vms)), *_limits(group, tier_targets(design, group.tier, case)))
         rows.append((Cell(group.title, strong=True), *map(Cell, texts)))
     widths = [share * _TIERS.width for share in (0.22, 0.12, 0.33, 0.33)]
-    return typesetter.table(_TIERS, widths, rows, msg("The targets of each tier"), size=BODY_SIZE + 2)
+    return typesetter.table(_TIERS, widths, rows, msg("The targets of each tier"), size=BODY_SIZE)
 
 
 def _limits(group: TierGroup, targets: RecoveryTargets | None) -> tuple[Message, Message]:

@@ -12,14 +12,15 @@ from designer.report.content import Cell, Tone
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
 from designer.report.slides.fitting import fitted_box
-from designer.report.slides.typesetter import NOTE_SIZE, SlideTypesetter, below, side_by_side
+from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 from designer.report.story.advice import ClientAdvice
 from designer.report.story.headlines import options_headline
 from designer.report.story.variant_figures import VariantFigures, server_failure_cell, site_loss_cell, targets_cell
 
-_TITLES_WIDTH = 170.0
+_TITLES_WIDTH = 216.0
+_TEXT_SIZE, _NOTE_SIZE = 16.0, 12.0
 _MINIATURES = Rect(BODY_BOX.x + _TITLES_WIDTH, BODY_BOX.y, BODY_BOX.width - _TITLES_WIDTH, 124)
-_TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 205)
+_TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 190)
 
 
 def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
@@ -32,15 +33,19 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     miniatures = [_miniature(variant, column, typesetter) for variant, column in zip(variants, columns, strict=True)]
     widths = (_TITLES_WIDTH, *(column.width for column in columns))
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
-    table = typesetter.table(_TABLE, widths, _rows(figures, variants), msg("Key figures"), tinted_column=chosen_column)
+    table = typesetter.table(
+        _TABLE, widths, _rows(figures, variants), msg("Key figures"), size=_TEXT_SIZE, tinted_column=chosen_column
+    )
 
     own_reason = typesetter.translator.render(advice.evidence.project.recommendation_reason.strip())
     reason = ranking.deciding
     if advice.is_overruled:
         reason = sentences(*advice.reasons(own_reason, is_brief=True))
-    remarks = [typesetter.body(sentences(reason, *advice.ranking_caveats), NOTE_SIZE + 2)]
-    remarks.append(replace(typesetter.aside(sentences(*figures.notes), NOTE_SIZE - 2), space_before=3))
-    text = typesetter.area(below(table.box, BODY_BOX, 12), remarks)
+    steps_up = [step for step in advice.steps if step is ranking.step_up]  # the table shows what a step down misses
+    gains = (sentences(msg("{title}.", title=step.title), step.brief) for step in steps_up)
+    remark = typesetter.body(sentences(reason, *gains, *advice.ranking_caveats), _TEXT_SIZE)
+    footnote = typesetter.aside(sentences(*figures.notes), _NOTE_SIZE)
+    text = typesetter.area(below(table.box, BODY_BOX, 10), (remark, footnote))
 
     steps = (sentences(msg("{title}.", title=step.title), step.text) for step in advice.steps)
     notes = (sentences(*advice.reasons(own_reason, is_brief=False)), *steps, *advice.ranking_caveats)

@@ -20,7 +20,7 @@ from designer.report.slides.deck import (
 )
 from designer.report.slides.fitting import fitted_table, fitted_text
 
-TITLE_SIZE, BODY_SIZE, DETAIL_SIZE, NOTE_SIZE = 26.0, 20.0, 17.0, 14.0
+TITLE_SIZE, BODY_SIZE, DETAIL_SIZE, NOTE_SIZE = 25.0, 22.0, 18.0, 15.0
 _ROLE_BY_TONE = {Tone.CAUTION: Role.PENDING, Tone.BAD: Role.FAILED, Tone.GOOD: Role.ONLINE, Tone.FAINT: Role.DIM}
 
 

@@ -117,6 +117,11 @@ class ClientAdvice:
         return msg("Support for {version} ended in {year}.", version=facts(era).label, year=str(year))
 
     @property
+    def plain_approval(self) -> Message:
+        """The request where it has no conditions."""
+        return msg("Approve variant {label} as the basis for the low-level design.", label=self.chosen.design.label)
+
+    @property
     def approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
         label, missed = self.chosen.design.label, len(self.chosen.missed_targets)
@@ -126,7 +131,7 @@ class ClientAdvice:
         if awaits_prices and not self.is_overruled and not missed:
             parts = [msg("Approve variant {label}, provided that quotations confirm the ranking.", label=label)]
         else:
-            parts = [msg("Approve variant {label} as the basis for the low-level design.", label=label)]
+            parts = [self.plain_approval]
         if missed:
             parts.append(msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed))
         if self.suggestion is not None:

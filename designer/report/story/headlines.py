@@ -15,10 +15,8 @@ from designer.base.units import duration_text, microseconds
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.comparison.ranking.order import is_clearly_cheaper
 from designer.engine.kernel.timeline import RunOutcome
-from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.model.site import SiteRole
 from designer.model.tiers import tier_of, tier_targets
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -99,8 +97,8 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
     if variant.migration is None or variant.migration.outcome is not RunOutcome.COMPLETED:
         return None
     moves = SiteText(
-        msg("A running VM moves to the other site with a pause of at most {time}", time=time),
-        msg("A running VM moves to the other rack with a pause of at most {time}", time=time),
+        msg("A running VM moves to the other site and pauses for up to {time}", time=time),
+        msg("A running VM moves to the other rack and pauses for up to {time}", time=time),
     )
     return worded_for(moves, variant.design)
 
@@ -130,25 +128,23 @@ def risks_headline(assessment: Assessment) -> Message:
     """Say whether a single failure loses data, which is what a client asks first."""
     label, singles = assessment.design.label, assessment.singles.of()
     if any(effect.rpo_s for effect in singles):
-        return msg("In {label} one failure can lose data, and these risks remain", label=label)
+        return msg("One failure can lose data, and these risks remain in {label}", label=label)
     if count := max((effect.planned_off_count for effect in singles), default=0):
         return msg_n(
-            "In {label} {n} VM relies on backup, and these risks remain",
-            "In {label} {n} VMs rely on backup, and these risks remain",
+            "{n} VM relies on backup, and these risks remain in {label}",
+            "{n} VMs rely on backup, and these risks remain in {label}",
             count,
             label=label,
         )
-    return msg("In {label} no single failure loses data, but these risks remain", label=label)
+    return msg("No single failure loses data, but these risks remain in {label}", label=label)
 
 
 def _condition(effect: Effect, design: Design) -> Message:
     site = next((site for site in design.sites if effect.event == f"site:{site.id}"), None)
     if site is None:
         return msg("If a server fails")
-    if site.name != ENGLISH_NAMES.site(site.role):
-        named = msg_in("headline", "If {site} is lost", site=site.name)
-        return worded_for(SiteText(named, msg("If a rack is lost")), design)
-    return msg("If the primary site is lost") if site.role is SiteRole.PRIMARY else msg("If the secondary site is lost")
+    named = msg_in("headline", "If {site} is lost", site=site.name)
+    return worded_for(SiteText(named, msg("If a rack is lost")), design)
 
 
 def _outcome(effect: Effect, design: Design) -> Message:

@@ -239,8 +239,8 @@ def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on(
     assert plain(found.step_down.text).startswith("It has one server fewer and costs about ")
     assert plain(found.step_down.brief) == "It misses the target for restart on site."
     assert plain(found.depends_on) == (
-        "2+1 depends on a witness at a third site and no vote for P2. "
-        "Only a default rules out 1+1: the target for restart on site."
+        "2+1 depends on a witness at a third site and P2 having no quorum vote. "
+        "1+1 misses only the target for restart on site, which we assumed."
     )
 
 
@@ -336,4 +336,4 @@ def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default
     tiered = (with_settings(design, "requirements", tiers=(Tier(name="Gold", site=own),)) for design in designs)
     found = recommended(*(changed_all(design, "vms", tier="Gold") for design in tiered))
 
-    assert ("Only a default rules out 2+1" in plain(found.depends_on)) is is_default
+    assert ("2+1 misses only" in plain(found.depends_on)) is is_default
