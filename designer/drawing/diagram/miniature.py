@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from math import ceil
 
+from designer.base.default_sites import has_default_name
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.drawing.by_architecture import architecture_look
@@ -201,7 +202,10 @@ class Miniature:
             yield from building(Rect(left, middle - size / 2, size, size), role)
             left += 1.25 * size
         at = Point(left, baseline(middle, style.size))
-        yield self.lettering.line(site.name, at, style, room=frame.right - padding / 2 - left)
+        room = frame.right - padding / 2 - left
+        # "Secondary" tells a default name from the other better than "Secon…y site" does.
+        names = (site.name, site.name.split()[0]) if has_default_name([site.name]) else (site.name,)
+        yield self.lettering.line(self.lettering.fitting(names, style, room), at, style, room=room)
 
     def _server_room(self, frame: Rect) -> Rect:
         padding = _PADDING * self.unit

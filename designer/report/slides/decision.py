@@ -73,9 +73,9 @@ def _order(advice: ClientAdvice) -> Iterator[Message]:
     yield from _equipment(chosen)
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
         yield advice.ranking.depends_on
-    left_out = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
-    besides = msg("It leaves out {items}, among other things.", items=left_out) if left_out else None
-    yield sentences(_price(chosen), besides)
+    yield _price(chosen)
+    if left_out := left_out_of_bill(chosen)[:_MOST_LEFT_OUT]:
+        yield msg("The price leaves out {items}, among other things.", items=left_out)
 
 
 def _equipment(chosen: Assessment) -> Iterator[Message]:
@@ -97,13 +97,13 @@ def _price(chosen: Assessment) -> Message:
     """An estimate is never given as an amount."""
     total = chosen.total
     amount = money_text(total.typed_amount, total.currency)
-    example = msg("{title}.", title=msg("Example prices")) if total.is_example else None
     if not total.typed_amount:
         return msg("The price follows from quotations.")
     period = msg_n("over {n} year", "over {n} years", total.years)
+    if total.is_example:
+        period = msg("{value} ({origin})", value=period, origin=msg("example prices"))
     if total.is_estimated:
-        priced = msg(
+        return msg(
             "{amount} {period} is priced so far; the rest follows from quotations.", amount=amount, period=period
         )
-        return sentences(priced, example)
-    return sentences(msg("It costs {amount} {period}.", amount=amount, period=period), example)
+    return msg("It costs {amount} {period}.", amount=amount, period=period)

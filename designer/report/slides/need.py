@@ -19,7 +19,7 @@ from designer.report.story.headlines import need_headline, needed_case
 _FIGURES = Rect(BODY_BOX.x, 150, BODY_BOX.width, 190)
 _TIERS = Rect(BODY_BOX.x, 120, BODY_BOX.width, 270)
 _FIGURE_SIZE, _GAP = 42.0, 20.0
-_MOST_TIERS = 7
+_MOST_FIGURES, _MOST_TIERS = 3, 7
 
 
 def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
@@ -36,6 +36,8 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
         remarks += _tier_remarks(design, groups)
     else:
         figures = list(_figures(design, design.cluster.recovery_targets(case)))
+        if len(figures) < _MOST_FIGURES and design.cluster.targets.restart_on_site:
+            figures.append((msg("On site"), msg("restart of a failed server's VMs")))
         boxes = side_by_side(_FIGURES, len(figures), _GAP)
         parts = [_tile(box, *figure, typesetter) for box, figure in zip(boxes, figures, strict=True)]
         if design.cluster.has_default_targets:

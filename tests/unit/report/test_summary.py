@@ -5,6 +5,7 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
+from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.policy import Costs, EnablerProduct
@@ -14,7 +15,7 @@ from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Section, Table, texts_in
+from designer.report.content import Cell, Figure, Section, Table, texts_in
 from designer.report.document import report
 from designer.report.evidence import gather
 from designer.report.profile import Profile
@@ -37,6 +38,12 @@ def plain(text):
 
 def text_of(block):
     return "\n".join(map(plain, texts_in((block,))))
+
+
+def diagram_words(evidence):
+    """The labels of the diagram are extracted with the page's text, but nobody reads them as prose."""
+    (figure,) = (block for block in summary_section(evidence).blocks if isinstance(block, Figure))
+    return sum(len(label.text.split()) for label, _ in texts_of(figure.scene.marks))
 
 
 def tables(section):
@@ -71,7 +78,8 @@ def test_a_samples_summary_needs_no_cutting(name, language):
     _, summary, _, background = summary_blocks(evidence)
 
     assert background is None
-    assert sum(len(words.render(text).split()) for text in texts_in((summary,))) <= 300
+    prose = tuple(block for block in summary.blocks if not isinstance(block, Figure))
+    assert sum(len(words.render(text).split()) for text in texts_in(prose)) <= 300
 
 
 @pytest.mark.slow
@@ -203,8 +211,8 @@ def test_long_texts_are_cut_to_one_page_of_300_words_and_printed_in_full_after_i
     with pypdfium2.PdfDocument(report(Project(designs=(SMALL,), document=details), translator=ENGLISH)) as pdf:
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
-    assert all(part in pages[2] for part in ("We recommend", "What can still go wrong", "Decision requested"))
-    assert len(pages[2].split()) <= 300
+    assert all(part in pages[2] for part in ("We recommend", "these risks remain", "Decision requested"))
+    assert len(pages[2].split()) - diagram_words(of(SMALL)) <= 300
     assert all(any(end in page for page in pages) for end in ("need-end", "ask-end"))
 
 
@@ -216,7 +224,7 @@ def test_the_hld_of_a_sample_has_18_pages_at_most_and_its_summary_on_page_3(name
 
     assert len(pages) <= 18
     assert "Decision requested" in pages[2]
-    assert len(pages[2].split()) <= 300
+    assert len(pages[2].split()) - diagram_words(gathered(name)) <= 300
 
 
 def test_a_part_of_the_total_never_stands_above_percentages():

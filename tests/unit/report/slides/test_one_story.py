@@ -1,0 +1,174 @@
+"""The slides, the document and Compare give the same recommendation, in the same words and figures."""
+
+from functools import cache
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.assemble import assemble
+from designer.report.chapter import Chapter
+from designer.report.content import Cell, Paragraph, Section, Table, texts_in
+from designer.report.evidence import gather
+from designer.report.profile import Profile
+from designer.report.sections.summary import summary_section
+from designer.report.slides.compose import build_deck
+from designer.report.slides.deck import SlideTable, SlideTopic, TextArea
+from designer.report.story.headlines import failure_headline
+from tests.support.designs import changed_all
+from tests.support.shipped import compared, gathered, sample_project
+
+SAMPLES = ["three-variants", *(pytest.param(it, marks=pytest.mark.slow) for it in ("stretch-or-replicate", "article"))]
+
+
+@cache
+def slides_of(name):
+    return {slide.topic: slide for slide in build_deck(gathered(name)).slides}
+
+
+def slides_for(*designs, **fields):
+    deck = build_deck(gather(Project(designs=designs, **fields), ENGLISH, BundledRuler()))
+    return {slide.topic: slide for slide in deck.slides}
+
+
+def plain(text):
+    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
+
+
+def body(slide):
+    areas = [part for part in slide.parts if isinstance(part, TextArea)]
+    return " ".join(plain(paragraph.text) for area in areas for paragraph in area.paragraphs)
+
+
+def columns(slide):
+    """Return each variant's cells below its label: targets, cost, a server fails, a site is lost."""
+    (table,) = (part for part in slide.parts if isinstance(part, SlideTable))
+    _, *variants = zip(*([plain(cell.text) for cell in row] for row in table.rows), strict=True)
+    return {label: cells for label, *cells in variants}
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("name", SAMPLES)
+def test_slides_summary_and_compare_recommend_the_same_variant_for_the_same_reason(name):
+    ranking, slides = compared(name).recommendation, slides_of(name)
+    label = sample_project(name).design(ranking.design).label
+    summary = " ".join(map(plain, texts_in((summary_section(gathered(name)),))))
+
+    assert f"We recommend {label}:" in summary
+    assert slides[SlideTopic.OPTIONS].headline.startswith(label)
+    assert slides[SlideTopic.DECISION].headline == f"We ask you to approve {label}"
+    assert plain(ranking.deciding) in summary
+    assert plain(ranking.deciding) in body(slides[SlideTopic.OPTIONS])
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("name", SAMPLES)
+def test_slides_summary_and_compare_give_the_same_figures(name):
+    on_slide = columns(slides_of(name)[SlideTopic.OPTIONS])
+    table = next(block for block in summary_section(gathered(name)).blocks if isinstance(block, Table))
+    in_summary = {plain(row[0]): [plain(cell) for cell in row[-4:-1]] for row in table.rows}
+    rows = {row.topic: row.answers for row in key_rows(compared(name))}
+
+    assert {label: cells[1:] for label, cells in on_slide.items()} == in_summary
+    for place, variant in enumerate(compared(name).assessments):
+        _, cost, server, site = on_slide[variant.design.label]
+        assert cost == plain(rows[OverviewTopic.COST][place].text)
+        for cell, topic in ((server, OverviewTopic.NODE), (site, OverviewTopic.SITE)):
+            if "min" in cell:
+                assert cell.split(", ")[1] in plain(rows[topic][place].note)
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("name", SAMPLES)
+def test_the_title_of_the_site_loss_has_the_time_of_the_options_and_of_its_film(name):
+    slides, label = slides_of(name), gathered(name).chosen.design.label
+    time = columns(slides[SlideTopic.OPTIONS])[label][-1].split(", ")[1]
+    failure = slides[SlideTopic.FAILURE]
+
+    assert time in plain(failure.headline)
+    assert time in plain(failure.film.film.beats[-1].detail)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["three-variants", "stretch-or-replicate"])
+def test_each_title_opens_its_chapter_of_the_document(name):
+    chapters = {
+        SlideTopic.NEED: Chapter.REGISTERS,
+        SlideTopic.OPTIONS: Chapter.VARIANTS,
+        SlideTopic.DESIGN: Chapter.ARCHITECTURE,
+        SlideTopic.MIGRATION: Chapter.MIGRATION,
+        SlideTopic.FAILURE: Chapter.OUTAGES,
+    }
+    blocks = assemble(gathered(name), Profile.HLD, "").blocks
+    sections = {block.chapter: block for block in blocks if isinstance(block, Section)}
+
+    for topic, chapter in chapters.items():
+        opening = next(block for block in sections[chapter].blocks if isinstance(block, Paragraph))
+        assert plain(opening.text).startswith(plain(slides_of(name)[topic].headline) + "."), topic
+    assert slides_of(name)[SlideTopic.RISKS].headline in map(ENGLISH.render, texts_in((sections[Chapter.SUMMARY],)))
+
+
+def test_the_sample_has_the_eight_slides_with_its_stated_targets():
+    slides = slides_of("three-variants")
+
+    assert list(slides) == list(SlideTopic)
+    assert slides[SlideTopic.NEED].headline == "10 VMs must survive the loss of a site"
+    assert body(slides[SlideTopic.NEED]).startswith("15 min to restart automatically No data may be lost 20 % growth")
+    assert slides[SlideTopic.FAILURE].headline.startswith("If Praha is lost, all VMs run again after")
+
+
+def test_an_estimate_is_never_an_amount_on_a_slide():
+    slides = slides_of("three-variants").values()
+
+    assert [slide.topic for slide in slides if "EUR" in body(slide) + " ".join(slide.notes)] == []
+    assert "The price follows from quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
+
+
+def test_a_partly_priced_design_gives_only_the_typed_amount():
+    """Three servers at 10,000."""
+    priced = changed_all(build(Blueprint(2, 1, vms=2)), "nodes", cost=10_000)
+
+    decision = body(slides_for(priced)[SlideTopic.DECISION])
+
+    assert "30,000" in decision
+    assert "is priced so far; the rest follows from quotations." in decision
+
+
+def test_one_variant_at_one_site_has_neither_options_nor_a_migration():
+    slides = slides_for(build(Blueprint(3, 0, vms=2)))
+
+    assert set(SlideTopic) - set(slides) == {SlideTopic.OPTIONS, SlideTopic.MIGRATION}
+    assert slides[SlideTopic.FAILURE].headline.startswith("If a server fails, all VMs run again after")
+
+
+def test_a_design_without_vms_has_only_its_diagram_and_asks_for_nothing():
+    assert list(slides_for(build(Blueprint(1, 1, vms=0)))) == [SlideTopic.TITLE, SlideTopic.DESIGN]
+
+
+def test_a_design_that_misses_a_target_or_has_an_error_says_so_where_it_asks_for_approval():
+    decision = body(slides_for(build(Blueprint(2, 2, vms=2)))[SlideTopic.DECISION])
+
+    assert "Accept that it misses" in decision
+    assert "2+2 has 1 design error to correct first." in decision
+
+
+@pytest.mark.slow
+def test_the_slides_follow_the_architects_choice_and_admit_that_it_is_not_first():
+    small, large = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 4))
+
+    slides = slides_for(small, large, recommended=large.id, recommendation_reason="The client owns the racks.")
+
+    assert slides[SlideTopic.OPTIONS].headline == "We recommend 4+4, although the figures favour 2+2"
+    assert "The client owns the racks." in body(slides[SlideTopic.OPTIONS])
+    assert slides[SlideTopic.DESIGN].headline.startswith("One cluster has 4 servers at each site")
+    assert slides[SlideTopic.FAILURE].film.film.design.id == large.id
+
+
+def test_a_manual_failover_is_called_manual():
+    """docs/model/timings.md by hand: two decisions of 30 min, and two minutes to restart."""
+    headline = plain(failure_headline(gathered("article").chosen.assessment))
+
+    assert headline == "If the primary site is lost, an administrator restarts all VMs in 62 min"
