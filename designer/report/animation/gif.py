@@ -94,9 +94,12 @@ def _indexed(
     """Yield each frame as a greyscale image of palette indices, with the time at which it ends."""
     lookup = Image.new("P", (1, 1))
     lookup.putpalette(bytes(chain.from_iterable(map(_cell, colours))))
+    before, indices = None, b""
     for number, image in enumerate(raster.frames(sample.cue for sample in shown)):
         progress(number / len(shown))
-        indices = image.quantize(palette=lookup, dither=Image.Dither.NONE).tobytes()
+        if image is not before:
+            indices = image.quantize(palette=lookup, dither=Image.Dither.NONE).tobytes()
+        before = image
         yield Image.frombytes("L", image.size, indices), shown[number].end_s
 
 

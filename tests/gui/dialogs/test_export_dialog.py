@@ -118,6 +118,18 @@ def test_the_ticks_are_remembered(qapp, context):
 
 
 @pytest.mark.quick
+@pytest.mark.parametrize("stored", [(), ("hld", "hld.pdf")], ids=["first start", "ticks of an earlier release"])
+def test_one_click_ticks_the_slides(qapp, context, stored):
+    context.preferences.export_ticks = stored
+    ticks = DeliverableTicks(context)
+    assert "slides" not in ticks.ticked()
+
+    ticks.buttons["slides"].click()
+
+    assert ticks.ticked()["slides"] == ["pptx"]
+
+
+@pytest.mark.quick
 def test_generated_lines_follow_the_project_around_the_typed_ones(qapp):
     field = ChangesField()
     kept, reworded, outdated, new = (msg("Export {label}", label=label) for label in "ABCD")

@@ -24,6 +24,7 @@ from designer.report.handover.export import export_handover
 from designer.report.handover.issued_files import EXPORTED_NAMES
 from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
+from designer.report.office.powerpoint import pictures
 from designer.requirements.commands import SetFact
 from tests.performance.commands import SEPARATE
 from tests.support.blueprints import built
@@ -75,6 +76,7 @@ def test_each_variant_is_assessed_and_each_document_assembled_once(tmp_path, mon
     for module, name in ((subject, "assess"), (document, "evidence_for"), (document, "assemble")):
         spies.append(Mock(wraps=getattr(module, name)))
         monkeypatch.setattr(module, name, spies[-1])
+    monkeypatch.setattr(pictures, "_MOST_FRAMES", 1)  # the slides' films get one frame a beat
     ticks = {item: offered_formats(item).keys() - {"mp4"} for item in Deliverable}
     export_handover(PROJECT, HandoverOrder(tmp_path / "out", ticks, version="1.0"), shares.append)
 
@@ -82,6 +84,7 @@ def test_each_variant_is_assessed_and_each_document_assembled_once(tmp_path, mon
     assert shares == sorted(shares)
     assert shares[-1] == 1
     assert {"network.png", "storage.svg", "overview.drawio", "failover.html", "variants.html"} < held(tmp_path).keys()
+    assert held(tmp_path)["slides.pptx"].startswith(b"PK")
     assert held(tmp_path / "out").keys() <= set(EXPORTED_NAMES)
 
 

@@ -40,7 +40,7 @@ def document(version: str | None, kind: str = "pdf", language: str = "en") -> by
 
 def fill(folder: Path) -> dict[str, bytes]:
     """Write what every release leaves of an issued version: its files, and no other record."""
-    files = {"hld.pdf": document("1.0"), "runbook.md": b"as sent", "overview.svg": b"<svg/>"}
+    files = {"hld.pdf": document("1.0"), "runbook.md": b"as sent", "overview.svg": b"<svg/>", "slides.pptx": b"PK"}
     for name, data in files.items():
         (folder / name).write_bytes(data)
     return files

@@ -75,8 +75,8 @@ class MasterWriter:
         self._ids = count(FIRST_SHAPE_ID)
 
     def master(self, layout_relations: Sequence[str]) -> str:
-        title_frame = text_frame(VerticalAnchor.MIDDLE) + "<a:lstStyle/>"
-        body_frame = text_frame(VerticalAnchor.TOP) + "<a:lstStyle/>"
+        title_frame = text_frame(VerticalAnchor.MIDDLE)
+        body_frame = text_frame(VerticalAnchor.TOP)
         shapes = [
             self._placeholder(TITLE, TITLE_BOX, title_frame + self._prompt(_TITLE_PROMPT)),
             self._placeholder(_BODY, BODY_BOX, body_frame + self._prompt(_TEXT_PROMPT, len(_BODY_SIZES))),
@@ -153,10 +153,10 @@ class MasterWriter:
 
     def _margin_frame(self, alignment: str) -> str:
         style = self._style(SlideText("", FOOTER_SIZE), self._text.theme.fill(Role.DIM), alignment=alignment)
-        return f"{text_frame(VerticalAnchor.MIDDLE)}<a:lstStyle>{style}</a:lstStyle>"
+        return text_frame(VerticalAnchor.MIDDLE, style=style)
 
     def _frame_like(self, area: TextArea, fill: str, font: str = "+mn-lt") -> str:
-        return f"{text_frame(area.anchor)}<a:lstStyle>{self._style(area.paragraphs[0], fill, font=font)}</a:lstStyle>"
+        return text_frame(area.anchor, style=self._style(area.paragraphs[0], fill, font=font))
 
     def _style(self, sample: SlideText, fill: str, *, font: str = "+mn-lt", alignment: str = "l") -> str:
         """Return the style of paragraphs without a bullet. ``font`` names the theme's major or minor font."""

@@ -6,7 +6,15 @@ from itertools import count
 
 from pptx.presentation import Presentation
 
-from designer.report.office.powerpoint.layouts import COVER, FOOTER, LAYOUTS, SLIDE_NUMBER, is_content, layout_of
+from designer.report.office.powerpoint.layouts import (
+    COVER,
+    COVER_TITLE,
+    FOOTER,
+    LAYOUTS,
+    SLIDE_NUMBER,
+    is_content,
+    layout_of,
+)
 from designer.report.office.powerpoint.markup import (
     FIRST_SHAPE_ID,
     RECTANGLE,
@@ -79,7 +87,8 @@ class SlideWriter:
         if key is not None:
             follows_master = area.box == TITLE_BOX
             place = "" if follows_master else position(area.box)
-            return placeholder_shape(self._label(key.name), key, place, self._text.body(area))
+            body = self._text.body(area, breaks_lines=key is COVER_TITLE)
+            return placeholder_shape(self._label(key.name), key, place, body)
         if area.fill is None:
             label = self._label("Text")
             look = RECTANGLE + "<a:noFill/>"

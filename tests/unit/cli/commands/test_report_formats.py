@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import docx
+import pptx
 import pytest
 from openpyxl import load_workbook
 
@@ -39,6 +40,31 @@ def test_excel_lists_the_vms_with_their_memory_as_a_number() -> None:
     vm = load(Path("a.geocluster")).main_design().vms[0]
     row = next(row for row in load_workbook("a.xlsx")["VMs"].values if row[0] == vm.name)
     assert vm.memory.startup_mib / 1024 in row
+
+
+@pytest.mark.slow
+def test_the_slides_take_the_design_the_language_and_a_saved_template() -> None:
+    save_template(Template(company="Fabrikam"), Path("ours.json"))
+    options = ["--design", "one-plus-one", "--language", "cs", "--template", "ours.json"]
+
+    assert main(["report", "a.geocluster", "-o", "a.pptx", *options]) == 0
+
+    presentation = pptx.Presentation("a.pptx")
+    last = presentation.slides[-1]
+    assert presentation.core_properties.language == "cs-CZ"
+    assert "1+1" in last.shapes.title.text
+    assert any("Fabrikam" in shape.text for shape in last.placeholders)
+    assert Path("a.pptx").stat().st_size < 15_000_000
+
+
+@pytest.mark.parametrize(
+    "option", [("--profile", "lld"), ("--with", "quorum"), ("--without", "quorum"), ("--paper", "letter")]
+)
+def test_slides_refuse_the_options_of_documents(capsys: pytest.CaptureFixture[str], option: tuple[str, str]) -> None:
+    assert main(["report", "a.geocluster", "-o", "a.pptx", *option]) == 2
+
+    assert f"{option[0]} does not apply to slides" in capsys.readouterr().err
+    assert not Path("a.pptx").exists()
 
 
 @pytest.mark.slow
