@@ -9,8 +9,10 @@ import re
 from designer.runbook.steps import Runbook
 from designer.runbook.two_clusters.commands import CLUSTER_HOSTS, LISTED_VMS, SHOW_VMS
 
-LEFT_OUT = "<...>"
-"""PowerShell cannot parse this, so a command that is copied from the page is refused and never runs on less data."""
+LEFT_OUT = "[...]"
+"""PowerShell cannot parse this in parentheses, so it refuses a command that is copied without its data."""
+_GAP = f"@({LEFT_OUT})"
+_ASSIGNED_GAP = re.compile(rf"^(\$\w+) = {re.escape(_GAP)}$", re.MULTILINE)
 
 _LINE_LENGTH = 100
 _LONGEST_LIST = 3 * _LINE_LENGTH
@@ -29,7 +31,10 @@ _SHOW_FUNCTION = f"function Show-VM($Of) {{ $VMs = @(. Find-VM $Of); {SHOW_VMS} 
 def shortened(commands: str) -> str:
     """Return the commands as they are printed. They are complete unless they contain :data:`LEFT_OUT`."""
     commands = _ARRAY.sub(_printed_array, commands)
-    commands = _STRINGS.sub(lambda names: LEFT_OUT if _is_long(names[0]) else names[0], commands)
+    commands = _STRINGS.sub(lambda names: _GAP if _is_long(names[0]) else names[0], commands)
+    commands = commands.replace(f"@({_GAP})", _GAP)
+    # A console may run pasted lines one by one. The next must then not find an earlier step's data in the variable.
+    commands = _ASSIGNED_GAP.sub(rf"\1 = @()\n\1 += {_GAP}", commands)
     if "Invoke-Command" in commands:  # another computer does not know the session's functions
         return commands
     commands = _SEARCH.sub(r"\2 = @(. Find-VM \1)", commands)

@@ -152,7 +152,7 @@ def test_a_step_without_its_data_names_its_own_number_in_the_script() -> None:
 
     incomplete = 0
     for step in (block for block in walk((section,)) if isinstance(block, Section) and block.whole):
-        is_incomplete = any(isinstance(block, Commands) and "<...>" in block.text for block in step.blocks)
+        is_incomplete = any(isinstance(block, Commands) and "[...]" in block.text for block in step.blocks)
         reference = re.search(r"Not complete: .* runbook.ps1 -Procedure (\w+) -From (\d+)", " ".join(notes_of(step)))
         assert is_incomplete == bool(reference)
         if reference:

@@ -13,16 +13,18 @@ def names(count: int) -> list[str]:
 
 def test_a_list_of_more_than_three_lines_is_left_out() -> None:
     assert shortened(f"Get-ClusterGroup -Name {', '.join(names(20))} -Cluster 'C'") == (
-        "Get-ClusterGroup -Name <...> -Cluster 'C'"
+        "Get-ClusterGroup -Name @([...]) -Cluster 'C'"
     )
-    assert shortened(f"$Names = {array_lines(names(20))}") == "$Names = @(<...>)"
+    assert shortened(f"$Names = {array_lines(names(20))}") == "$Names = @()\n$Names += @([...])"
+    assert shortened(f"$Names = @({', '.join(names(20))})") == "$Names = @()\n$Names += @([...])"
 
 
 def test_a_long_table_is_left_out_whole_and_its_loop_stays() -> None:
     rows = [{"Name": name, "Count": str(number)} for number, name in enumerate(names(20))]
 
     assert shortened(repeated(rows, "Set-VMProcessor $Name -Count $Count")).split("\n") == [
-        "$Rows = @(<...>)",
+        "$Rows = @()",
+        "$Rows += @([...])",
         "foreach ($Row in $Rows) {",
         "    $Name, $Count = $Row",
         "    Set-VMProcessor $Name -Count $Count",
