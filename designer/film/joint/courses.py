@@ -193,7 +193,9 @@ def _assessed(design: Design, kind: FailureKind, effect: Effect) -> VariantCours
     """Play the failure, with the worse ending of a race, and end on the words that Compare has for it."""
     worst = WorstCase((effect,))
     answer = failure_answer(design, kind, worst, with_time=effect.is_race)
-    kept = None if worst.rpo_s else msg("no data lost")
+    kept = None
+    if not worst.rpo_s:
+        kept = msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
     endings = (_played(design, with_failover(design, failure_scenario(it))) for it in _endings(design, effect))
     return replace(
         max(endings, key=lambda course: (-course.counts[-1].running, course.settled_us)),

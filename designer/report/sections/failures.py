@@ -207,8 +207,13 @@ def _explained_rows(design: Design, group: FailureGroup, row: FailureRow, *, lea
 
 
 def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Result]:
-    """Yield a result for each group of VMs that fares alike."""
-    for line in failure_lines(design, WorstCase((effect,))):
+    """Yield a result for each group of VMs that fares alike.
+
+    A row may stand for several servers with different tiers, so it does not claim that a tier is spared.
+    """
+    lines = failure_lines(design, WorstCase((effect,)))
+    stopped = [line for line in lines if line.is_left_out or line.worst.rto_s or line.worst.rpo_s]
+    for line in stopped or lines:
         if line.is_left_out:
             yield _left_out_result(line)
             continue
